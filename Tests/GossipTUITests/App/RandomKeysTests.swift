@@ -255,8 +255,9 @@ private struct Audit {
         let order = parts[0].diameter < parts[1].diameter ? [0, 1] : [1, 0]
         let isContradicted = (maxima[order[0]] ?? 0) * 0.95 > maxima[order[1]] ?? .infinity
         let (shorter, longer) = (titles[order[0]], titles[order[1]])
-        #expect(
-            answer.hasPrefix(isContradicted ? "shorter paths" : "\(shorter) beats \(longer)"), note)
+        let isUnmeasured = parts.contains { !$0.paths.isEmpty && $0.undisturbed.paths.isEmpty }
+        let title = isContradicted || isUnmeasured ? "shorter paths" : "\(shorter) beats \(longer)"
+        #expect(answer.hasPrefix(title), note)
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
         guard replay.previous != nil, player.state.snapshot.blockedLinks.isEmpty else { return }
