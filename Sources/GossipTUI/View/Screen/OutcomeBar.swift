@@ -9,7 +9,7 @@ import Engine
 /// ```
 struct OutcomeBar {
     let outcomes: [Outcome]
-    /// What the outcomes are about; empty if they need no heading. Omitted if there is no room.
+    /// The word before the outcomes, if there is room; empty for none.
     var heading = ""
     /// A key that is useful after this outcome; omitted if there is no room.
     var hint: StyledText?

@@ -1,12 +1,17 @@
 import Engine
 
+/// Consecutive values that one node holds.
+struct NodeRange {
+    var values: ClosedRange<Int>
+    /// True if only messages show that the node has them.
+    let isPresumed: Bool
+}
+
 extension [HeldRange] {
     /// Returns the values of `node` in as few ranges as possible, ascending. With
     /// `separatesPresumed`, the values that it is only presumed to hold have their own ranges.
-    func values(of node: NodeID, separatesPresumed: Bool)
-        -> [(values: ClosedRange<Int>, isPresumed: Bool)]
-    {
-        var held: [(values: ClosedRange<Int>, isPresumed: Bool)] = []
+    func values(of node: NodeID, separatesPresumed: Bool) -> [NodeRange] {
+        var held: [NodeRange] = []
         for range in self where range.holders.contains(node) {
             let isPresumed = separatesPresumed && range.presumedHolders.contains(node)
             if let last = held.last, last.isPresumed == isPresumed,
@@ -14,7 +19,7 @@ extension [HeldRange] {
             {
                 held[held.count - 1].values = last.values.lowerBound...range.values.upperBound
             } else {
-                held.append((range.values, isPresumed))
+                held.append(NodeRange(values: range.values, isPresumed: isPresumed))
             }
         }
         return held
