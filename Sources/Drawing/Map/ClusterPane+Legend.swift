@@ -163,7 +163,7 @@ extension ClusterPane {
         }
 
         guard let first = essentials.first else {
-            // A set nearly explains itself, so it only gets the room that the symbols leave.
+            // A set nearly explains itself, so it never displaces all the symbols.
             let sets = tileValues(in: layout)?.legends ?? []
             let both = (symbols.isEmpty ? [.empty] : symbols).flatMap { symbols in
                 sets.map { StyledText.joining([$0, symbols]) }

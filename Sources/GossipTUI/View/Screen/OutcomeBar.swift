@@ -41,7 +41,7 @@ struct OutcomeBar {
         }
     }
 
-    /// Returns the outcomes in one line. The heading gives way first, then their padding, and then
+    /// Returns the outcomes in one line. Their padding or the heading gives way first, and then
     /// their reasons from the last to the first.
     private func line(within columns: Int) -> StyledText {
         func line(reasonCount: Int, padding: String) -> StyledText {
