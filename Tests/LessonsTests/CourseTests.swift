@@ -16,6 +16,14 @@ import Testing
         }
     }
 
+    @Test(arguments: Course.all.map(\.name))
+    func `The right answer is never in the same place three times in a row`(name: String) throws {
+        let places = try #require(try Lesson.named(name)).chapters.compactMap(\.question?.answer)
+        for index in places.indices.dropLast(2) {
+            #expect(Set(places[index...index + 2]).count > 1, "\(places)")
+        }
+    }
+
     @Test func `No two chapters or courses have the same name`() {
         let names = Course.all.flatMap { [$0.name] + $0.lesson.chapters.flatMap(\.names) }
         #expect(Set(names).count == names.count)

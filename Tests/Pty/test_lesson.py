@@ -30,7 +30,10 @@ def test_every_chapter_is_told_to_its_end(lesson):
             session.press(RIGHT)
         if number in (3, 5, 7, 9):
             session.wait_for(f"Puzzle for chapter {number}  ")
-            session.press("n")
+            session.press(RIGHT)
+    for words in ("1-3 choose", "→ question"):
+        session.press(LEFT)
+        session.wait_for(words)
     session.press(LEFT)
     session.wait_for(f"{CHAPTER_COUNT - 1} of {CHAPTER_COUNT}  ")
 

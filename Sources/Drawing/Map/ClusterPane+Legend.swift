@@ -97,12 +97,20 @@ extension ClusterPane {
         guard let value = focus?.value else { return plain }
 
         let followed = StyledText(ClusterGlyphs.batch(of: 3), .batch)
+        let queue = StyledText.label("(3)") + .faint(" queued")
         guard snapshot.scenario.workload.isPaced else {
-            return [.joining([plain[1], followed + .faint(" with value \(value)")])] + plain
+            let lines = [.joining([plain[1], followed + .faint(" with value \(value)")])] + plain
+            return mayShowQueues(in: layout) ? lines.map { .joining([$0, queue]) } + plain : lines
         }
         // One burst at a time has hardly any other batches, but its queues can be seen.
-        let queue = StyledText.label("(3)") + .faint(" queued")
         return words.map { .joining([followed + .faint($0), queue]) } + [plain[1]]
+    }
+
+    /// Returns true if the links are quiet enough for the picture to show queues. The limit is
+    /// generous, so that the legend does not flicker with each of a hub's rounds.
+    private func mayShowQueues(in layout: ClusterLayout) -> Bool {
+        let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
+        return !layout.showsNumbers && loadedCount <= 2 * ClusterPicture.maxProminentMessages
     }
 
     /// Returns the forms that a batch of three values has in `layout`.
@@ -239,8 +247,9 @@ extension ClusterPane {
             ]
         }
         guard followed == nil else {
-            let path = StyledText("──", .tree) + .faint(" value's path")
-            let long = StyledText("──", .tree) + .faint(" the value's path")
+            let link = StyledText("─\(signs.arrows[0])", .tree)
+            let path = link + .faint(" value's path")
+            let long = link + .faint(" the value's path")
             return [.joining([long, redundant]), .joining([path, redundant]), path]
         }
         return [

@@ -24,7 +24,7 @@ extension ClusterPicture {
     }
 
     /// The largest number of messages that all count as in focus while no value is.
-    private static let maxProminentMessages = 24
+    static let maxProminentMessages = 24
 
     /// True if there are so many messages that those without the value in focus must take little
     /// room.

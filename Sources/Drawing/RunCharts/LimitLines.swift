@@ -62,28 +62,23 @@ struct LimitLines {
             let next = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
             // The top row is kept for a limit under the tallest bars, or beyond the axis.
             let narrow = [plot, top].map { $0.leftmost(max(column + 1, next) - plot.column) }
-            if !drawLine(limits[index], at: column, labelledInAnyOf: narrow, on: &canvas) {
-                drawLine(limits[index], at: column, labelledInAnyOf: [top, plot], on: &canvas)
-            }
+            drawLine(limits[index], at: column, labelledInAnyOf: narrow + [top, plot], on: &canvas)
         }
         if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
     }
 
     /// Draws a line with its name in the first area that has room, or else with only its figure.
-    /// Returns false if neither fits.
-    @discardableResult
     private func drawLine(
         _ limit: Limit, at column: Int, labelledInAnyOf areas: [Rect], on canvas: inout Canvas
-    ) -> Bool {
+    ) {
         var unnamed = limit
         unnamed.names = ["limit \(limit.milliseconds.grouped)"]
 
         for form in [limit, unnamed] {
             for area in areas {
-                if drawLine(form, at: column, labelledIn: area, on: &canvas) { return true }
+                if drawLine(form, at: column, labelledIn: area, on: &canvas) { return }
             }
         }
-        return false
     }
 
     /// Draws a line from the highest place for its label down to the axis. Returns false if no

@@ -140,8 +140,12 @@ package struct ValueSetChart {
     private func drawRows(
         of nodes: Range<Int>, on canvas: inout Canvas, in block: Rect
     ) -> [(place: Rect, value: ValueID)] {
+        let entries = entries
+        let (headings, gap) = headings(of: entries, in: block)
+        let firstRow = block.row + (headings.first?.count ?? 1)
+
         for (offset, index) in nodes.enumerated() {
-            let row = block.row + 1 + offset
+            let row = firstRow + offset
             canvas.write(names[index], column: block.column, row: row, style: nameStyle(of: index))
             if let sign = states[index].sign(in: signs) {
                 canvas[block.column + nameColumns - 2, row] = sign
@@ -149,19 +153,32 @@ package struct ValueSetChart {
         }
         drawHeading(on: &canvas, in: block.leftmost(nameColumns))
         var rest = block.droppingColumns(nameColumns)
-        return entries.map { entry in
-            let label = entry.heading
+        return zip(entries, headings).map { entry, heading in
             let style = sets.style(of: entry)
-            let place = rest.leftmost(label.columns)
-            canvas.write(
-                label, column: place.column, row: place.row, style: sets.labelStyle(of: entry))
+            let place = rest.leftmost(heading.map(\.columns).reduce(0, max))
+            canvas.write(heading.map { StyledText($0, sets.labelStyle(of: entry)) }, in: place)
             for (offset, index) in nodes.enumerated() {
-                canvas[place.middle.column, place.row + 1 + offset] = cell(
+                canvas[place.middle.column, firstRow + offset] = cell(
                     of: entry, at: index, style: style)
             }
-            rest = rest.droppingColumns(label.columns + 1)
+            rest = rest.droppingColumns(place.columns + gap)
             return (place, ValueID(entry.values.upperBound))
         }
+    }
+
+    /// Returns the lines above each column, and the gap between two columns. Words need more room
+    /// than numbers, or the headings would read as one phrase.
+    private func headings(
+        of entries: [ValueSets.Entry], in block: Rect
+    ) -> (lines: [[String]], gap: Int) {
+        let short = (entries.map { [$0.heading] }, 1)
+        let hasWords = entries.contains { !$0.names.isEmpty }
+        guard hasWords, block.rows >= states.count + 2 else { return short }
+
+        let tall = entries.map(\.tallHeading)
+        let used = tall.reduce(nameColumns) { $0 + $1.map(\.columns).reduce(0, max) }
+        let gap = min(6, (block.columns - used) / max(1, entries.count - 1))
+        return gap >= 2 ? (tall, gap) : short
     }
 
     // MARK: A column for each node

@@ -11,6 +11,10 @@ package struct ValueSets {
         /// for a range.
         fileprivate(set) var names: [String] = []
 
+        /// The nodes that hold the values in a partition, such as `left only`; nil for an entry
+        /// that was not gathered by its holders.
+        fileprivate(set) var place: String?
+
         /// Creates an entry of at least one range.
         init(_ ranges: ArraySlice<HeldRange>) {
             self.ranges = ranges
@@ -29,6 +33,12 @@ package struct ValueSets {
 
         /// The label for the head of a column, where long names would run together.
         var heading: String { names.dropFirst().first ?? label() }
+
+        /// The same label in two lines, in which it needs no abbreviation.
+        var tallHeading: [String] {
+            guard let words = place?.split(separator: " ") else { return ["value", label()] }
+            return [words.dropLast(), words.suffix(1)].map { $0.joined(separator: " ") }
+        }
 
         /// Returns the name or the numbers of the values, or only the last number if `columns` are
         /// too few. The shortest form may need one more column.
@@ -207,6 +217,7 @@ extension ValueSets.Entry {
     fileprivate init?(gathering ranges: [HeldRange], as names: [String]) {
         guard !ranges.isEmpty else { return nil }
         self.init(ranges[...])
+        place = names.first
         let hasGaps = ranges.reduce(0) { $0 + $1.values.count } < values.count
         if hasGaps { self.names = names }
     }

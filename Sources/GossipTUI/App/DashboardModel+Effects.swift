@@ -74,7 +74,9 @@ extension DashboardModel {
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files): if !replay(with: files) { state.notice = nil }
         case .endRace: clusters.endRace()
-        case .openLesson(let step): open(step)
+        case .openLesson(let step, let atAnswer):
+            open(step)
+            if atAnswer { skipToAnswer() }
         // Outside a puzzle there are no moves.
         case .puzzle: break
         case .showMinimalRun(let run):

@@ -49,6 +49,17 @@ extension DashboardModel {
         }
     }
 
+    /// Shows the last frame of the chapter on the screen, unless it is a puzzle or cannot be run.
+    mutating func skipToAnswer() {
+        guard case .lesson(var lesson) = state.mode, lesson.shown.result != nil,
+            lesson.shown.puzzle == nil
+        else { return }
+
+        lesson.shown.skipToAnswer()
+        state.mode = .lesson(lesson)
+        clusters.advance(to: lesson.shown.end)
+    }
+
     /// Gives a chapter its results, and a puzzle its first attempt.
     private mutating func run(_ shown: inout ChapterState, from attempt: Attempt?) throws {
         // This makes the chapter the most recent one, and reads what other dashboards have saved.

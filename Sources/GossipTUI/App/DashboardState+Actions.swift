@@ -249,7 +249,8 @@ extension DashboardState {
         case .open(let lesson, let index):
             return .openLesson(preferences.catalog.step(in: lesson, chapter: index))
         case .step(let step): return .openLesson(step)
-        case .showContents, .answer, .forward, .toggleMore, .toggleHelp: return nil
+        case .showContents, .answer, .forward, .back, .returnTo, .toggleMore, .toggleHelp:
+            return nil
         }
     }
 }

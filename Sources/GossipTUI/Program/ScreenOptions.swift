@@ -24,15 +24,18 @@ struct ScreenOptions: ParsableArguments {
     @Option(help: ArgumentHelp("The view to open with. (default: map)", valueName: "name"))
     var view: ViewKind?
 
-    @Flag(help: "Show a run's outcome in large letters, for a projector.")
+    /// The condition under which `--projector` shows large letters.
+    static let projectorNeeds =
+        "a window of at least \(LargeText.minWindow.columns)x\(LargeText.minWindow.rows)"
+
+    @Flag(help: "Show a challenge's verdict in large letters, in \(projectorNeeds).")
     var projector = false
 
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
-            "The playback speed. (default: 1; 0.25 for the default scenario; set by each "
-                + "chapter in the lesson; slow motion in a race, and while a value of "
-                + "--value-interval spreads)",
+            "The playback speed. (default: 0.25; 1 with a preset or a stored run; slow motion "
+                + "while a value of --value-interval spreads)",
             valueName: "multiple"),
         transform: Speed.init(text:))
     var speed: Speed?
@@ -142,6 +145,10 @@ struct ScreenOptions: ParsableArguments {
         }
         model.speedAdvice = UnoptimizedBuild.advice
         prepare(&model)
+        if projector, !state.canShowLargeText {
+            let missing = state.glyphs == .ascii ? "block characters" : Self.projectorNeeds
+            model.showNotice("the large letters of --projector need \(missing)")
+        }
         var dashboard = Dashboard(terminal: terminal, model)
         dashboard.recorder = recorder.take()
         let signal = dashboard.runUntilQuit()

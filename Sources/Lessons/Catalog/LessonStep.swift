@@ -41,6 +41,15 @@ package struct LessonStep: Hashable, Sendable {
     /// The step after this one; nil at the end.
     package var next: LessonStep? { exercise ?? nextIndex.map { LessonStep(lesson, index: $0) } }
 
+    /// The step before this one; nil at the start.
+    package var previous: LessonStep? {
+        if isExercise { return LessonStep(lesson, index: index) }
+        guard index > 0 else { return nil }
+
+        let chapter = LessonStep(lesson, index: index - 1)
+        return chapter.exercise ?? chapter
+    }
+
     private var exerciseName: String? {
         lesson.path == nil ? Self.exercises["\(lesson.name)/\(lesson.chapters[index].name)"] : nil
     }

@@ -8,13 +8,8 @@ import Testing
 
 /// The three still frames of a chapter: its text, its question and its answer.
 struct ChapterFrameTests {
-    private func open(_ course: String, _ chapter: String) throws -> Classroom {
-        let place = try Lesson.find(course, chapter: chapter)
-        return Classroom(place.0, chapter: try #require(place.1))
-    }
-
     private func frames(of course: String, _ chapter: String) throws -> [Canvas] {
-        var room = try open(course, chapter)
+        var room = try Classroom(course, chapter)
         return (0..<3).map { _ in
             room.play(.seconds(600))
             #expect(!room.state.isMoving)
@@ -33,7 +28,7 @@ struct ChapterFrameTests {
     }
 
     @Test func `The run plays at once, and then waits with its text and its picture`() throws {
-        var room = try open("basics", "heap")
+        var room = try Classroom("basics", "heap")
         for _ in 0..<60 { room.player.takeTurn() }
         let text = room.text
         #expect(text.contains("The picture is the spread") && text.contains("7 of 25"))
@@ -43,13 +38,13 @@ struct ChapterFrameTests {
 
     @Test(.needsOptimizedEngine)
     func `Under load, a frame is the same whether the run was played or skipped`() throws {
-        var room = try open("basics", "batches")
+        var room = try Classroom("basics", "batches")
         while room.state.isMoving { room.player.takeTurn() }
         #expect(try render(room.state) == frames(of: "basics", "batches")[0])
     }
 
     @Test func `An answer shows its own value at any speed`() throws {
-        var room = try open("article", "4")
+        var room = try Classroom("article", "4")
         while room.state.isMoving { room.player.takeTurn() }
         room.player.press(.right)
         room.player.press("1")
@@ -58,8 +53,36 @@ struct ChapterFrameTests {
         #expect(room.text.contains("Value 1 was lost in a crash"))
     }
 
+    @Test(.needsOptimizedEngine)
+    func `Grid, ring and heap are compared by the stable latency of their charts`() throws {
+        for chapter in ["limits", "first-try"] {
+            let answer = try frames(of: "article", chapter)[2].text
+            let chart = try #require(answer.firstMatch(of: /median ([\d,]+)  max ([\d,]+) ms/))
+            #expect(answer.contains("stable median \(chart.1) ms, max \(chart.2) ms"))
+        }
+
+        let heap = try frames(of: "article", "heap-of-25")[2].text
+        let chart = try #require(heap.firstMatch(of: /stable median (\d+)/))
+        #expect(heap.contains("stable \(chart.1) ms"))
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `Each side shows its duplicates, on one scale`() throws {
+        let texts = try frames(of: "gossipsub", "idontwant").map(\.text)
+        let bars = texts.map { $0.matches(of: /(▰+)(▱*) [\d.]+ duplicates per node/) }
+        #expect(bars.map(\.count) == [0, 0, 2])
+        #expect(bars[2].map(\.2.isEmpty) == [true, false])
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `The legend explains the queues around the hub`() throws {
+        var room = try Classroom("basics", "hub", columns: 120, rows: 40)
+        room.press(.right)
+        #expect(room.text.contains("(1)") && room.text.contains("(3) queued"), "\(room.text)")
+    }
+
     @Test func `A sequence diagram has its lifelines before the first message`() throws {
-        let text = try open("failure-detection", "probe").text
+        let text = try Classroom("failure-detection", "probe").text
         #expect(text.contains(/n0 +n1 +n2 +n3/) && !text.contains("filter"))
     }
 
@@ -86,7 +109,7 @@ struct ChapterFrameTests {
     }
 
     @Test func `A map of shared cells is not full until the last node has the value`() throws {
-        var room = try open("epidemics", "push")
+        var room = try Classroom("epidemics", "push")
         room.press(.right, "1")
         while room.state.isMoving {
             #expect(room.text.contains(/[▄▀]/) != room.text.contains("All 400"), "\(room.text)")

@@ -15,6 +15,11 @@ struct Classroom {
         player.model.teach(lesson, chapter: index)
     }
 
+    init(_ course: String, _ chapter: String, columns: Int = 80, rows: Int = 24) throws {
+        let (lesson, index) = try Lesson.find(course, chapter: chapter)
+        self.init(lesson, chapter: try #require(index), columns: columns, rows: rows)
+    }
+
     var state: DashboardState { player.state }
 
     var stage: ChapterState.Stage? { state.lesson?.stage(at: state.now) }

@@ -59,7 +59,7 @@ import Testing
         #expect(room.text.contains("→ puzzle"))
         room.press(.right)
         #expect(room.text.contains("Puzzle for chapter 3  Join the two halves"))
-        #expect(room.text.contains("n skip"))
+        #expect(room.text.contains("→ skip"))
         room.press("p")
         #expect(room.text.contains("3 of 11  A grid"))
         room.press(.right, .right, .right, .right)
@@ -91,7 +91,7 @@ import Testing
     @Test(
         .needsOptimizedEngine,
         arguments: [
-            ("uplink", "uplink ── n6, 10 Mbit/s"), ("large-value", "Queues took"),
+            ("uplink", "uplink ── n4, 10 Mbit/s"), ("large-value", "Queues took"),
             ("uplink", "15 copies, 15 useless"), ("mesh", "8 copies"),
             ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
             ("too-late", " ms late"),

@@ -122,7 +122,7 @@ import Text
         #expect(try action(at: "flood the") == nil)
         room.press(.right)
         #expect(try action(at: "after 800 ms") == .lesson(.answer(1)))
-        #expect(try action(at: "back") == .lesson(.chapter(1)))
+        #expect(try action(at: "back") == .lesson(.back))
         #expect(try action(at: "? keys") == .lesson(.toggleHelp))
         #expect(try action(at: "Esc") == .run(.back))
     }

@@ -193,6 +193,10 @@ enum LessonAction: Hashable {
     case answer(Int)
     /// Goes to the question, to the answer, and to the puzzle or the chapter after it.
     case forward
+    /// Goes back within the chapter: from the answer to the question, and then to the text.
+    case back
+    /// Shows the last frame of a chapter, or starts a puzzle.
+    indirect case returnTo(LessonStep)
     /// Shows or hides the chapter's further explanation.
     case toggleMore
     /// Shows or hides the keys of the lesson.

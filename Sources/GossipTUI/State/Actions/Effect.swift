@@ -31,8 +31,8 @@ enum Effect: Hashable {
     case replay([ProtocolFile?])
     /// Continues with the first cluster of a race.
     case endRace
-    /// Starts a chapter, or the puzzle after it.
-    indirect case openLesson(LessonStep)
+    /// Starts a chapter, or the puzzle after it. With `atAnswer`, a chapter opens at its end.
+    indirect case openLesson(LessonStep, atAnswer: Bool = false)
     case puzzle(PuzzleAction)
     indirect case showMinimalRun(MinimalRun)
     /// Returns to the previous run, and then performs the action there, if one is given.

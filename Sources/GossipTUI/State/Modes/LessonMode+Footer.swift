@@ -33,7 +33,8 @@ extension LessonMode {
         return [
             stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
             isAnswered && shown.step.next == nil ? nil : (.right, "→", forward),
-            shown.previousIndex == nil ? nil : (.left, "←", "back"),
+            backward == nil ? nil : (.left, "←", "back"),
+            stage.isStill ? nil : (" ", "space", state.playback == .paused ? "resume" : "pause"),
             isAnswered && !chapter.more.isEmpty
                 ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
             stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
@@ -62,6 +63,9 @@ extension LessonMode {
         let more: String? =
             shown.hasBestScore && shown.proof != nil
             ? "proof" : shown.chapter.more.isEmpty ? nil : "hint"
+        let (previous, next): (Key, Key) = shown.selectsWithArrows ? ("p", "n") : (.left, .right)
+        let selectsNodes =
+            puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
         return [
             entry(.cluster(.toggleLink), "or drag: link", if: puzzle.changes.contains(.links)),
             entry(
@@ -70,13 +74,14 @@ extension LessonMode {
             entry(
                 .cluster(.killOrRestart), "or click: crash", if: puzzle.changes.contains(.crashes)),
             entry(.menu(.open), "settings", if: !state.parameters.isEmpty),
+            shown.isLast ? nil : (next, next.label, isSolved ? "next" : "skip"),
             isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
             more.map { ("m", "m", shown.showsMore ? "back" : $0) },
-            shown.isLast ? nil : ("n", "n", shown.step.isExercise && !isSolved ? "skip" : "next"),
+            selectsNodes && !shown.selectsWithArrows ? (nil, "↑ ↓", "select") : nil,
             spreadEntry(in: state), ("c", "c", "courses"),
             (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
             (" ", "space", "replay"),
-            shown.previousIndex == nil ? nil : ("p", "p", "previous"),
+            shown.previousIndex == nil ? nil : (previous, previous.label, "previous"),
         ]
     }
 }

@@ -18,8 +18,13 @@ extension LessonMode {
         case .escape where shown.showsMore: return .lesson(.toggleMore)
         case .enter where shown.attempts != nil:
             return shown.attempts?.current.isSolved == true ? next : nil
-        case .right, .enter, " ": return .lesson(.forward)
-        case .left, .backspace, .pageUp, "p": return .lesson(.chapter(shown.previousIndex ?? 0))
+        case " " where !stage.isStill: return .time(.togglePause)
+        case .right, .enter, " ": return forward
+        case .left: return backward
+        // Many remotes for presenters send these keys instead of arrows.
+        case .pageDown where state.preferences.isForProjector: return forward
+        case .pageUp where state.preferences.isForProjector: return backward
+        case .backspace, .pageUp, "p": return .lesson(.chapter(shown.previousIndex ?? 0))
         case .pageDown, "n": return next
         case .escape, "u": return .run(.back)
         case "R": return .lesson(.chapter(shown.step.index))
@@ -46,8 +51,21 @@ extension LessonMode {
         }
     }
 
+    /// The action that goes on to the next frame, or past a puzzle.
+    private var forward: Action? {
+        shown.puzzle == nil ? .lesson(.forward) : shown.step.next.map { .lesson(.step($0)) }
+    }
+
+    /// The action that goes back by one frame; nil at the start of the lesson.
+    var backward: Action? {
+        if shown.previousFrame != nil { return .lesson(.back) }
+        return shown.step.previous.map { .lesson(.returnTo($0)) }
+    }
+
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     private func action(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action? {
+        if key == .left || key == .right, !shown.selectsWithArrows { return nil }
+
         let usual = KeyMap.action(for: key, in: state.keys.watching)
         if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
         switch key {
@@ -117,6 +135,7 @@ extension LessonMode {
         if case .lesson(.chapter) = action { return true }
         if case .lesson(.open) = action { return true }
         if case .lesson(.step) = action { return true }
+        if case .lesson(.returnTo) = action { return true }
         return action == .run(.back)
     }
 }

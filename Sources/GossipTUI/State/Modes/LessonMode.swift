@@ -40,6 +40,11 @@ struct LessonMode: ModeBehavior, Hashable {
             state.spread.isShown = false
             state.open(shown.viewWithoutSpread)
             return .handled(nil)
+        case .selection(.move), .cluster(.toggleLink):
+            var next = self
+            next.shown.hasSelectedByKey = true
+            state.mode = .lesson(next)
+            return .ignored
         case .input(.runLine) where shown.puzzle != nil && state.commandLine.text.contains(","):
             state.popup = nil
             return .handled(.puzzle(.add(state.commandLine.take())))
@@ -64,6 +69,13 @@ struct LessonMode: ModeBehavior, Hashable {
         case .open(let lesson, let index):
             return .openLesson(state.preferences.catalog.step(in: lesson, chapter: index))
         case .step(let step): return .openLesson(step)
+        case .returnTo(let step): return .openLesson(step, atAnswer: true)
+        case .back:
+            guard let earlier = shown.previousFrame else { return nil }
+            next.shown = earlier
+            state.mode = .lesson(next)
+            state.playback = .playing
+            return state.now > earlier.stop ? .seek(earlier.stop) : nil
         case .showContents(let selection): next.shown.contents = selection
         case .answer(let choice): next.shown.answer(choice)
         case .toggleMore: next.shown.showsMore.toggle()
@@ -76,7 +88,7 @@ struct LessonMode: ModeBehavior, Hashable {
                 state.mode = .lesson(next)
                 return .advance(Waypoint(limit: shown.stop, resumesPlayback: true))
             case .asking: next.shown.answer(nil)
-            case .answered: return shown.step.next.map(Effect.openLesson)
+            case .answered: return shown.step.next.map { .openLesson($0) }
             }
         }
         state.mode = .lesson(next)
@@ -126,8 +138,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// The clock stops at the text, the question and the answer, and behind the list of courses.
     func holdsClock(in state: DashboardState) -> Bool {
-        shown.contents != nil
-            || [.reading, .asking, .answered].contains(shown.stage(at: state.now))
+        shown.contents != nil || shown.stage(at: state.now).isStill
     }
 
     /// Under load, a still frame shows a value halfway through its spread, or else the newest. It

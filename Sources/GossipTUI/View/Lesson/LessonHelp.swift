@@ -7,6 +7,8 @@ import Text
 struct LessonHelp {
     let keys: KeyMap
     let puzzle: Puzzle?
+    /// True if all four arrows select the puzzle's nodes.
+    let selectsWithArrows: Bool
 
     private var entries: [(keys: String, words: String)] {
         let common = [
@@ -16,10 +18,12 @@ struct LessonHelp {
         ]
         guard let puzzle else {
             return [
-                ("→ space", "go to the question, the answer, the next chapter"),
+                ("→", "go on to the question, the answer, the next chapter"),
+                ("←", "go back by one of these frames"),
+                ("space", "pause or resume the run; at a still frame, go on"),
                 ("1-5", "choose an answer"), ("m", "the text again; more about the answer"),
                 ("y", "in curves: the nodes reached, or those still missing"),
-                ("R ←", "start again; go back"),
+                ("R", "play the chapter again"),
             ] + common
         }
         let moves: [(change: Puzzle.Change, action: Action, words: String)] = [
@@ -33,15 +37,21 @@ struct LessonHelp {
             (.crashes, .cluster(.killOrRestart), "or a click: crash or restore a node"),
         ]
         let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
-        return [("arrows", "select a node")]
-            + moves.filter { puzzle.changes.contains($0.change) }.map {
-                (keys.label(for: $0.action), $0.words)
-            }
-            + (hasSettings ? [(keys.label(for: .menu(.open)), "the menu of settings")] : []) + [
-                (keys.label(for: .input(.type(""))), "type moves, separated by commas"),
-                ("u R", "undo a move; take back all moves"), ("space", "play the run again"),
-                ("m", "a hint, or the proof of the optimum"), ("s", "show and copy your solution"),
-            ] + common
+        let arrows = [
+            ("← →", "go back or on in the lesson"),
+            ("↑ ↓", "select a node; ← and → then select nodes too"),
+        ]
+        var entries = selectsWithArrows ? [("arrows", "select a node")] : arrows
+        entries += moves.filter { puzzle.changes.contains($0.change) }.map {
+            (keys.label(for: $0.action), $0.words)
+        }
+        if hasSettings { entries.append((keys.label(for: .menu(.open)), "the menu of settings")) }
+        entries += [
+            (keys.label(for: .input(.type(""))), "type moves, separated by commas"),
+            ("u R", "undo a move; take back all moves"), ("space", "play the run again"),
+            ("m", "a hint, or the proof of the optimum"), ("s", "show and copy your solution"),
+        ]
+        return entries + common
     }
 
     func draw(on canvas: inout Canvas) {

@@ -5,12 +5,16 @@ import Lessons
 struct LessonLayout: Hashable {
     /// The text below the picture. The title and the footer have the same columns.
     let text: Rect
+    /// The large letters above the picture; nil unless the lesson is projected.
+    let banner: Rect?
     let picture: Rect
     /// The frame of a puzzle's goal beside the picture; nil if the goal is part of the text.
     let goal: Rect?
 
-    /// Creates the layout for a puzzle with so many conditions, or for a chapter if that is 0.
-    init(columns: Int, rows: Int, conditionCount: Int) {
+    init(_ state: DashboardState, _ shown: ChapterState) {
+        let columns = state.columns
+        let rows = state.rows
+        let conditionCount = shown.puzzle?.goal.count ?? 0
         let hasGoalPane = conditionCount > 0 && columns >= 120 && rows >= 30
         let hasBoard = conditionCount > 0 && !hasGoalPane
         let width = max(1, min(columns - 4, 96))
@@ -22,15 +26,14 @@ struct LessonLayout: Hashable {
         text = Rect(
             column: (columns - width) / 2, row: start, columns: width,
             rows: max(0, rows - 1 - start))
-        let area = Rect(row: 2, columns: columns, rows: max(0, top - 3))
+
+        let body = Rect(row: 2, columns: columns, rows: max(0, top - 3))
+        banner =
+            state.isProjected
+            ? body.highest(LessonBanner(shown: shown, columns: columns).rows) : nil
+        let area = body.droppingRows(banner?.rows ?? 0)
         picture = hasGoalPane ? area.leftmost(columns - Self.goalColumns) : area
         goal = hasGoalPane ? area.droppingColumns(columns - Self.goalColumns) : nil
-    }
-
-    init(_ state: DashboardState, _ shown: ChapterState) {
-        self.init(
-            columns: state.columns, rows: state.rows,
-            conditionCount: shown.puzzle?.goal.count ?? 0)
     }
 
     private static let goalColumns = 44

@@ -3,6 +3,8 @@ import Drawing
 /// A word in a large bitmap font of half blocks, readable across a room.
 struct LargeText {
     static let rows = 3
+    /// The smallest window that can spare the room.
+    static let minWindow = (columns: 110, rows: 36)
 
     /// The text to draw. The font has capitals, digits, `a` to `e` and some punctuation; other
     /// characters are omitted.
@@ -19,7 +21,9 @@ struct LargeText {
         "8": ["###", "# #", "###", "# #", "###"], "9": ["###", "# #", "###", "  #", "###"],
         ".": [" ", " ", " ", " ", "#"], ",": [" ", " ", " ", "#", "#"],
         " ": ["  ", "  ", "  ", "  ", "  "], ":": [" ", "#", " ", "#", " "],
-        "-": ["  ", "  ", "##", "  ", "  "],
+        "-": ["  ", "  ", "##", "  ", "  "], "?": ["###", "  #", " ##", "   ", " # "],
+        "%": ["# #", "  #", " # ", "#  ", "# #"], "'": ["#", "#", " ", " ", " "],
+        "\"": ["# #", "# #", "   ", "   ", "   "],
         "B": ["## ", "# #", "## ", "# #", "## "], "F": ["###", "#  ", "## ", "#  ", "#  "],
         "H": ["# #", "# #", "###", "# #", "# #"], "J": ["  #", "  #", "  #", "# #", "###"],
         "Q": ["###", "# #", "# #", "###", "  #"], "X": ["# #", "# #", " # ", "# #", "# #"],
@@ -38,6 +42,32 @@ struct LargeText {
         "c": ["   ", "   ", "###", "#  ", "###"], "d": ["  #", "  #", "###", "# #", "###"],
         "e": [" ##", "# #", "###", "#  ", " ##"],
     ]
+
+    /// The width, with a gap after each character but the last.
+    var columns: Int { text.compactMap { Self.font[$0] }.reduce(-1) { $0 + $1[0].count + 1 } }
+
+    /// Returns `text` in capitals, wrapped to `columns`. Returns nil if it needs more than
+    /// `lineCount` lines, or a character that the font lacks.
+    static func lines(of text: String, columns: Int, atMost lineCount: Int) -> [LargeText]? {
+        var lines: [LargeText] = []
+        for word in text.uppercased().split(whereSeparator: \.isWhitespace) {
+            guard word.allSatisfy({ font[$0] != nil }) else { return nil }
+
+            let longer = lines.last.map { LargeText("\($0.text) \(word)") }
+            if let longer, longer.columns <= columns {
+                lines[lines.count - 1] = longer
+            } else {
+                lines.append(LargeText(String(word)))
+            }
+        }
+        return lines.count <= lineCount && lines.allSatisfy { $0.columns <= columns } ? lines : nil
+    }
+
+    /// Draws the text in the middle of the top rows of `area`.
+    func drawCentered(on canvas: inout Canvas, in area: Rect, style: Style) {
+        let margin = max(0, area.columns - columns) / 2
+        draw(on: &canvas, in: area.droppingColumns(margin), style: style)
+    }
 
     /// Draws the text from the top left cell of `area`.
     func draw(on canvas: inout Canvas, in area: Rect, style: Style) {
@@ -58,4 +88,15 @@ struct LargeText {
     private static func half(_ upper: Bool, _ lower: Bool) -> Unicode.Scalar? {
         upper ? (lower ? "█" : "▀") : (lower ? "▄" : nil)
     }
+}
+
+extension DashboardState {
+    /// True if the window is large enough for `LargeText`, and can show its blocks.
+    var canShowLargeText: Bool {
+        columns >= LargeText.minWindow.columns && rows >= LargeText.minWindow.rows
+            && glyphs != .ascii
+    }
+
+    /// True if the user has asked for large letters, and they can be shown.
+    var isProjected: Bool { preferences.isForProjector && canShowLargeText }
 }

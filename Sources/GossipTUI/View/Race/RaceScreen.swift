@@ -26,7 +26,8 @@ struct RaceScreen {
     private static let statusColumns = 15
 
     private func plan(in area: Rect) -> RaceLayout? {
-        RaceLayout(of: race, in: area, hasSpreads: state.showsSpread)
+        let scoreRows = state.isProjected ? LargeText.rows : 0
+        return RaceLayout(of: race, in: area.droppingRows(scoreRows), hasSpreads: state.showsSpread)
     }
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
@@ -41,6 +42,10 @@ struct RaceScreen {
         }
         let commentary = RaceCommentary(race: race, own: state.snapshot)
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
+        if state.isProjected {
+            RaceStandings(race: race, state: state).largeScore(within: area.columns)
+                .drawCentered(on: &canvas, in: area, style: .title)
+        }
         for side in race.names.indices {
             drawFrame(side, commentary, on: &canvas, plan)
         }

@@ -44,6 +44,14 @@ struct RaceStandings {
         return sentences.abridgments + ["wins: \(score)."]
     }
 
+    /// Returns the wins of each cluster for a projector, with the names if they fit.
+    func largeScore(within columns: Int) -> LargeText {
+        let named = zip(race.names, winCounts).map { "\($0) \($1)" }.joined(separator: ", ")
+        let bare = winCounts.map { "\($0)" }.joined(separator: " : ")
+        return LargeText.lines(of: "wins: \(named)", columns: columns, atMost: 1)?.first
+            ?? LargeText("WINS \(bare)")
+    }
+
     private var wins: String {
         let winners = ranking.filter { winCounts[$0] > 0 }
         guard !winners.isEmpty else {

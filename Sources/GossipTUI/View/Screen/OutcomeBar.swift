@@ -19,9 +19,8 @@ struct OutcomeBar {
     /// Returns the rows that the bar takes; 0 if the run has no outcome.
     static func rows(for state: DashboardState) -> Int {
         guard state.hasOutcome, state.rows >= 10 else { return 0 }
-        let isForRoom = state.preferences.isForProjector && state.rows >= 36
-        let isLarge = state.columns >= 110 && (isForRoom || state.rows >= 50)
-        return isLarge && state.glyphs != .ascii ? largeRows : 1
+        let hasSpareRows = state.canShowLargeText && state.rows >= 50
+        return state.isProjected || hasSpareRows ? largeRows : 1
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {

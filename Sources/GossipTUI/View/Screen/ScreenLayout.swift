@@ -129,7 +129,7 @@ struct ScreenLayout: Hashable {
         case .race: content.filling = .clusters
         case .lesson(let mode):
             content.frame = .lesson(LessonLayout(state, mode.shown))
-            content.filling = mode.rivals.isEmpty ? .chapter(mode.shown.chapter.view) : .clusters
+            content.filling = mode.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }
