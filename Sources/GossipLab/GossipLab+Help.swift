@@ -1,5 +1,6 @@
 // The examples and the most common options of each command, which `--help` shows.
 
+import Engine
 import Formats
 
 extension GossipLab: DocumentedCommand {
@@ -158,7 +159,28 @@ extension AdviseCommand: DocumentedCommand {
             options: [
                 "goal", "under", "cost", "node-count", "latency", "latency-map", "rate", "protocol",
                 "runs", "format",
-            ], takesScenario: true)
+            ], takesScenario: true,
+            summaries: [
+                "protocol": "The protocol to tune, such as memberlist or infect-and-die.",
+                "gossip-interval":
+                    "The time between memberlist's packets of gossip, or between another "
+                    + "protocol's anti-entropy exchanges.",
+            ], defaults: defaults)
+    }
+
+    /// The options of the default cluster, and the settings that the search chooses.
+    private static var defaults: [String: String] {
+        var defaults = ["gossip-fanout": "the protocol's own"]
+        for name in ["batch-interval", "gossip-interval", "retransmit-mult"] {
+            defaults[name] = "chosen by the search"
+        }
+
+        let scenario = Question.defaultScenario
+        let words = scenario.usualSpelling(of: scenario.arguments)
+        for (option, value) in zip(words, words.dropFirst()) where option.hasPrefix("--") {
+            defaults[String(option.dropFirst(2))] = value
+        }
+        return defaults
     }
 }
 

@@ -36,6 +36,10 @@ struct MaelstromBroadcast: DocumentedCommand {
             --protocol, --topology or any other option of a protocol)
             """,
             "seed": "The seed of the node's random numbers. (default: random)",
+        ],
+        defaults: [
+            "gossip-interval": "1s in default-node, otherwise 5s",
+            "gossip-fanout": "1 in default-node, otherwise 5",
         ])
 
     static let configuration = CommandConfiguration(
@@ -49,7 +53,7 @@ struct MaelstromBroadcast: DocumentedCommand {
 
             Without options, the node runs the preset 'default-node': a hub collects all values and \
             sends them to the other nodes ten times a second, and anti-entropy takes them around \
-            cuts and dead nodes. The article's nodes are 'blog-heap' and 'blog-heap-batched'.
+            cuts and dead nodes. The article's designs are 'blog-heap' and 'blog-heap-batched'.
 
             To change one option of a preset, name the preset too. Otherwise '--topology' or any \
             option of a protocol selects the simulator's defaults: a flood without batches. A flood \
@@ -58,6 +62,9 @@ struct MaelstromBroadcast: DocumentedCommand {
             '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
             all nodes until then. Without '--seed', the seed is random, but a random topology is \
             the same for all nodes.
+
+            '--node-count' and the options for clients, the network and faults have no effect \
+            here, because Maelstrom provides those.
             """,
         version: Release.description)
 

@@ -204,10 +204,11 @@ KILL = ["--rate", "0", "--fault", "kill n24@10"]
 def test_a_report_says_when_faults_ended(command):
     write(NUMBERS)
     text = " ".join(run(*command.split(), *KILL).stdout.split())
-    assert "had ended by the time limit of 20 s" in text and "'--do end@30'" in text
+    assert "had ended by the time limit of 20 s" in text and "'--do end@30s'" in text
 
 
-@pytest.mark.parametrize("ending", [["--do", "end@30"], ["--recovery", "0s"]])
+@pytest.mark.parametrize("ending", [
+    ["--do", "end@30"], ["--do", "end@30s"], ["--recovery", "0s"]])
 def test_a_node_that_is_down_until_the_end_does_not_count(ending):
     write(NUMBERS)
     assert report("p.py", *KILL, *ending)["p.py"]["x.min"] == -23

@@ -46,9 +46,9 @@ import Testing
             ["## Scenario"]
             + HelpPage.scenarioSections.flatMap { ["### \($0.title)", Self.table($0.entries)] }
         let screens: [any FirstWordCommand.Type] = [
-            WatchRaceCommand.self, WatchTestCommand<TestOptions>.self,
+            WatchRaceCommand.self, WatchTestCommand<TestOptions>.self, WaveCommand.self,
         ]
-        var pages = [GossipTUI.page()]
+        var pages = [GossipTUI.page(), GossipLab.page()]
         pages += GossipLab.configuration.subcommands.filter { $0.configuration.shouldDisplay }.map {
             GossipLab.page(of: $0.configuration.commandName)
         }
@@ -64,10 +64,11 @@ import Testing
             }
             let shared =
                 page.takesScenario ? " It also takes the options of a [scenario](#scenario)." : ""
-            parts += [
-                "## \(page.name)", page.configuration.abstract + shared,
-                Self.table(sections.flatMap(\.entries)),
-            ]
+            parts += ["## \(page.name)", page.configuration.abstract + shared]
+
+            let commands = page.subcommands.entries.map { ["`\($0.label)`", $0.summary] }
+            if !commands.isEmpty { parts.append(Self.table(["subcommand", "purpose"], commands)) }
+            parts.append(Self.table(sections.flatMap(\.entries) + page.adaptedEntries))
         }
         try Self.check("options", parts)
     }

@@ -8,6 +8,13 @@ package enum BuiltInNames {
         unsafe String(cString: course_name($0))
     }
 
+    /// The subcommands that print these names, as the help lists them.
+    static let commands = [
+        HelpEntry(
+            label: "list [<kind>]", summary: "List topologies, protocols, presets or courses."),
+        HelpEntry(label: "help [<name>]", summary: "Describe a listed name, or a subcommand."),
+    ]
+
     /// Returns the list that `words` ask for, as `presets` and `list presets` do; nil if they ask
     /// for none.
     static func list(requestedBy words: [String]) -> String? {
@@ -34,15 +41,17 @@ package enum BuiltInNames {
         }.joined(separator: "\n")
     }
 
-    /// Returns a line on the protocol, preset or topology called `name`, and the commands that run
-    /// it; nil for any other word.
+    /// Returns a line on the protocol, preset, topology or course called `name`, and the commands
+    /// that run it; nil for any other word.
     static func description(of name: String) -> String? {
         let protocols = Setting.protocols.map {
             (name: $0.name, summary: "a protocol (\($0.summary))")
         }
         let summaries = protocols + NamedScenario.all.map { ($0.name, $0.summary) }
         let topology = "a topology, which 'gossip-lab topology \(name)' describes"
-        guard BareWord.names.contains(name) else { return nil }
+        guard BareWord.names.contains(name) else {
+            return courses.contains(name) ? "\(name): a course\n\n  gossip-tui lesson \(name)" : nil
+        }
 
         let summary = summaries.first { $0.name == name }?.summary ?? topology
         let uses = ["", "  gossip-tui \(name)", "  gossip-lab run \(name)"]

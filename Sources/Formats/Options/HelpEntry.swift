@@ -6,14 +6,25 @@ package struct HelpEntry: Sendable {
     /// All spellings, such as `--runs` and `--seeds`; empty unless it is an option.
     var names: [String] = []
     /// The usual spelling with its value: `--runs <n>`.
-    package let label: String
+    package private(set) var label: String
     package var summary: String
     /// Further paragraphs, which only the full help has.
     package var details = ""
     var isShown = true
+    /// An argument as the usage line shows it: `[<file> ...]`. Nil for an option.
+    var usage: String?
 
     /// The column at which the summary begins.
     private static let indent = 28
+
+    /// Adds the flag `other` to this entry if it is the inverse, as `--no-intro` is of `--intro`.
+    /// Returns true if it is.
+    mutating func absorb(inverse other: HelpEntry) -> Bool {
+        guard other.label == "--no-\(label.dropFirst(2))" else { return false }
+        names += other.names
+        label += ", \(other.label)"
+        return true
+    }
 
     /// Returns the entry in lines of at most 80 columns.
     func lines(hasDetails: Bool) -> [String] {
@@ -58,6 +69,10 @@ extension HelpEntry {
         self.init(
             names: names, label: (shown.joined(separator: ", ") + value).trimmed, summary: summary,
             details: json.text(at: "discussion"), isShown: json.value(at: "shouldDisplay") == true)
+
+        guard names.isEmpty else { return }
+        let words = json.value(at: "isRepeating") == true ? "\(label) ..." : label
+        usage = json.value(at: "isOptional") == true ? "[\(words)]" : words
     }
 }
 

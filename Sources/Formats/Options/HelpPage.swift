@@ -10,8 +10,10 @@ package struct ShortHelp: Sendable {
     let options: [String]?
     /// True if the command takes the options of a scenario.
     let takesScenario: Bool
-    /// The summaries of scenario options whose meaning or default differs here, by name.
+    /// The summaries of shared options whose meaning differs here, by name.
     let summaries: [String: String]
+    /// The defaults of shared options that differ here, by name.
+    let defaults: [String: String]
 
     /// The most common options of a scenario.
     package static let scenarioOptions = [
@@ -21,12 +23,13 @@ package struct ShortHelp: Sendable {
 
     package init(
         _ examples: [String], options: [String]? = nil, takesScenario: Bool = false,
-        summaries: [String: String] = [:]
+        summaries: [String: String] = [:], defaults: [String: String] = [:]
     ) {
         self.examples = examples
         self.options = options
         self.takesScenario = takesScenario
         self.summaries = summaries
+        self.defaults = defaults
     }
 }
 
@@ -66,9 +69,13 @@ package struct HelpPage {
             if !own.contains(where: { $0.title == title }) {
                 own.insert((title, []), at: entry.names.isEmpty ? 0 : own.count)
             }
-            if let index = own.firstIndex(where: { $0.title == title }) {
-                own[index].entries.append(entry)
+            guard let index = own.firstIndex(where: { $0.title == title }) else { continue }
+            if let last = own[index].entries.indices.last,
+                own[index].entries[last].absorb(inverse: entry)
+            {
+                continue
             }
+            own[index].entries.append(entry)
         }
     }
 
@@ -99,7 +106,7 @@ package struct HelpPage {
         let more =
             configuration.discussion.isEmpty
             ? "'\(name) <subcommand> --help' introduces each subcommand."
-            : "'\(name) --help-all' \(options == nil ? "has the details" : "has the details, and lists all options by subject")."
+            : "'\(name) --help-all' explains more\(options == nil ? "" : ", and lists all options")."
         return text(sections, hasDetails: false) + "\n\n" + more.helpLines().joined(separator: "\n")
     }
 
@@ -109,25 +116,33 @@ package struct HelpPage {
             hasDetails: true)
     }
 
-    /// Returns `entry` with the command's own summary, if it has one.
+    /// The options that this command shares with others, but with its own meaning or default.
+    package var adaptedEntries: [HelpEntry] {
+        entries.filter { $0.isShown && adapted($0).summary != $0.summary }.map(adapted)
+    }
+
+    /// Returns `entry` with the command's own summary and default.
     private func adapted(_ entry: HelpEntry) -> HelpEntry {
+        guard let name = entry.names.first.map({ String($0.dropFirst(2)) }) else { return entry }
+
         var adapted = entry
-        if let name = entry.names.first, let summary = short.summaries[String(name.dropFirst(2))] {
-            adapted.summary = summary
+        adapted.summary = short.summaries[name] ?? entry.summary
+        if let value = short.defaults[name] {
+            adapted.summary.replace(/\ \(default: [^)]*\)/, with: "")
+            adapted.summary += " (default: \(value))"
         }
         return adapted
     }
 
-    private var subcommands: Section {
+    /// The subcommands, including those that `runAndExit` answers itself.
+    package var subcommands: Section {
         let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
-        return (
-            "Subcommands",
-            shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
-        )
+        let entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
+        return ("Subcommands", entries.isEmpty ? [] : entries + BuiltInNames.commands)
     }
 
     private func text(_ sections: [Section], hasDetails: Bool) -> String {
-        let arguments = entries.filter { $0.names.isEmpty && $0.isShown }.map(\.label)
+        let arguments = entries.filter(\.isShown).compactMap(\.usage)
         let usage =
             configuration.usage ?? ([name] + arguments + ["[<options>]"]).joined(separator: " ")
         var parts: [[String]] = [

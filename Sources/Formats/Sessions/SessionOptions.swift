@@ -21,8 +21,8 @@ package struct SessionOptions: ParsableArguments {
         help: ArgumentHelp(
             "Commands with their times, as the dashboard prints them when it ends.",
             discussion: """
-                For example 'heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@20': any command that changes \
-                the running cluster, with the time in seconds. The options of the scenario then \
+                For example 'heap@2s cut n0-n9|n10-n24@5.1s heal@8s end@20s': any command that \
+                changes the running cluster, with its time. The options of the scenario then \
                 change the dashboard's cluster, whose clients never stop. Quotes protect | and > from \
                 the shell. A first word such as version=0.9.0 selects the models of that version.
                 """,

@@ -8,7 +8,8 @@ import Search
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",
-        abstract: "Find the cheapest settings with which a cluster meets your goals.",
+        abstract:
+            "Find the cheapest settings with which memberlist, or another protocol, meets your goals.",
         usage: "gossip-lab advise --goal <goal> … [<options>] [<scenario options>]",
         discussion: """
             \(GoalText.help)
@@ -81,7 +82,9 @@ struct AdviseCommand: ParsableCommand {
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp(
-            "Options of a scenario, as in 'gossip-lab run --help'.", valueName: "scenario options"))
+            "Your cluster, as for 'gossip-lab run'. The defaults are those of the preset "
+                + "memberlist-lan. With --protocol, --topology or --gossip-mode, they are those of "
+                + "'run' instead.", valueName: "scenario options"))
     var arguments: [String] = []
 
     /// The question; nil before validation. It is kept because a pipe can be read only once.

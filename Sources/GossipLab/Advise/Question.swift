@@ -29,6 +29,9 @@ struct Question {
     /// The minimum number of values per run for a meaningful quantile.
     private static let valueCount = 200.0
 
+    /// The cluster that the user's options change, unless they choose a protocol.
+    static let defaultScenario = NamedScenario.named("memberlist-lan") ?? Scenario()
+
     /// The options that choose a protocol. Without any of them, the question is about memberlist.
     private static let protocolOptions = [
         "preset", "protocol", "dissemination", "gossip-mode", "topology",
@@ -47,7 +50,7 @@ struct Question {
         let axes = try SweepAxis.axes(of: arguments)
         let given = try Self.settings(axes.filter { $0.choices.count == 1 }.flatMap(\.choices))
         let isChosen = axes.contains { Self.protocolOptions.contains($0.name) }
-        var base = isChosen ? Scenario() : NamedScenario.named("memberlist-lan") ?? Scenario()
+        var base = isChosen ? Scenario() : Self.defaultScenario
         let rate = try given.scenario(base: base).workload.valueRate
         if rate > 0 && !isAboutFailureDetection {
             let seconds = min(200, max(20, (Self.valueCount / rate).rounded(.up)))

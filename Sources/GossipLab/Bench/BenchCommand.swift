@@ -9,7 +9,6 @@ struct BenchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
         abstract: "Measure how fast the engine is on this machine.",
-        usage: "gossip-lab bench <options>",
         discussion: """
             Floods grids and random regular graphs with a new value every 10 ms, in an ideal \
             network with a latency of 100 ms and all metrics on; building the cluster is not \

@@ -35,7 +35,9 @@ struct ReportCommand: ParsableCommand {
     }
 
     @Argument(
-        help: ArgumentHelp("NDJSON files of runs; - is standard input.", valueName: "file"))
+        help: ArgumentHelp(
+            "NDJSON files of runs, or the folder of a test; - is standard input.", valueName: "file"
+        ))
     var files: [String]
 
     @Option(help: ArgumentHelp("Draw the chart into this file.", valueName: "file"))

@@ -56,7 +56,7 @@ extension Fact {
             scenario.recovery == .zero
             ? "nodes that were down until then do not count"
             : "the recorded numbers and marks were read at \(end) s"
-        let option = "'--do end@\(end)'".unbroken
+        let option = "'--do end@\(end)s'".unbroken
         self.init(
             "caution",
             "all faults had ended by the time limit of \(limit.inSeconds.plain) s, and \(reading): "

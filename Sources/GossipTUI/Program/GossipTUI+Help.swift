@@ -10,7 +10,11 @@ extension GossipTUI: DocumentedCommand {
                 "gossip-tui heap",
                 "gossip-tui plumtree --node-count 49 --loss 5%",
                 "gossip-tui race grid heap",
-            ], options: ShortHelp.scenarioOptions + ["challenge", "intro"], takesScenario: true)
+            ], options: ShortHelp.scenarioOptions + ["challenge"], takesScenario: true,
+            defaults: [
+                "rate": "one value at a time", "rest": "250ms; none with --rate or a preset",
+                "time-limit": "none",
+            ])
     }
 }
 
@@ -19,7 +23,7 @@ extension WaveCommand: DocumentedCommand {
         ShortHelp(
             [
                 "gossip-tui wave"
-            ], options: ["speed", "theme", "print"])
+            ], options: ["speed", "theme", "print"], defaults: ["speed": "1"])
     }
 }
 
@@ -30,7 +34,13 @@ extension WatchRaceCommand: DocumentedCommand {
                 "gossip-tui race grid heap",
                 "gossip-tui race push pull push-pull --node-count 100",
                 "gossip-tui race grid '--topology tree4 --batch-interval 50ms'",
-            ], options: ShortHelp.scenarioOptions + ["speed", "projector"], takesScenario: true)
+            ], options: ShortHelp.scenarioOptions + ["speed", "projector"], takesScenario: true,
+            summaries: [
+                "projector": "Show the score in large letters, in \(ScreenOptions.projectorNeeds).",
+                "view": "The view to open with: map, spread or statistics. (default: map)",
+                "rate":
+                    "Client operations per second, for the statistics that P shows. (default: 100)",
+            ], defaults: ["speed": "slow motion at first, then faster"])
     }
 }
 
@@ -41,7 +51,16 @@ extension LessonCommand: DocumentedCommand {
                 "gossip-tui lesson",
                 "gossip-tui lesson article",
                 "gossip-tui lesson lesson.md",
-            ], options: ["speed", "projector", "theme", "print"])
+            ], options: ["auto", "speed", "projector", "theme", "print"],
+            summaries: [
+                "projector": """
+                Show each chapter's title and answer in large letters, in \
+                \(ScreenOptions.projectorNeeds). Page Down and Page Up, which many remotes send, \
+                then move by one frame.
+                """,
+                "view":
+                    "With 'spread', chapters open on the broadcast tree instead of their own view.",
+            ], defaults: ["speed": "set by each chapter", "at": "the question, or else the end"])
     }
 }
 
@@ -55,6 +74,6 @@ extension WatchTestCommand: DocumentedCommand {
             options: [
                 "challenge", "bin", "protocol", "build", "workload", "node-count", "time-limit",
                 "rate", "latency", "nemesis", "stop-at-mistake",
-            ])
+            ], defaults: ["speed": "1"])
     }
 }

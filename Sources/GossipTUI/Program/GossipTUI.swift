@@ -42,7 +42,7 @@ struct GossipTUI: ParsableCommand {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Begin with a 14 s introduction to gossip, which any key skips. (default: off)")
+        help: "Whether to begin with a 14 s introduction to gossip. (default: no)")
     var intro: Bool?
 
     @OptionGroup(title: "Output without a terminal")

@@ -22,8 +22,8 @@ struct LessonCommand: FirstWordCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "A course, a file, or a chapter by name or number. (default: basics)",
-            discussion: "The courses are \(Course.all.map(\.name).joined(separator: ", "))."),
+            "A course, a Markdown file, or a chapter by name or number. The courses are "
+                + "\(Course.all.map(\.name).joined(separator: ", ")). (default: basics)"),
         completion: .list(Lesson.completions))
     var lesson: String?
 

@@ -10,7 +10,6 @@ struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
         CommandConfiguration(
             commandName: name,
             abstract: "Watch your own node while it is tested.",
-            usage: "gossip-tui test --challenge <name> --bin <file> [<options>] [<argument> ...]",
             discussion: """
                 The node may be in any language, and is checked as Maelstrom would. Takes the options of \
                 'gossip-lab test', which are those of './maelstrom test'. The keys that \
