@@ -56,3 +56,15 @@ def test_it_says_how_to_get_a_faster_program_when_the_user_waits(start_in_termin
         QUICK, "--batch-interval", "1us", "--speed", "1000", columns=160,
         environment={"GOSSIP_TUI_COMMAND": "scripts/run"})
     session.wait_for("this build is not optimized: 'scripts/run --optimized' is much faster")
+
+
+def test_a_chapter_that_is_slow_to_open_keeps_its_numbers(start_in_terminal):
+    session = start_in_terminal(QUICK, "lesson", "article", "6", "--speed", "100")
+    session.wait_for("→ question")
+    session.press("nn")
+    session.wait_for("7 of 7")
+    session.wait_for("→ question")
+    assert "interrupted" not in session.text
+
+    session.press("\x1b[D")
+    session.wait_for("stable median 456 ms")

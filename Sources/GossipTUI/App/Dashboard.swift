@@ -163,8 +163,10 @@ struct Dashboard: ~Copyable {
     /// if a key quits the program.
     private mutating func applyPendingKeys() -> Bool {
         defer { pendingKeys = [] }
-        for key in pendingKeys {
-            if state.leavesChapter(by: key) { model.interrupt() }
+        // The model has the first keys already, and may be running the chapter that they open.
+        let givenCount = pendingKeys.count - input.keys.count
+        for (index, key) in pendingKeys.enumerated() {
+            if index >= givenCount, state.leavesChapter(by: key) { model.interrupt() }
             if state.preview(key) { return true }
         }
         return false

@@ -38,6 +38,7 @@ extension DashboardModel {
         do {
             try run(&shown, from: attempt)
         } catch {
+            shown.isInterrupted = error is Interruption.Abandoned
             shown.mistake = Self.words(for: error, in: shown.lesson.name)
         }
         begin(shown)

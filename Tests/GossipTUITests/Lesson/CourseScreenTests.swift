@@ -95,6 +95,8 @@ import Testing
             ("uplink", "15 copies, 15 useless"), ("mesh", "8 copies"),
             ("mesh-or-flood", "flood: 141 MB sent"), ("lazy-gossip", "n2→n1 IWANT"),
             ("too-late", " ms late"),
+            // Of the 376 copies of a value, 24 are useful: 352 / 25.
+            ("mesh-or-flood", "14.08 duplicates per node"),
         ])
     func `The course on GossipSub shows what it explains`(name: String, phrase: String) throws {
         let (course, index) = try Lesson.find("gossipsub", chapter: name)

@@ -19,10 +19,10 @@ extension LessonMode {
         case .enter where shown.attempts != nil:
             return shown.attempts?.current.isSolved == true ? next : nil
         case " " where !stage.isStill: return .time(.togglePause)
-        case .right, .enter, " ": return forward
+        case .right, .enter, " ": return .lesson(.forward)
         case .left: return backward
         // Many remotes for presenters send these keys instead of arrows.
-        case .pageDown where state.preferences.isForProjector: return forward
+        case .pageDown where state.preferences.isForProjector: return .lesson(.forward)
         case .pageUp where state.preferences.isForProjector: return backward
         case .backspace, .pageUp, "p": return .lesson(.chapter(shown.previousIndex ?? 0))
         case .pageDown, "n": return next
@@ -49,11 +49,6 @@ extension LessonMode {
             let usual = KeyMap.action(for: key, in: state.keys.watching)
             return usual == .view(.toggleSpread) ? usual : nil
         }
-    }
-
-    /// The action that goes on to the next frame, or past a puzzle.
-    private var forward: Action? {
-        shown.puzzle == nil ? .lesson(.forward) : shown.step.next.map { .lesson(.step($0)) }
     }
 
     /// The action that goes back by one frame; nil at the start of the lesson.
@@ -130,12 +125,12 @@ extension LessonMode {
             selection.step.map { .step(lesson.steps[$0]) } ?? .open(lesson, chapter: nil))
     }
 
-    /// Returns true if `action` leaves the chapter on the screen, or starts it again.
+    /// Returns true if `action` leaves the chapter on the screen, or starts it again. The arrows do
+    /// not count, because they may move within a chapter that is still being opened.
     static func leavesChapter(_ action: Action) -> Bool {
         if case .lesson(.chapter) = action { return true }
         if case .lesson(.open) = action { return true }
         if case .lesson(.step) = action { return true }
-        if case .lesson(.returnTo) = action { return true }
         return action == .run(.back)
     }
 }

@@ -41,6 +41,7 @@ struct LessonMode: ModeBehavior, Hashable {
             state.open(shown.viewWithoutSpread)
             return .handled(nil)
         case .selection(.move), .cluster(.toggleLink):
+            // These actions keep their usual effects. The lesson only notes the keyboard's use.
             var next = self
             next.shown.hasSelectedByKey = true
             state.mode = .lesson(next)
@@ -80,6 +81,7 @@ struct LessonMode: ModeBehavior, Hashable {
         case .answer(let choice): next.shown.answer(choice)
         case .toggleMore: next.shown.showsMore.toggle()
         case .toggleHelp: next.shown.showsHelp.toggle()
+        case .forward where shown.puzzle != nil: return shown.step.next.map { .openLesson($0) }
         case .forward:
             next.shown.hasReadIntroduction = true
             switch shown.stage(at: state.now) {

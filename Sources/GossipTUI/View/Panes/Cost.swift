@@ -60,9 +60,11 @@ struct Cost {
 
 extension ClusterSnapshot {
     /// The redundant copies per node and value: `4.87 duplicates per node`.
-    var duplicatesText: StyledText {
-        let metric = Metric.duplicatesPerNode
-        guard let count = self[.settledDuplicates] else { return .label("\(metric.title): –") }
+    var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
+
+    /// Returns the same text for the copies that `metric` counts.
+    func duplicatesText(by metric: Metric) -> StyledText {
+        guard let count = self[metric] else { return .label("\(metric.title): –") }
         return .metric(count.withTwoDecimals) + .label(" \(metric.title)")
     }
 }
