@@ -161,7 +161,9 @@ extension AdviseCommand: DocumentedCommand {
                 "runs", "format",
             ], takesScenario: true,
             summaries: [
-                "protocol": "The protocol to tune, such as memberlist or infect-and-die.",
+                "protocol":
+                    "Another protocol to tune, such as infect-and-die. Any name here also selects "
+                    + "the defaults of 'run', such as 100 ms.",
                 "gossip-interval":
                     "The time between memberlist's packets of gossip, or between another "
                     + "protocol's anti-entropy exchanges.",

@@ -35,6 +35,10 @@ struct MaelstromBroadcast: DocumentedCommand {
             The anti-entropy mode, such as push or vectors. (default: vectors; none with \
             --protocol, --topology or any other option of a protocol)
             """,
+            "challenge": """
+            Selects the plain flood with which the simulator runs a challenge. To pass the \
+            challenges, leave it out.
+            """,
             "seed": "The seed of the node's random numbers. (default: random)",
         ],
         defaults: [

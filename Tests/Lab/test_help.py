@@ -27,15 +27,16 @@ def test_the_defaults_of_advise_are_those_of_its_runs():
 
 @pytest.mark.parametrize(("program", "line", "words"), [
     (LABORATORY, "--help", "list [<kind>]"),
+    (LABORATORY, "list --help", "USAGE: gossip-lab list [<kind>]"),
     (DASHBOARD, "--help", "help [<name>]"),
     (DASHBOARD, "--help-all", "--intro, --no-intro"),
     (DASHBOARD, "help article", "gossip-tui lesson article"),
-    (DASHBOARD, "lesson --help", "lesson [<lesson>] [<chapter>] [<options>]"),
+    (DASHBOARD, "lesson --help", "lesson [<options>] [<lesson>] [<chapter>]"),
     (DASHBOARD, "lesson --help", "The courses are basics, article"),
     (DASHBOARD, "lesson --help", "--auto"),
     (DASHBOARD, "lesson --help", "The playback speed. (default: set by each chapter)"),
-    (LABORATORY, "test --help", "test [<argument> ...] [<options>]"),
-    (LABORATORY, "report --help", "report <file> ... [<options>]"),
+    (LABORATORY, "test --help", "test [<options>] [<argument> ...]"),
+    (LABORATORY, "report --help", "report [<options>] <file> ..."),
 ])
 def test_a_page_describes_its_command(program, line, words):
     assert words in page(program, line)

@@ -9,10 +9,11 @@ package enum BuiltInNames {
     }
 
     /// The subcommands that print these names, as the help lists them.
-    static let commands = [
-        HelpEntry(
+    static let commands: KeyValuePairs<String, HelpEntry> = [
+        "list": HelpEntry(
             label: "list [<kind>]", summary: "List topologies, protocols, presets or courses."),
-        HelpEntry(label: "help [<name>]", summary: "Describe a listed name, or a subcommand."),
+        "help": HelpEntry(
+            label: "help [<name>]", summary: "Describe a listed name, or a subcommand."),
     ]
 
     /// Returns the list that `words` ask for, as `presets` and `list presets` do; nil if they ask

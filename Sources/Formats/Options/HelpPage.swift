@@ -138,13 +138,13 @@ package struct HelpPage {
     package var subcommands: Section {
         let shown = configuration.subcommands.map { $0.configuration }.filter(\.shouldDisplay)
         let entries = shown.map { HelpEntry(label: $0.commandName ?? "", summary: $0.abstract) }
-        return ("Subcommands", entries.isEmpty ? [] : entries + BuiltInNames.commands)
+        return ("Subcommands", entries.isEmpty ? [] : entries + BuiltInNames.commands.map(\.value))
     }
 
     private func text(_ sections: [Section], hasDetails: Bool) -> String {
         let arguments = entries.filter(\.isShown).compactMap(\.usage)
         let usage =
-            configuration.usage ?? ([name] + arguments + ["[<options>]"]).joined(separator: " ")
+            configuration.usage ?? ([name, "[<options>]"] + arguments).joined(separator: " ")
         var parts: [[String]] = [
             configuration.abstract.helpLines(),
             short.examples.isEmpty ? [] : ["EXAMPLES:"] + short.examples.map { "  " + $0 },

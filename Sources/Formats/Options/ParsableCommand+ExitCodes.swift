@@ -59,6 +59,12 @@ extension ParsableCommand {
         else { return nil }
         let subject = words.dropFirst(isCommand ? 1 : 0).first { !$0.hasPrefix("-") }
         if isCommand, !isFull, let text = subject.flatMap(BuiltInNames.description) { return text }
+        if !commandNames.isEmpty,
+            let entry = BuiltInNames.commands.first(where: { $0.key == subject })?.value
+        {
+            return "\(entry.summary)\n\nUSAGE: \(program) \(entry.label)"
+        }
+
         let page = page(of: subject)
         return isFull ? page.fullText : page.shortText
     }

@@ -12,7 +12,7 @@ extension GossipTUI: DocumentedCommand {
                 "gossip-tui race grid heap",
             ], options: ShortHelp.scenarioOptions + ["challenge"], takesScenario: true,
             defaults: [
-                "rate": "one value at a time", "rest": "250ms; none with --rate or a preset",
+                "rate": "one value at a time", "rest": "250ms; none with --rate",
                 "time-limit": "none",
             ])
     }
@@ -23,7 +23,9 @@ extension WaveCommand: DocumentedCommand {
         ShortHelp(
             [
                 "gossip-tui wave"
-            ], options: ["speed", "theme", "print"], defaults: ["speed": "1"])
+            ], options: ["speed", "theme", "print"],
+            summaries: ["projector": "Prefer large figures in the statistics."],
+            defaults: ["speed": "1", "at": "5s"])
     }
 }
 
@@ -40,7 +42,7 @@ extension WatchRaceCommand: DocumentedCommand {
                 "view": "The view to open with: map, spread or statistics. (default: map)",
                 "rate":
                     "Client operations per second, for the statistics that P shows. (default: 100)",
-            ], defaults: ["speed": "slow motion at first, then faster"])
+            ], defaults: ["speed": "slow motion at first, then faster", "at": "5s"])
     }
 }
 

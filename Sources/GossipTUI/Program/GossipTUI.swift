@@ -16,7 +16,8 @@ struct GossipTUI: ParsableCommand {
         abstract: "Watch values spread through a gossiping cluster. Press ? for the keys.",
         usage: "gossip-tui [<name> ... | <subcommand>] [<options>]",
         discussion: """
-            Without options, it opens on a grid of 25 nodes to experiment with.
+            Without options, it opens on a grid of 25 nodes to experiment with. A preset or a \
+            challenge replaces the defaults below with its own.
             """,
         version: Release.description,
         subcommands: LeadingCommands.subcommands)

@@ -25,8 +25,7 @@ struct PrintOptions: ParsableArguments {
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
-            "With --print: the simulated time to show. (default: 5s, the end of a session, "
-                + "or the question of a chapter)",
+            "With --print: the simulated time to show. (default: 5s, or the end of a session)",
             valueName: "moment"),
         transform: { try Instant(text: $0).sinceStart })
     var at: TimeSpan?

@@ -34,8 +34,8 @@ struct ScreenOptions: ParsableArguments {
     @Option(
         parsing: .unconditional,
         help: ArgumentHelp(
-            "The playback speed. (default: 0.25; 1 with a preset or a stored run; slow motion "
-                + "while a value of --value-interval spreads)",
+            "The playback speed. (default: 0.25; 1 with a preset, a challenge or a stored run; "
+                + "slow motion while a value of --value-interval spreads)",
             valueName: "multiple"),
         transform: Speed.init(text:))
     var speed: Speed?
