@@ -24,6 +24,7 @@ extension LessonMode {
     private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
         let (stage, chapter) = (shown.stage(at: state.now), shown.chapter)
         let isAnswered = stage == .answered
+        let pauseWord = state.playback == .paused ? "resume" : "pause"
         let forward: String =
             switch stage {
             case .watching, .asking, .answering: "continue"
@@ -34,7 +35,7 @@ extension LessonMode {
             stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
             isAnswered && shown.step.next == nil ? nil : (.right, "→", forward),
             backward == nil ? nil : (.left, "←", "back"),
-            stage.isStill ? nil : (" ", "space", state.playback == .paused ? "resume" : "pause"),
+            stage.isStill ? nil : (" ", "space", pauseWord),
             isAnswered && !chapter.more.isEmpty
                 ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
             stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
@@ -63,7 +64,9 @@ extension LessonMode {
         let more: String? =
             shown.hasBestScore && shown.proof != nil
             ? "proof" : shown.chapter.more.isEmpty ? nil : "hint"
-        let (previous, next): (Key, Key) = shown.selectsWithArrows ? ("p", "n") : (.left, .right)
+        let previous: Key = shown.selectsWithArrows ? "p" : .left
+        let next: Key = shown.selectsWithArrows ? "n" : .right
+        let nextWord = isSolved ? "next" : "skip"
         let selectsNodes =
             puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
         return [
@@ -74,7 +77,7 @@ extension LessonMode {
             entry(
                 .cluster(.killOrRestart), "or click: crash", if: puzzle.changes.contains(.crashes)),
             entry(.menu(.open), "settings", if: !state.parameters.isEmpty),
-            shown.isLast ? nil : (next, next.label, isSolved ? "next" : "skip"),
+            shown.isLast ? nil : (next, next.label, nextWord),
             isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
             more.map { ("m", "m", shown.showsMore ? "back" : $0) },
             selectsNodes && !shown.selectsWithArrows ? (nil, "↑ ↓", "select") : nil,
