@@ -4,59 +4,79 @@
 /// "Detection of mutual inconsistency in distributed systems", 1983, use a single counter per
 /// origin. Ranges also allow for losses, and for a node that restarts at a higher number.
 struct VersionVector: Hashable, Sendable {
-    /// `runs[i]` are the numbers of node i: ascending, with gaps between the runs. Nodes after the
-    /// last one known are left out.
-    private var runs: [[Range<Int>]] = []
+    /// Consecutive sequence numbers of one origin.
+    private struct Run: Hashable, Sendable {
+        let origin: NodeID
+        var numbers: Range<Int>
 
-    /// The approximate size in memory. O(nodes).
-    var estimatedBytes: Int { runs.reduce(runs.bufferBytes) { $0 + $1.bufferBytes } }
+        /// Returns true if the whole run comes before this number of `origin`.
+        func precedes(_ number: Int, of origin: NodeID) -> Bool {
+            self.origin == origin ? numbers.upperBound <= number : self.origin < origin
+        }
+    }
+
+    /// The runs, sorted by origin and number, with gaps between them. Every exchange copies a
+    /// vector, so an array for each origin would cost an allocation per node and message.
+    private var runs: [Run] = []
+
+    /// The approximate size in memory.
+    var estimatedBytes: Int { runs.bufferBytes }
 
     /// Adds the broadcast of `origin` with this number, 0 or more. Returns false if it was known.
     ///
-    /// O(1) for the next number of a node, otherwise O(its runs).
+    /// O(log runs) for the next number of a node, otherwise O(runs).
     mutating func insert(_ number: Int, of origin: NodeID) -> Bool {
-        while runs.count <= origin.index { runs.append([]) }
-        let index = runs[origin.index].lastIndex { $0.lowerBound <= number }
-        let run = index.map { runs[origin.index][$0] } ?? 0..<0
-        if run.contains(number) { return false }
-        let next = index.map { $0 + 1 } ?? 0
-        let following = next < runs[origin.index].count ? runs[origin.index][next] : 0..<0
-        switch (index != nil && run.upperBound == number, following.lowerBound == number + 1) {
-        case (true, true):
-            runs[origin.index].replaceSubrange(
-                (next - 1)...next, with: [run.lowerBound..<following.upperBound])
-        case (true, false): runs[origin.index][next - 1] = run.lowerBound..<(number + 1)
-        case (false, true): runs[origin.index][next] = number..<following.upperBound
-        case (false, false): runs[origin.index].insert(number..<(number + 1), at: next)
+        let index = index(of: number, of: origin)
+        let following = numbers(at: index, of: origin)
+        if following?.contains(number) == true { return false }
+
+        var end = number + 1
+        if let following, following.lowerBound == end {
+            end = following.upperBound
+            runs.remove(at: index)
+        }
+
+        if let preceding = numbers(at: index - 1, of: origin), preceding.upperBound == number {
+            runs[index - 1].numbers = preceding.lowerBound..<end
+        } else {
+            runs.insert(Run(origin: origin, numbers: number..<end), at: index)
         }
         return true
     }
 
-    /// Returns true if the broadcast of `entry` is known. O(runs of its origin).
+    /// Returns true if the broadcast of `entry` is known. O(log runs).
     func contains(_ entry: SequencedValue) -> Bool {
-        let index = entry.origin.index
-        return index < runs.count && runs[index].contains { $0.contains(entry.number) }
+        let index = index(of: entry.number, of: entry.origin)
+        return numbers(at: index, of: entry.origin)?.contains(entry.number) ?? false
+    }
+
+    /// Returns the index of the run that contains a number, or else of the run after it.
+    private func index(of number: Int, of origin: NodeID) -> Int {
+        runs.indices.partitioningIndex { !runs[$0].precedes(number, of: origin) }
+    }
+
+    /// Returns the numbers of the run at `index`; nil unless that is a run of `origin`.
+    private func numbers(at index: Int, of origin: NodeID) -> Range<Int>? {
+        runs.indices.contains(index) && runs[index].origin == origin ? runs[index].numbers : nil
     }
 
     /// Returns the broadcasts that are in this vector but not in `other`, by node and in ascending
     /// order. O(runs of both).
     func subtracting(_ other: VersionVector) -> [(origin: NodeID, numbers: Range<Int>)] {
         var difference: [(origin: NodeID, numbers: Range<Int>)] = []
-        for (index, own) in runs.enumerated() {
-            var rest = (index < other.runs.count ? other.runs[index] : [])[...]
-            for run in own {
-                var start = run.lowerBound
-                while let known = rest.first, known.lowerBound < run.upperBound {
-                    if known.lowerBound > start {
-                        difference.append((NodeID(index), start..<known.lowerBound))
-                    }
-                    start = max(start, known.upperBound)
-                    if known.upperBound > run.upperBound { break }
-                    rest.removeFirst()
+        var index = 0
+        for run in runs {
+            var start = run.numbers.lowerBound
+            while start < run.numbers.upperBound {
+                while index < other.runs.count, other.runs[index].precedes(start, of: run.origin) {
+                    index += 1
                 }
-                if start < run.upperBound {
-                    difference.append((NodeID(index), start..<run.upperBound))
-                }
+
+                // The numbers are missing up to the next run of `other`.
+                let known = other.numbers(at: index, of: run.origin)
+                let end = min(known?.lowerBound ?? .max, run.numbers.upperBound)
+                if start < end { difference.append((run.origin, start..<end)) }
+                start = known?.upperBound ?? end
             }
         }
         return difference
@@ -76,25 +96,41 @@ struct VersionVector: Hashable, Sendable {
 /// the number of runs, and the start and length of each run.
 extension VersionVector {
     var numbers: [Int] {
-        runs.enumerated().flatMap { index, runs in
-            runs.isEmpty ? [] : [index, runs.count] + runs.flatMap { [$0.lowerBound, $0.count] }
+        var numbers: [Int] = []
+        numbers.reserveCapacity(4 * runs.count)
+        var origin: NodeID?
+        var indexOfCount = 0
+        for run in runs {
+            if run.origin != origin {
+                origin = run.origin
+                numbers.append(run.origin.index)
+                indexOfCount = numbers.count
+                numbers.append(0)
+            }
+            numbers[indexOfCount] += 1
+            numbers.append(run.numbers.lowerBound)
+            numbers.append(run.numbers.count)
         }
+        return numbers
     }
 
     /// Decodes a vector; nil if the numbers are malformed.
     init?(_ numbers: some Collection<Int>, nodeCount: Int) {
-        var rest = numbers[...]
-        while let index = rest.popFirst() {
-            guard (runs.count..<nodeCount).contains(index), let count = rest.popFirst(), count > 0
-            else { return nil }
-            runs += repeatElement([], count: index + 1 - runs.count)
+        runs.reserveCapacity(numbers.count / 4)
+        var rest = numbers.makeIterator()
+        while let index = rest.next() {
+            let previous = runs.last?.origin.index ?? -1
+            guard index > previous, index < nodeCount, let count = rest.next(), count > 0 else {
+                return nil
+            }
+
             var end = -1
             for _ in 0..<count {
-                guard let start = rest.popFirst(), let length = rest.popFirst(), start > end,
+                guard let start = rest.next(), let length = rest.next(), start > end,
                     length > 0, length <= Int.max - start
                 else { return nil }
                 end = start + length
-                runs[index].append(start..<end)
+                runs.append(Run(origin: NodeID(index), numbers: start..<end))
             }
         }
     }

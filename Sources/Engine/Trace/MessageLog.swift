@@ -230,12 +230,7 @@ private struct RecordPages: Sendable {
 
     /// Returns the number of the first record that is late, by binary search; `end` if none is.
     func firstIndex(where isLate: (MessageRecord) -> Bool) -> Int {
-        var (low, high) = (start, end)
-        while low < high {
-            let middle = low + (high - low) / 2
-            if isLate(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
+        (start..<end).partitioningIndex { isLate(self[$0]) }
     }
 
     func bytes(from number: Int) -> Int {

@@ -77,27 +77,14 @@ struct MemberList: Sendable {
     /// Returns the index of `node` in `changed`, or its insertion point, by binary search.
     private func index(of node: NodeID) -> Int {
         // The fuller the array is, the closer the index must be to the node's ID.
-        var low = max(0, node.index - (nodeCount - changed.count))
-        var high = min(node.index, changed.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if changed[middle].node.index < node.index { low = middle + 1 } else { high = middle }
-        }
-        return low
+        let low = max(0, node.index - (nodeCount - changed.count))
+        let high = min(node.index, changed.count)
+        return (low..<high).partitioningIndex { changed[$0].node.index >= node.index }
     }
 
     /// Returns the index of `node` in `suspicions`, or its insertion point, by binary search.
     private func indexOfSuspicion(of node: NodeID) -> Int {
-        var (low, high) = (0, suspicions.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if suspicions[middle].node.index < node.index {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low
+        suspicions.indices.partitioningIndex { suspicions[$0].node.index >= node.index }
     }
 
     /// The approximate size in memory; a suspicion has an array of sources.
