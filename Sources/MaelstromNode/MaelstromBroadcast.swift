@@ -127,7 +127,11 @@ struct MaelstromBroadcast: DocumentedCommand {
             )
         }
         let scenario = try scenario
-        for warning in options.given.ambiguities(in: [scenario]) {
+        var warnings = options.given.ambiguities(in: [scenario])
+        if options.given.contains("topology"), let remark = scenario.unusedTopologyRemark {
+            warnings.append("warning: \(remark)")
+        }
+        for warning in warnings {
             StandardError.writeLine("maelstrom-broadcast: \(warning)")
         }
         try Self.serve(Self.settings(of: scenario, given: options.given.contains), in: try folder)
@@ -154,9 +158,15 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     private var scenario: Scenario {
         get throws {
-            let base = hasProtocolOptions ? Scenario() : Self.standard
+            let base = hasProtocolOptions && !impliesHub ? Scenario() : Self.standard
             return try options.scenario(base: base, knowsNodeCount: false)
         }
+    }
+
+    /// True if the options ask for version vectors, which a flood lacks, and name no protocol.
+    private var impliesHub: Bool {
+        options.given.text(of: "gossip-mode") == AntiEntropyMode.vectorsName
+            && !["protocol", "dissemination", "preset"].contains(where: options.given.contains)
     }
 
     /// True if an option selects or changes the protocol or the topology.

@@ -106,6 +106,8 @@ def test_a_closed_output_ends_the_node_quietly():
     ("", "hub, batches every 100 ms, compare vectors with 1 peer every 1 s", False),
     ("default-node", "hub, batches every 100 ms, compare vectors with 1 peer every 1 s", False),
     ("default-node --batch-interval 1s", "hub, batches every 1 s, compare vectors with 1", False),
+    ("--gossip-mode vectors", "hub, batches every 100 ms, compare vectors with 1 peer", False),
+    ("direct --gossip-mode vectors", "direct", False),
     ("blog-heap", "flood, push to 5 peers every 5 s, over heap", False),
     ("ring acked-flood", "acked-flood, repair by retries, over ring", False),
     ("--protocol hub --batch-interval 200ms", "hub, batches every 200 ms", False),
@@ -118,6 +120,13 @@ def test_the_log_names_the_protocol_and_a_lack_of_repair(options, protocol, warn
         check=True).stderr
     assert log.startswith(f"maelstrom-broadcast: running {protocol}")
     assert ("warning: nothing repairs losses" in log) == warns
+
+
+@pytest.mark.parametrize("options", ["default-node --topology heap", "direct ring", "push grid"])
+def test_a_topology_without_effect_gets_a_warning(options):
+    ended = subprocess.run(
+        [NODE, *options.split()], input=b"", capture_output=True, timeout=PATIENCE, check=True)
+    assert b"warning: the topology has no effect" in ended.stderr
 
 
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs a device that is always full")

@@ -229,7 +229,7 @@ package struct AntiEntropyMode: Hashable, Sendable {
     /// The name on a command line.
     package var name: String { usesVectors ? Self.vectorsName : mode.rawValue }
 
-    static let vectorsName = "vectors"
+    package static let vectorsName = "vectors"
 }
 
 extension BroadcastProtocol {

@@ -52,6 +52,9 @@ package struct GivenSettings: Sendable {
         values[Setting.challenge.name].flatMap { BroadcastChallenge.named($0.text) }
     }
 
+    /// Returns the value of the setting called `name`, as it was typed; nil if it was not given.
+    package func text(of name: String) -> String? { values[name]?.text }
+
     /// The name of the preset that was given; nil if there is none.
     package var presetName: String? { values["preset"]?.text }
 
