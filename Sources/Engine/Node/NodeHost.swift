@@ -31,6 +31,9 @@ package protocol NodeHost {
     /// Persists a client's value if the node is durable. On failure, it replies to the client with
     /// an error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
+    /// Returns the sequence number of a value that the node stored before its latest restart; nil
+    /// for any other value. The number stays the same after later restarts.
+    mutating func sequenceNumber(ofStored value: ValueID) -> Int?
     /// Stores a value from another node or, if `source` is nil, from a client. Returns false if the
     /// node already held it.
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool
@@ -101,6 +104,8 @@ extension NodeHost {
     }
 
     package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
+
+    package mutating func sequenceNumber(ofStored value: ValueID) -> Int? { nil }
 
     package var membership: MembershipSettings { mutating get { MembershipSettings() } }
 

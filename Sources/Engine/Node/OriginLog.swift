@@ -34,10 +34,15 @@ struct OriginLog: Sendable {
     ///
     /// The first sequence number is the host's clock in microseconds. A restarted node therefore
     /// never reuses a number, unless it accepted over a million values per second.
-    mutating func write(_ value: ValueID, at id: NodeID, now: Instant) -> SequencedValue {
+    ///
+    /// A value from before a restart has a `storedNumber` instead. With a new number after each
+    /// restart, all nodes would keep one more entry for it each time.
+    mutating func write(
+        _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
+    ) -> SequencedValue {
         let number = nextNumber ?? Int(now.microseconds)
         nextNumber = number + 1
-        let entry = SequencedValue(origin: id, number: number, value: value)
+        let entry = SequencedValue(origin: id, number: storedNumber ?? number, value: value)
         _ = insert(entry)
         return entry
     }

@@ -35,7 +35,8 @@ struct DirectNode: DisseminationStrategy {
     }
 
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {
-        pending.append(log.write(value, at: id, now: host.now))
+        let storedNumber = host.sequenceNumber(ofStored: value)
+        pending.append(log.write(value, at: id, now: host.now, storedNumber: storedNumber))
     }
 
     mutating func flush(on host: inout some NodeHost) {

@@ -41,7 +41,7 @@ struct SimulatedCluster: Sendable {
     /// The approximate size of the nodes' protocol state and of the messages in flight, in bytes.
     var protocolBytes: Int {
         let kept = nodes.all.reduce(0) { $0 + $1.estimatedBytes }
-        let stored = simulation.stores.reduce(0) { $0 + $1.bufferBytes }
+        let stored = simulation.stores.reduce(0) { $0 + $1.estimatedBytes }
         let queued = simulation.inboxes.reduce(simulation.queue.estimatedBytes) {
             $0 + $1.estimatedBytes
         }

@@ -86,6 +86,7 @@ extension Simulation {
     private mutating func awaken(_ node: NodeID, of nodes: inout some ClusterNodes) {
         guard dormantNodes.contains(node) else { return }
         dormantNodes.remove(node)
+        if !stores.isEmpty { stores[node.index].recordRestart(at: now) }
         actingNode = node
         nodes.start(node, at: now, on: &self)
     }
@@ -122,7 +123,11 @@ package protocol PrintingRunner: ProtocolRunner {
 extension Simulation: NodeHost {
     var values: ValueSet { holdings.values(at: actingNode) }
 
-    var storedValues: [ValueID] { stores.isEmpty ? [] : stores[actingNode.index] }
+    var storedValues: [ValueID] { stores.isEmpty ? [] : stores[actingNode.index].values }
+
+    func sequenceNumber(ofStored value: ValueID) -> Int? {
+        stores.isEmpty ? nil : stores[actingNode.index].sequenceNumbers[value]
+    }
 
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         if !stores.isEmpty { stores[actingNode.index].append(value) }

@@ -68,7 +68,7 @@ struct Simulation: Sendable {
     var connectionHistory = ConnectionHistory()
     var timers: Timers
     /// The values of clients that each node has stored; empty if nodes are not durable.
-    var stores: [[ValueID]]
+    var stores: [SimulatedStore]
     var outages: Outages
     /// The nodes that have restarted and received nothing since. They stay idle, because under
     /// Maelstrom the other nodes may not be running yet.
@@ -145,8 +145,8 @@ struct Simulation: Sendable {
         delayRandom = RandomStream(seed: scenario.seed, purpose: .delay)
         holdings = Holdings(nodeCount: scenario.nodeCount)
         timers = Timers(nodeCount: scenario.nodeCount)
-        stores =
-            scenario.hasDurableNodes ? Array(repeating: [], count: scenario.nodeCount) : []
+        let storeCount = scenario.hasDurableNodes ? scenario.nodeCount : 0
+        stores = Array(repeating: SimulatedStore(), count: storeCount)
         outages = Outages(nodeCount: addressCount)
         clients = Clients(
             workload: scenario.workload, nodeCount: scenario.nodeCount,

@@ -31,7 +31,10 @@ public struct BroadcastService: Sendable {
         settings: NodeSettings, output: any ServiceOutput, storage: (any ServiceStorage)?
     ) {
         self.settings = settings
-        host = ServiceHost(output: output, storage: storage)
+        let valueStore = storage.map {
+            ValueStore($0, numbersValues: settings.broadcastProtocol.usesVectors)
+        }
+        host = ServiceHost(output: output, valueStore: valueStore)
     }
 
     /// The receiver of the node's lines. Lines may be buffered until `flush`.

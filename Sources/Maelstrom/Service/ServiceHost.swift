@@ -31,9 +31,9 @@ struct ServiceHost: Sendable {
     /// The values of clients that survive a crash; nil if the node is not durable.
     var valueStore: ValueStore?
 
-    init(output: any ServiceOutput, storage: (any ServiceStorage)?) {
+    init(output: any ServiceOutput, valueStore: ValueStore?) {
         self.output = output
-        valueStore = storage.map(ValueStore.init)
+        self.valueStore = valueStore
     }
 
     /// Returns the ID under which the node replies to `sender`, valid until the next request. If
@@ -58,6 +58,10 @@ struct ServiceHost: Sendable {
     /// Replies to `sender` unless it is nil. All lines of the node begin with `lineStart`.
     mutating func reply(_ reply: Reply, to sender: Packet.Sender?, after lineStart: [UInt8]) {
         guard failure == nil, let sender else { return }
+        // The article's program gossips with msg_id 0. Maelstrom's Go library takes a reply to 0
+        // for a request of an unknown type, and exits.
+        if case .gossipOK = reply, sender.messageID == 0 { return }
+
         lines += lineStart
         lines.append(json: sender.name)
         reply.writeRest(inReplyTo: sender.messageID, interner, into: &lines)
@@ -120,6 +124,8 @@ extension ServiceHost: NodeHost {
     var headStart: TimeSpan { .milliseconds(30) }
 
     var storedValues: [ValueID] { valueStore.map { Array($0.values) } ?? [] }
+
+    func sequenceNumber(ofStored value: ValueID) -> Int? { valueStore?.sequenceNumber(of: value) }
 
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
         do throws(ValueStore.Failure) {

@@ -1,7 +1,7 @@
 /// The format of the append-only log in which a durable node keeps the values of its clients.
 ///
 /// The first line is `firstLine`. Every other line is a value: the CRC-32 of its JSON text in eight
-/// hexadecimal digits, a space, and the text.
+/// hexadecimal digits, a space, and the text. Blank lines divide the values into segments.
 enum ValueFileFormat {
     static let firstLine = "values of maelstrom-broadcast, format 1"
 
@@ -24,11 +24,21 @@ enum ValueFileFormat {
 
     /// The values in a file, and the state needed to append to it.
     struct Contents {
-        var values: [JSONValue] = []
+        /// The values, by segment. The last segment is empty unless a value ends the file.
+        var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
         var length = 0
         /// The bytes that must come before the next line.
         var missing = Array("\(firstLine)\n".utf8)
+
+        /// Adds the value of a line or, if the line has none, begins a new segment.
+        fileprivate mutating func add(_ values: [JSONValue]) {
+            if values.isEmpty {
+                segments.append([])
+            } else {
+                segments[segments.count - 1] += values
+            }
+        }
     }
 
     /// Reads a file.
@@ -47,10 +57,10 @@ enum ValueFileFormat {
         var contents = Contents(length: end - rest.count, missing: [])
         for (index, line) in lines.enumerated() {
             guard let values = values(in: line) else { throw .wrong(line: index + 1) }
-            contents.values += values
+            contents.add(values)
         }
         if let values = values(in: rest) {
-            contents.values += values
+            if !rest.isEmpty { contents.add(values) }
             contents.length = end
             contents.missing = rest.isEmpty ? [] : [lineBreak]
         } else if !isStart(rest) {
@@ -59,7 +69,7 @@ enum ValueFileFormat {
         return contents
     }
 
-    private static let lineBreak = UInt8(ascii: "\n")
+    static let lineBreak = UInt8(ascii: "\n")
 
     /// Returns the value in a line without its line break; nil if the line is damaged.
     ///

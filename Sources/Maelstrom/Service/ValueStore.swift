@@ -1,4 +1,5 @@
 import Engine
+import Text
 
 /// The files of durable nodes, each of which keeps the values of one node's clients.
 public protocol ServiceStorage: Sendable {
@@ -22,11 +23,20 @@ public protocol ServiceStorage: Sendable {
 }
 
 /// The values that a durable node got from its clients, in memory and in a file.
+///
+/// Version vectors need sequence numbers for these values that stay the same across restarts. The
+/// file has none, so they are computed. The values between two restarts form a segment of the file,
+/// and their numbers count up from its hash. Line numbers would not do: after an edit, a number that
+/// the peers know would stand for another value, and they would never ask for that value.
 struct ValueStore: Sendable {
     private var storage: any ServiceStorage
+    /// True if the node's protocol needs sequence numbers.
+    private let numbersValues: Bool
+    /// The sequence numbers of the values from before the restart, indexed by value.
+    private var sequenceNumbers: [Int] = []
     private var path = ""
     private(set) var values = ValueSet()
-    /// The bytes that the file needs before the next value: its first line, or a line break.
+    /// The bytes that the file needs before the next value: its first line, or line breaks.
     private var missing: [UInt8] = []
     /// True if a value has not been synced to disk yet.
     private var isUncertain = false
@@ -36,12 +46,18 @@ struct ValueStore: Sendable {
         let description: String
     }
 
-    init(_ storage: any ServiceStorage) {
+    init(_ storage: any ServiceStorage, numbersValues: Bool) {
         self.storage = storage
+        self.numbersValues = numbersValues
+    }
+
+    /// Returns the sequence number of a value from before the restart; nil for any other value.
+    func sequenceNumber(of value: ValueID) -> Int? {
+        value.index < sequenceNumbers.count ? sequenceNumbers[value.index] : nil
     }
 
     /// Reads the values that `node` stored before a restart. Returns a warning if the last line was
-    /// truncated.
+    /// truncated. `interner` must be empty.
     mutating func open(
         for node: String, _ interner: inout MessageInterner
     ) throws(Failure) -> String? {
@@ -51,8 +67,14 @@ struct ValueStore: Sendable {
             let contents = try ValueFileFormat.read(file)
             let cut = file[contents.length...]
             if !cut.isEmpty { try storage.truncate(to: contents.length) }
-            for value in contents.values { _ = values.insert(interner.number(of: value)) }
+
+            for segment in contents.segments { load(segment, &interner) }
             missing = contents.missing
+            // New values must not change the hash of the last segment.
+            if numbersValues, contents.segments.last?.isEmpty == false {
+                missing.append(ValueFileFormat.lineBreak)
+            }
+
             // A killed process may have written the values without syncing them.
             isUncertain = contents.length > 0
             return cut.isEmpty ? nil : warning(on: cut)
@@ -69,6 +91,19 @@ struct ValueStore: Sendable {
         } catch {
             throw Failure(description: "'\(path)' cannot be used: \(error)")
         }
+    }
+
+    /// Adds the values of a segment, and numbers them.
+    private mutating func load(_ segment: [JSONValue], _ interner: inout MessageInterner) {
+        let added = segment.map { interner.number(of: $0) }.filter { values.insert($0) }
+        guard numbersValues else { return }
+
+        var text: [UInt8] = []
+        interner.write(added, into: &text)
+        // The numbers are above those that the clock gives to new values, and below 2^53, up to
+        // which any JSON reader is exact.
+        let first = (1 << 52) + Int(text.stableHash() >> 13)
+        sequenceNumbers += first..<(first + added.count)
     }
 
     /// Returns the warning that an incomplete last line has been removed.
@@ -97,7 +132,8 @@ struct ValueStore: Sendable {
             throw Failure(description: "'\(path)' cannot be written: \(error)")
         }
         _ = values.insert(value)
-        (missing, isUncertain) = ([], true)
+        missing = []
+        isUncertain = true
     }
 
     /// Syncs the values to disk, so that they survive a power failure.

@@ -86,7 +86,7 @@ enum Reply {
     case broadcastOK
     /// All values that the node holds.
     case readOK(messages: ValueSet)
-    /// The node has received gossip. Sent only if the gossip has a `msg_id`; our nodes add none.
+    /// The node has received gossip with a `msg_id` other than 0. Our nodes add no `msg_id`.
     case gossipOK
     case error(RequestError)
 

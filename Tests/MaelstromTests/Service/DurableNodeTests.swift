@@ -82,6 +82,40 @@ struct DurableNodeTests {
         #expect(driver.service.nextDeadline == nil)
     }
 
+    // MARK: Sequence numbers
+
+    /// Restarts a node with version vectors, and then gives it `value`. Returns the numbers of the
+    /// message for each stored value.
+    private func restart(_ storage: InMemoryStorage, writing value: Int) throws -> [JSONValue] {
+        let direct = BroadcastProtocol.direct(
+            antiEntropy: .versionVectors(every: .seconds(1), fanout: 1))
+        var driver = ServiceDriver(
+            settings: NodeSettings(broadcastProtocol: direct, seed: 1), storage: storage)
+        driver.now = .zero + .seconds(Int64(value))
+        _ = try driver.body(Self.start)
+
+        let lines = try driver.body(#""type":"broadcast","message":\#(value)"#)
+        return lines.dropLast().map { $0["body"]["numbers"] }
+    }
+
+    @Test(arguments: [0, 1])
+    func `stored values keep their sequence numbers across restarts`(lostBytes: Int) throws {
+        let storage = InMemoryStorage(file: Self.file.dropLast(lostBytes))
+        let lives = try (10..<14).map { try restart(storage, writing: $0) }
+
+        #expect(lives.map { Set($0).count } == [3, 4, 5, 6])
+        #expect(lives.allSatisfy { lives[3].starts(with: $0) })
+    }
+
+    @Test func `after a backup is restored, no number stands for another value`() throws {
+        let numbers = try (100..<400).map { value in
+            let storage = InMemoryStorage(file: Self.file)
+            _ = try restart(storage, writing: value)
+            return try restart(storage, writing: 1_000).last
+        }
+        #expect(Set(numbers).count == numbers.count)
+    }
+
     // MARK: Failures
 
     @Test func `a value that cannot be written is refused, and nobody hears of it`() throws {

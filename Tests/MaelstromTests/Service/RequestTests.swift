@@ -88,8 +88,10 @@ struct RequestTests {
                 .packet(to: "n2", ["type": "gossip", "messages": [2]]),
             ])
         #expect(
-            try driver.body(#""type":"gossip","msg_id":0,"messages":[2,1]"#, from: "n1") == [
-                .packet(to: "n1", ["type": "gossip_ok", "in_reply_to": 0])
+            try driver.body(#""type":"gossip","msg_id":0,"messages":[2,1]"#, from: "n1") == [])
+        #expect(
+            try driver.body(#""type":"gossip","msg_id":1,"messages":[2,1]"#, from: "n1") == [
+                .packet(to: "n1", ["type": "gossip_ok", "in_reply_to": 1])
             ])
         #expect(try driver.body(#""type":"gossip","messages":[]"#, from: "n2") == [])
         #expect(try driver.read() == [1, 2])

@@ -126,7 +126,8 @@ struct HubNode: DisseminationStrategy {
     }
 
     mutating func take(_ value: ValueID, on host: inout some NodeHost) {
-        let entry = log.write(value, at: id, now: host.now)
+        let storedNumber = host.sequenceNumber(ofStored: value)
+        let entry = log.write(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
         pending.append(entry)
         schedule(on: &host)
