@@ -141,4 +141,28 @@ struct SpreadingTests {
         #expect(written.bytes.count(where: { $0 == UInt8(ascii: "\n") }) == 1)
         #expect(late.nextDeadline == first + .milliseconds(1_050))
     }
+
+    @Test(arguments: ["4", #""text""#])
+    func `gossip with msg_id 0 gets no reply, unlike a request`(value: String) throws {
+        var driver = try ServiceDriver(nodeCount: 2)
+        let gossip = #""type":"gossip","messages":[\#(value)],"msg_id":"#
+
+        #expect(try driver.body(gossip + "0", from: "n1") == [])
+        #expect(try driver.read().count == 1)
+        #expect(try driver.body(gossip + "1", from: "n1").first?["body"]["type"] == "gossip_ok")
+        #expect(try driver.body(#""type":"read","msg_id":0"#).first?["body"]["in_reply_to"] == 0)
+    }
+
+    @Test func `without batches, only the timer of an acknowledged flood retries`() throws {
+        var driver = try ServiceDriver(nodeCount: 2, protocol: .ackedFlood())
+        _ = try driver.body(#""type":"broadcast","message":1"#)
+
+        // The timer is overdue, as in a process that backs off.
+        driver.now = .zero + .seconds(5)
+        let forwarded = try driver.body(#""type":"broadcast","message":2"#)
+        let retried = try driver.wait(until: driver.now)
+
+        #expect(forwarded.map { $0["body"]["messages"] } == [[2]])
+        #expect(retried.map { $0["body"]["messages"] } == [[1]])
+    }
 }

@@ -95,23 +95,28 @@ struct AckedFloodNode: DisseminationStrategy {
     }
 
     mutating func flush(on host: inout some NodeHost) {
-        if hasFreshValues || batching != .eager { sendDueValues(on: &host) }
+        // Without batches, this runs for each new value. Retrying here would let a long backlog
+        // starve the input, whereas the host backs off its timers.
+        let isBatch = batching != .eager
+        if hasFreshValues || isBatch { sendValues(withRetries: isBatch, on: &host) }
     }
 
     /// Only nodes without batches need the timer. The others retry in their next batch.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         isTimerSet = false
-        if batching == .eager { sendDueValues(on: &host) }
+        if batching == .eager { sendValues(withRetries: true, on: &host) }
     }
 
-    private mutating func sendDueValues(on host: inout some NodeHost) {
+    private mutating func sendValues(withRetries: Bool, on host: inout some NodeHost) {
         let now = host.now
         let alwaysServed = batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
         // The timers of a real node fire a little late, by varying amounts.
         let slack = batching.interval.map { min($0 / 10, host.headStart) } ?? .zero
+        let retryLimit = now + slack - retryInterval
+
         for index in outboxes.indices {
             let fresh = outboxes[index].fresh
-            let overdue = outboxes[index].takeValues(sentUpTo: now + slack - retryInterval)
+            let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: retryLimit) : []
             let values = overdue + fresh
             guard !values.isEmpty || alwaysServed.contains(index) else { continue }
 
@@ -124,6 +129,7 @@ struct AckedFloodNode: DisseminationStrategy {
             }
         }
         hasFreshValues = false
+
         guard batching == .eager, !isTimerSet,
             let oldest = outboxes.compactMap(\.oldestSending).min()
         else { return }
