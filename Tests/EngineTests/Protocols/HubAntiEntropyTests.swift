@@ -71,6 +71,49 @@ struct HubAntiEntropyTests {
     }
 
     @Test(.needsOptimizedEngine)
+    func `A node that can ask but not receive does not get the backlog again and again`() {
+        var cluster = cluster()
+        cluster.apply(.strike(.cut(.way(.everyone, .some(0)))))
+        cluster.apply(.strike(.cut(.way(.some(1, 2, 4), .some(3)))))
+        cluster.run(until: .zero + .seconds(4))
+        for _ in 0..<20_000 { cluster.apply(.broadcast(at: NodeID(1))) }
+        cluster.apply(.broadcast(at: NodeID(3)))
+
+        #expect(cluster.idleTraffic(from: 30, to: 90).bytes < 1_500)
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [0, 3], [1, 200] as [Int64])
+    func `A node catches up at once after each restart`(node: Int, secondsDown: Int64) {
+        var cluster = cluster()
+        for _ in 0..<20_000 { cluster.apply(.broadcast(at: NodeID(1))) }
+        cluster.run(for: .seconds(2))
+
+        for _ in 0..<4 {
+            cluster.restart(node, after: .seconds(secondsDown))
+            // The node sleeps for up to 2 s.
+            cluster.run(for: .seconds(3))
+            #expect(cluster.simulation.holdings.values(at: NodeID(node)).count == 20_000)
+        }
+    }
+
+    @Test(arguments: [0, 3])
+    func `The restarts of a durable node leave two entries for each value`(node: Int) throws {
+        var scenario = cluster().simulation.scenario
+        scenario.hasDurableNodes = true
+        var cluster = SimulatedCluster(scenario, isMeasured: true)
+
+        for _ in 0..<6 {
+            for _ in 0..<10 { cluster.apply(.broadcast(at: NodeID(node))) }
+            cluster.run(for: .seconds(2))
+            cluster.restart(node, after: .seconds(1))
+            cluster.run(for: .seconds(6))
+        }
+
+        let peer = try #require(cluster.nodes.all[1].strategy(as: HubNode.self))
+        #expect(peer.log.entries(missingFrom: VersionVector()).count == 2 * 60)
+    }
+
+    @Test(.needsOptimizedEngine)
     func `A large value is not pushed to a dead node again and again`() {
         var scenario = cluster().simulation.scenario
         scenario.workload.valueSize = 1_000_000
@@ -136,8 +179,16 @@ struct HubAntiEntropyTests {
 }
 
 extension SimulatedCluster {
+    fileprivate mutating func run(for span: TimeSpan) { run(until: simulation.now + span) }
+
+    fileprivate mutating func restart(_ node: Int, after span: TimeSpan) {
+        apply(.strike(.kill(.nodes(.some(node)))))
+        run(for: span)
+        apply(.restart(NodeID(node)))
+    }
+
     /// Runs until second `end`, and returns the traffic per node and second since `start`.
-    fileprivate mutating func idleTraffic(from start: Int64, to end: Int64)
+    mutating func idleTraffic(from start: Int64, to end: Int64)
         -> (messages: Double, bytes: Double)
     {
         let totals = [start, end].map { seconds in

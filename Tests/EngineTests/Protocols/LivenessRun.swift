@@ -76,6 +76,22 @@ struct LivenessRun {
         return ScheduledFault(fault, from: start, to: stays ? nil : end)
     }
 
+    /// Cuts each direction of each link with a probability of one half, for good.
+    mutating func cutRandomLinks() {
+        for source in nodes {
+            for target in nodes where source != target && random.coin() {
+                cluster.apply(.strike(.cut(.way(.some(source.index), .some(target.index)))))
+            }
+        }
+    }
+
+    /// Broadcasts `count` values, each at a random node.
+    mutating func write(_ count: Int) {
+        for _ in 0..<count {
+            cluster.apply(.broadcast(at: nodes[random.integer(below: nodes.count)]))
+        }
+    }
+
     /// The scenario's size and faults, for the message of a failed test.
     var summary: String { "\(nodes.count) nodes, \(cluster.simulation.scenario.faults)" }
 

@@ -74,6 +74,21 @@ struct LivenessTests {
         #expect(Self.seeds.compactMap(Claim(preset: preset).failure) == [])
     }
 
+    @Test(.needsOptimizedEngine)
+    func `Behind random one-way cuts, a long history causes little idle traffic`() {
+        for seed in 0..<(LongTests.areWanted ? 100 : 10) {
+            var run = LivenessRun(
+                of: NamedScenario.defaultNode.scenario, faults: [.oneWayCut], seed: seed)
+            run.cutRandomLinks()
+            run.write(20_000)
+
+            // By then, each value has been pushed once to each silent peer.
+            let idle = run.cluster.idleTraffic(from: 600, to: 660)
+            #expect(idle.bytes < 3_000, "seed \(seed): \(idle), \(run.summary)")
+            #expect(run.isConverged(over: .any), "seed \(seed): \(run.summary)")
+        }
+    }
+
     @Test(.needsOptimizedEngine, arguments: claims)
     func `Connected survivors agree without new writes and without healing`(claim: Claim) {
         #expect(Self.seeds.compactMap(claim.failure) == [])

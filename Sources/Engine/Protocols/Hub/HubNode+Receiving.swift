@@ -91,8 +91,11 @@ extension HubNode {
         if isHub { reports.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
+        let missing =
+            vectorExchange?.entries(missingFrom: vector, of: source, log: log, on: &host)
+            ?? log.entries(missingFrom: vector)
         let answer = HubMessage.Report(number: report.number, request: log.request(for: vector))
-        host.send(message(.answer(answer), carrying: log.entries(missingFrom: vector)), to: source)
+        host.send(message(.answer(answer), carrying: missing), to: source)
     }
 
     /// Stops reporting the `entries` of a batch.

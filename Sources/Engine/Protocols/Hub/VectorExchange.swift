@@ -5,34 +5,20 @@
 /// around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply may still be listening, behind a one-way cut. It gets the article's
-/// push, which needs no reply. But it may also be dead for ever, so it gets each value once, and
-/// after that only a small slice of the values at a time.
+/// push, which needs no reply. But it may also be dead for ever, so all repairs pass through the
+/// peer's `RepairBudget`.
 struct VectorExchange: Sendable {
-    /// The bytes of new values at which a push ends.
-    private static let newBytesPerPush = 16_000
-    /// The mean bytes of the values that a push repeats.
-    private static let repeatedBytesPerPush = 1_000
-
-    private struct Peer: Sendable {
-        /// The number of `arrivals` that it has, or that were sent to it.
-        var offeredCount = 0
-        /// The index of the arrival to repeat next; nil before the first.
-        var cursor: Int?
-        /// The bytes that may still be repeated; negative after a large value.
-        var credit = 0
-        /// The fingerprint of its vector when it last lacked values.
-        var fingerprint: Int?
-    }
-
     private let id: NodeID
     private let nodeCount: Int
     /// The entries of the node's log, in the order in which it learned them.
     private var arrivals: [SequencedValue]
-    private var peers: [NodeID: Peer] = [:]
+    private var budgets: [NodeID: RepairBudget] = [:]
     /// The peers of the latest exchange that have not replied.
     private var silentPeers: [NodeID] = []
     /// The number of `arrivals` at the start of that exchange.
     private var comparedCount = 0
+    /// The peers with an exhausted budget that were asked for a reply since then.
+    private var probedPeers = NodeSet()
 
     init(id: NodeID, nodeCount: Int, log: OriginLog) {
         self.id = id
@@ -40,21 +26,21 @@ struct VectorExchange: Sendable {
         arrivals = log.entries(missingFrom: VersionVector())
     }
 
-    var estimatedBytes: Int { arrivals.bufferBytes + peers.capacity * MemoryLayout<Peer>.stride }
+    var estimatedBytes: Int {
+        arrivals.bufferBytes + budgets.capacity * MemoryLayout<RepairBudget>.stride
+    }
 
     /// Records an entry that is new in the log.
     mutating func record(_ entry: SequencedValue) { arrivals.append(entry) }
 
     /// Ends the previous exchange, and starts one with `partners`.
     mutating func begin(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost) {
-        for peer in silentPeers {
-            let entries = nextPush(to: peer, on: &host)
-            if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
-        }
+        for peer in silentPeers { push(to: peer, on: &host) }
 
         silentPeers = partners
         comparedCount = arrivals.count
-        for peer in partners { host.send(repair: .compare(log.vector), to: peer) }
+        probedPeers = NodeSet()
+        for peer in partners { compare(log, with: peer, on: &host) }
     }
 
     /// Replies to a message, whose entries must be in `log` already.
@@ -63,65 +49,61 @@ struct VectorExchange: Sendable {
     ) {
         switch message {
         case .compare(let vector):
+            // A peer that can ask needs no push of these entries.
+            self[peer].offeredCount = arrivals.count
             let missing = entries(missingFrom: vector, of: peer, log: log, on: &host)
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
-        case .tell(_, let request):
+
+        case .tell(let received, let request):
             if let index = silentPeers.firstIndex(of: peer) {
                 silentPeers.remove(at: index)
-                peers[peer, default: Peer()].offeredCount = comparedCount
+                self[peer].offeredCount = comparedCount
             }
-            let missing = request.map { log.entries(missingFrom: $0) } ?? []
+            let mayBePush = request == nil && !received.isEmpty
+            if !mayBePush { self[peer].recordReply() }
+
+            guard let request else { return }
+            let missing = entries(missingFrom: request, of: peer, log: log, on: &host)
             if !missing.isEmpty { host.send(repair: .tell(missing), to: peer) }
         }
     }
 
-    /// Returns the entries for the reply to a comparison.
-    private mutating func entries(
+    /// Returns the entries with which to answer a request of `peer`: all that its vector lacks, or
+    /// none if its budget is exhausted.
+    ///
+    /// In that case the peer gets a comparison, at most once per exchange. If it can receive, as
+    /// after a restart, its reply renews the budget and repeats the request.
+    mutating func entries(
         missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
         on host: inout some NodeHost
     ) -> [SequencedValue] {
-        let missing = log.entries(missingFrom: vector)
-        guard peers[peer]?.fingerprint == vector.fingerprint else {
-            peers[peer, default: Peer()].offeredCount = arrivals.count
-            peers[peer]?.fingerprint = missing.isEmpty ? nil : vector.fingerprint
-            return missing
+        guard !self[peer].isExhausted else {
+            if !probedPeers.contains(peer) { compare(log, with: peer, on: &host) }
+            probedPeers.insert(peer)
+            return []
         }
 
-        // The previous reply had no effect, so the link may be cut. The peer gets the rest once its
-        // vector changes, or once it replies to a comparison of this node.
-        var bytes = 0
-        return missing.prefix { entry in
-            bytes += host.size(of: entry.value)
-            return bytes <= Self.repeatedBytesPerPush
-        }
+        let missing = log.entries(missingFrom: vector)
+        self[peer].spend(on: missing, host: &host)
+        return missing
     }
 
-    /// Returns the entries for a peer that may not get them.
-    private mutating func nextPush(to node: NodeID, on host: inout some NodeHost)
-        -> [SequencedValue]
-    {
-        var peer = peers[node] ?? Peer()
-        var entries: [SequencedValue] = []
+    private mutating func compare(
+        _ log: OriginLog, with peer: NodeID, on host: inout some NodeHost
+    ) {
+        self[peer].expectReply()
+        host.send(repair: .compare(log.vector), to: peer)
+    }
 
-        peer.credit = min(0, peer.credit) + Self.repeatedBytesPerPush
-        while peer.credit > 0, entries.count < peer.offeredCount {
-            // Each node begins elsewhere, so that together they cover the values sooner.
-            let cursor = peer.cursor ?? peer.offeredCount * id.index / nodeCount
-            let index = cursor % peer.offeredCount
-            entries.append(arrivals[index])
-            peer.credit -= host.size(of: arrivals[index].value)
-            peer.cursor = index + 1
-        }
+    private mutating func push(to peer: NodeID, on host: inout some NodeHost) {
+        // Each node begins elsewhere, so that together they cover the values sooner.
+        let firstIndex = self[peer].offeredCount * id.index / nodeCount
+        let entries = self[peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
+        if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
+    }
 
-        var newBytes = 0
-        while newBytes < Self.newBytesPerPush, peer.offeredCount < arrivals.count {
-            entries.append(arrivals[peer.offeredCount])
-            newBytes += host.size(of: arrivals[peer.offeredCount].value)
-            peer.offeredCount += 1
-        }
-
-        peers[node] = peer
-        // In this order, the sequence numbers have the shortest encoding.
-        return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
+    private subscript(peer: NodeID) -> RepairBudget {
+        get { budgets[peer] ?? RepairBudget() }
+        set { budgets[peer] = newValue }
     }
 }
