@@ -3,7 +3,8 @@
 ///
 /// The number increases only when the same scenario and commands give different events or a
 /// different digest. Every stored run identifies its engine, so that a later engine does not
-/// mistake the differences for errors.
+/// mistake the differences for errors. A correction of a single protocol keeps the number, because
+/// all other runs stay the same.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int

@@ -19,8 +19,8 @@ package struct Session: Equatable {
     var assumedModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
-    /// A warning that the protocol file does not run as it did when the session was saved.
-    private var protocolRemark: String?
+    /// A warning that the protocol does not run as it did when the session was saved.
+    var protocolRemark: String?
     /// The version that has saved the session; nil unless that is another version.
     private var otherVersion: String?
     /// The digest in the report of an ordinary run; nil for anything else.
@@ -52,7 +52,7 @@ package struct Session: Equatable {
         return protocolRemark ?? assumption ?? engine.remark
     }
 
-    /// The same commands at the same times, for a session of another version whose protocol file
+    /// The same commands at the same times, for a session of another version whose protocol
     /// gives other events today; nil for any other session.
     var approximated: Session? {
         guard let versionRemark else { return nil }
@@ -67,8 +67,8 @@ package struct Session: Equatable {
         return session
     }
 
-    /// Returns a warning if another version has saved the session or report with a protocol file,
-    /// and with a different digest than `today`; otherwise nil.
+    /// Returns a warning if another version has saved the session or report with a different
+    /// digest than `today`, and may have run its protocol differently; otherwise nil.
     package func remark(onDigest today: UInt64) -> String? {
         let saved: JSONValue? = reportedDigest ?? digest.map { .string($0.digestText) }
         guard let saved, saved != .string(today.digestText) else { return nil }
@@ -76,7 +76,12 @@ package struct Session: Equatable {
     }
 
     private var versionRemark: String? {
-        guard let otherVersion, let file = scenario.protocolFile else { return nil }
+        guard let otherVersion else { return nil }
+        if let release = ReleaseNumber(otherVersion), release.predatesCorrection(of: planned) {
+            return release.correctionRemark
+        }
+
+        guard let file = scenario.protocolFile else { return nil }
         return "this run differs from the saved run: version \(otherVersion), or its Python, "
             + "may have run \(file.name) differently"
     }

@@ -73,9 +73,12 @@ struct SessionLine {
 
         let models = LegacyModel.ofLines(by: release, in: today.planned)
             .filter { !$0.isOverruled(by: given) }
-        guard !models.isEmpty else { return today }
-        var session = try session(in: scenario, with: models)
-        if named == nil { session.assumedModel = models.first }
+        var session = models.isEmpty ? today : try session(in: scenario, with: models)
+        if named == nil {
+            session.assumedModel = models.first
+        } else if release.predatesCorrection(of: today.planned) {
+            session.protocolRemark = release.correctionRemark
+        }
         return session
     }
 

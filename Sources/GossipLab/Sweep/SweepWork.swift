@@ -55,12 +55,22 @@ struct SweepWork {
     /// Prints the warnings about the file at `path`, and about the missing runs.
     func announce(output path: String?) {
         Scenario.announce([file?.notice, path.flatMap(remarkOnModels)].compactMap(\.self))
+        if !sweep.missing.isEmpty, let release = correctedRelease {
+            Scenario.announce(["between the stored and the new runs, \(release.correctionRemark)"])
+        }
         if hasOtherGoals {
             Scenario.announce([
                 "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'"
             ])
         }
         Scenario.announceCost(of: sweep.missing.lazy.map { sweep.runs[$0] })
+    }
+
+    /// The release of a stored run whose protocol has been corrected since; nil if there is none.
+    private var correctedRelease: ReleaseNumber? {
+        zip(origins, sweep.runs).first { origin, run in
+            origin != .current && origin.release.predatesCorrection(of: PlannedRun(run))
+        }?.0.release
     }
 
     /// Returns a warning if the file at `path` makes the sweep continue with earlier models.

@@ -39,8 +39,15 @@ extension Origin {
         return ["version", "engine", "do", "digest", "events"]
     }
 
-    /// Like `difference`, but a protocol file may also depend on its Python and math library.
-    func difference(in scenario: Scenario) -> (cause: String, advice: String)? {
+    /// Like `difference`, but a protocol may also have been corrected, and a protocol file may depend
+    /// on its Python and math library. `commands` are those of a session.
+    func difference(
+        in scenario: Scenario, commands: [LiveCommand] = []
+    ) -> (cause: String, advice: String)? {
+        if release.predatesCorrection(of: PlannedRun(scenario, commands: commands)) {
+            return (release.correctionRemark, "version \(version) repeats it exactly")
+        }
+
         guard scenario.protocolFile != nil, difference == nil else { return difference }
         guard self == .current else {
             return (

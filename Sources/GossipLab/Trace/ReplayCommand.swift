@@ -135,9 +135,10 @@ extension Session {
                 membership: json.value(at: "membership") != nil)
         }
         let report = origin.form(of: results.json(in: challenge, as: again), like: text.text)
+        let difference = origin.difference(in: scenario, commands: entries.map(\.liveCommand))
         try file.check(
             text.text, from: 1, is: report.prettyDescription,
-            cause: origin.difference(in: scenario)?.cause,
-            advice: origin.difference(in: scenario)?.advice ?? advice)
+            cause: difference?.cause,
+            advice: difference?.advice ?? advice)
     }
 }

@@ -22,9 +22,7 @@ struct TraceFile: ~Copyable {
     private var difference: (cause: String, advice: String)?
 
     /// False if a new run could differ from what the file says, or would need a protocol file.
-    var canBeRepeated: Bool {
-        origin.engine.hasSameEvents(as: .current) && scenario.protocolFile == nil
-    }
+    var canBeRepeated: Bool { origin.difference(in: scenario) == nil }
 
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
