@@ -111,3 +111,23 @@ def test_a_sweep_of_0_10_0_with_an_end_continues_as_it_began(name):
     pathlib.Path("begun.ndjson").write_text(stored[0][:-200])
     ended = lab(f"{command} --output begun.ndjson")
     assert (ended.returncode, ended.stderr) == (0, "")
+
+
+RESTARTS = "broadcast n1@0.1s kill n1@1s restart n1@1.5s kill n1@4s restart n1@4.5s"
+DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --recovery 3s"
+
+
+@pytest.mark.parametrize("line, status, has_notice", [
+    ("run --scenario session.json", 0, True),
+    (f"run {DURABLE_PAIR} --do 'version=0.11.0 {RESTARTS}'", 0, True),
+    (f"run {DURABLE_PAIR} --do '{RESTARTS}'", 0, False),
+    (f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 3 --output sweep.ndjson", 0, True),
+    ("explain trace.ndjson", 0, False),
+    ("report sweep.ndjson", 0, False),
+    ("replay session.json", 2, True),
+    ("replay trace.ndjson", 2, True)])
+def test_a_run_of_a_corrected_protocol_opens(line, status, has_notice):
+    shutil.copytree(STORED / "0.11.0/corrected", ".", dirs_exist_ok=True)
+    ended = lab(line)
+    assert ended.returncode == status, ended.stderr
+    assert ("corrected after version 0.11.0, so details may differ" in ended.stderr) == has_notice

@@ -18,6 +18,6 @@ extension ReleaseNumber {
 
     /// The notice for a run of this release that predates a correction.
     package var correctionRemark: String {
-        "details may differ: the protocol was corrected after version \(self)"
+        "the protocol was corrected after version \(self), so details may differ"
     }
 }

@@ -56,7 +56,7 @@ struct SweepWork {
     func announce(output path: String?) {
         Scenario.announce([file?.notice, path.flatMap(remarkOnModels)].compactMap(\.self))
         if !sweep.missing.isEmpty, let release = correctedRelease {
-            Scenario.announce(["between the stored and the new runs, \(release.correctionRemark)"])
+            Scenario.announce(["\(release.correctionRemark) in the new runs"])
         }
         if hasOtherGoals {
             Scenario.announce([

@@ -39,16 +39,17 @@ extension Origin {
         return ["version", "engine", "do", "digest", "events"]
     }
 
-    /// Like `difference`, but a protocol may also have been corrected, and a protocol file may depend
-    /// on its Python and math library. `commands` are those of a session.
+    /// Like `difference`, but a protocol may also have been corrected, and a protocol file may
+    /// depend on its Python and math library. `commands` are those of a session.
     func difference(
         in scenario: Scenario, commands: [LiveCommand] = []
     ) -> (cause: String, advice: String)? {
+        if let difference { return difference }
         if release.predatesCorrection(of: PlannedRun(scenario, commands: commands)) {
             return (release.correctionRemark, "version \(version) repeats it exactly")
         }
 
-        guard scenario.protocolFile != nil, difference == nil else { return difference }
+        guard scenario.protocolFile != nil else { return nil }
         guard self == .current else {
             return (
                 "version \(version) may have run this protocol file differently, or the run "

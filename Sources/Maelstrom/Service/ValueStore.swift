@@ -26,8 +26,8 @@ public protocol ServiceStorage: Sendable {
 ///
 /// Version vectors need sequence numbers for these values that stay the same across restarts. The
 /// file has none, so they are computed. The values between two restarts form a segment of the file,
-/// and their numbers count up from its hash. Line numbers would not do: after an edit, a number that
-/// the peers know would stand for another value, and they would never ask for that value.
+/// and their numbers count up from its hash. Line numbers would not do: after an edit, a number
+/// that the peers know would stand for another value, and they would never ask for that value.
 struct ValueStore: Sendable {
     private var storage: any ServiceStorage
     /// True if the node's protocol needs sequence numbers.
