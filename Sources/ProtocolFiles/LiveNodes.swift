@@ -147,7 +147,7 @@ struct LiveNodes {
     // MARK: The process
 
     /// Sends a request, and returns its reply; nil if the process has ended. A failure ends it.
-    mutating func exchange(_ request: [UInt8]) -> (reply: Reply?, failure: ProtocolFailure?) {
+    mutating func exchange(_ request: [UInt8]) -> (reply: PythonReply?, failure: ProtocolFailure?) {
         defer { unsent = [] }
         do {
             let reply = try process?.exchange(unsent.isEmpty ? request : unsent + request)

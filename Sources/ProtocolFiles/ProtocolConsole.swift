@@ -34,7 +34,7 @@ package enum ProtocolConsole {
 }
 
 extension PythonRunner: PrintingRunner {
-    func report(_ line: PrintedLine, in scenario: Scenario) {
+    func report(_ line: NodeLogLine, in scenario: Scenario) {
         let run = ProtocolConsole.label.withLock { $0 }.map { "[\($0(scenario))] " } ?? ""
         let seconds = line.instant.sinceStart.inSeconds.fixed(3)
         ProtocolConsole.write("\(run)\(seconds) s \(line.node): \(line.text)", isFatal: false)

@@ -71,7 +71,7 @@ struct PythonProcess: Sendable {
     /// Sends frames, of which only the last has a reply, and returns that.
     ///
     /// Throws an `InputFailure`, and ends the process, if there is no reply.
-    mutating func exchange(_ frames: [UInt8]) throws(InputFailure) -> Reply {
+    mutating func exchange(_ frames: [UInt8]) throws(InputFailure) -> PythonReply {
         // A process that has failed may still have left its reply.
         send(frames)
         var frame: [UInt8] = []
@@ -83,7 +83,7 @@ struct PythonProcess: Sendable {
                 throw InputFailure("the code has not returned after \(Self.timeout) s")
             default: throw lost()
             }
-            if let reply = Reply(frame) { return reply }
+            if let reply = PythonReply(frame) { return reply }
         }
     }
 

@@ -28,7 +28,7 @@ struct EventResult: Sendable {
     private(set) var estimatedBytes = 0
 
     /// Reads the next result in `reply`. The process has checked the nodes and values in it.
-    init(_ reply: inout Reply) {
+    init(_ reply: inout PythonReply) {
         let start = reply.position
         reply.beginTuple()
         for _ in 0..<reply.count() { readSends(from: &reply) }
@@ -49,7 +49,7 @@ struct EventResult: Sendable {
     }
 
     /// Reads one message with all of its receivers.
-    private mutating func readSends(from reply: inout Reply) {
+    private mutating func readSends(from reply: inout PythonReply) {
         reply.beginTuple()
         let destinations = reply.list { NodeID($0.integer()) }
         let verb = reply.text()
@@ -70,7 +70,7 @@ struct EventResult: Sendable {
         }
     }
 
-    private mutating func readRareParts(from reply: inout Reply) {
+    private mutating func readRareParts(from reply: inout PythonReply) {
         reply.beginTuple()
         if !reply.skip(.absent) {
             reply.beginTuple()

@@ -19,6 +19,13 @@ import Testing
         for page in try SourceFile.all(in: "docs", suffix: ".md") { try Self.checkLinks(of: page) }
     }
 
+    @Test func theExampleOfAProtocolIsRealCode() throws {
+        let page = try SourceFile.read("docs/development/architecture.md").text
+        let example = try #require(page.firstMatch(of: /```swift([^`]+)```/)).1
+        let code = try SourceFile.read("Sources/Engine/Protocols/DirectNode.swift").text
+        #expect(code.filter { !$0.isWhitespace }.contains(example.filter { !$0.isWhitespace }))
+    }
+
     private static func checkLinks(of page: SourceFile) throws {
         let folder = SourceFile.root.appending(path: page.path).deletingLastPathComponent()
         for link in page.text.matches(of: /\]\(([^)#:]*)(?:#([^)]*))?\)/) {

@@ -56,7 +56,7 @@ package struct ClusterCaption {
         guard snapshot.valueCount == 0, snapshot.now.sinceStart < workload.warmUp else { return [] }
         let wait = seconds(until: .zero + workload.warmUp)
         let texts =
-            scenario.broadcastProtocol.traits.hasMesh
+            scenario.broadcastProtocol.traits.sending.hasMesh
             ? [
                 "Warm-up: the nodes form their mesh. Values start in \(wait).",
                 "Warm-up: the mesh forms. Values in \(wait).",

@@ -127,7 +127,7 @@ extension ClusterLayout {
 
 extension ClusterSnapshot {
     /// True if each node pushes values to a mesh among its neighbours.
-    package var hasMesh: Bool { scenario.broadcastProtocol.traits.hasMesh }
+    package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }
 
     /// True if the map draws the mesh of one node in place of a dense topology, or the links of one
     /// node among those that a protocol file has chosen. O(nodes).

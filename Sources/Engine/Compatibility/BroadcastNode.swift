@@ -43,14 +43,14 @@ public struct BroadcastNode: Sendable {
     ) {
         host.now = now
         switch input {
-        case .started: node.start(at: now, on: &host)
+        case .started: node.start(on: &host)
         case .received(let message, let source): node.receive(message, from: source, on: &host)
         case .timerFired(.batch) where host.isMultiplexing: fireMultiplexedTimers(at: now)
-        case .timerFired(let timer): node.fire(timer.rawValue, at: now, on: &host)
+        case .timerFired(let timer): node.fire(timer.rawValue, on: &host)
         case .broadcast(let value, let request): node.broadcast(value, request, on: &host)
         case .read(let request): host.answer(request)
         case .topologyChanged(let neighbors): host.neighbors = neighbors[...]
-        case .protocolChanged(let new): node.change(to: new.withoutProbes, at: now, on: &host)
+        case .protocolChanged(let new): node.change(to: new.withoutProbes, on: &host)
         }
         host.updateMultiplexedTimer()
         for output in host.outputs { outputs.append(output) }
@@ -63,7 +63,7 @@ public struct BroadcastNode: Sendable {
         for timer in host.deadlines.indices {
             guard let deadline = host.deadlines[timer], deadline <= now else { continue }
             host.deadlines[timer] = nil
-            node.fire(timer, at: now, on: &host)
+            node.fire(timer, on: &host)
         }
     }
 }

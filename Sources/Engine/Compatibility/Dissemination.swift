@@ -34,7 +34,7 @@ public enum Dissemination: Hashable, Sendable {
     public var fanout: Int? { rule.fanout }
 
     /// The receivers in a few words.
-    public var summary: String { rule.traits.summary }
+    public var summary: String { rule.traits.wording.summary }
 
     /// Returns the same rule with another fan-out, if it has a fan-out.
     public func withFanout(_ fanout: Int) -> Dissemination {

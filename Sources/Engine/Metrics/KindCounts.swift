@@ -11,6 +11,13 @@ package struct KindCounts: Hashable, Sendable {
         package init(kind: String, messageCount: Int = 0, byteCount: Int = 0) {
             (self.kind, self.messageCount, self.byteCount) = (kind, messageCount, byteCount)
         }
+
+        /// Returns the entry with the name that screens and reports give its kind under `rule`.
+        package func displayed(under rule: DisseminationRule) -> Entry {
+            Entry(
+                kind: rule.displayName(ofVerb: kind), messageCount: messageCount,
+                byteCount: byteCount)
+        }
     }
 
     package static let push = "push"

@@ -50,7 +50,7 @@ extension Routes {
     init(_ links: [[NodeID]]?, in scenario: Scenario) {
         let spreading = scenario.broadcastProtocol
         let network = scenario.network
-        let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.hasMesh
+        let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.sending.hasMesh
         let latency = network.meanLatencies.upperBound
         let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime
         self.init(

@@ -175,7 +175,7 @@ public struct ValueJourney: Sendable {
         else { return departure }
         if spreading.traits.file != nil {
             departure.ownExchange = "'\(control.verb)' messages"
-        } else if spreading.traits.verbs.contains(where: { $0.name == control.verb }) {
+        } else if spreading.traits.messages.verbs.contains(where: { $0.name == control.verb }) {
             departure.ownExchange = spreading.partialRepair?.name
         }
         return departure

@@ -25,7 +25,7 @@ struct WatchLog: Sendable {
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
-    private(set) var printed = RingBuffer<(number: Int, line: PrintedLine)>(
+    private(set) var printed = RingBuffer<(number: Int, line: NodeLogLine)>(
         capacity: Journal.capacity)
     /// The first of those lines that are warnings.
     private(set) var warnings: [String] = []
@@ -38,7 +38,7 @@ struct WatchLog: Sendable {
         redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
-    mutating func record(_ line: PrintedLine) {
+    mutating func record(_ line: NodeLogLine) {
         _ = printed.append((journal.eventCount, line))
         if line.isWarning, warnings.count < Self.maxWarnings { warnings.append(line.text) }
     }

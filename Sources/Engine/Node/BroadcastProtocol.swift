@@ -36,7 +36,7 @@ extension BroadcastProtocol {
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
     /// True if `gossipsWithNeighbors` is supported.
-    package var canGossipWithNeighbors: Bool { !traits.knowsAllNodes }
+    package var canGossipWithNeighbors: Bool { !traits.sending.knowsAllNodes }
 
     /// The links that values take.
     package var routing: ProtocolTraits.Routing {
@@ -67,24 +67,31 @@ extension BroadcastProtocol {
     }
 
     /// The time for which a node checks a value from another node before it forwards it.
-    package var validationTime: TimeSpan { traits.validationTime?(rule) ?? .zero }
+    package var validationTime: TimeSpan { traits.sending.validationTime?(rule) ?? .zero }
 
     /// Returns the nodes of a cluster that receive values, but pass none on. O(nodes).
     package func silentNodes(among nodeCount: Int) -> NodeSet {
-        traits.silentNodes?(rule, nodeCount) ?? NodeSet()
+        traits.sending.silentNodes?(rule, nodeCount) ?? NodeSet()
     }
 
-    /// True if nodes keep version vectors.
-    package var usesVectors: Bool { strategyType?.usesVectors == true }
+    /// True if nodes keep version vectors. Those do not cover values from before a switch to this
+    /// protocol.
+    package var usesVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
 
     /// True if a restarted node tells the others, without waiting for a message.
-    package var announcesRestarts: Bool { strategyType?.announcesRestarts == true }
+    package var announcesRestarts: Bool { traits.recovery.announcesRestarts }
+
+    /// True if a node disseminates the values that it learns in an anti-entropy exchange.
+    var relaysRepairs: Bool { antiEntropy?.relays ?? true }
+
+    /// True if the strategy times its batches itself.
+    var schedulesBatches: Bool { traits.sending.schedulesBatches?(rule) ?? false }
 
     /// The period of the node's batch timer; nil if it does not batch, or if its strategy schedules
     /// batches itself.
     package var batchTick: TimeSpan? {
-        if strategyType?.schedulesBatches == true { return nil }
-        return batching.interval ?? (traits.alwaysBatches ? .milliseconds(1) : nil)
+        if schedulesBatches { return nil }
+        return batching.interval ?? (traits.sending.alwaysBatches ? .milliseconds(1) : nil)
     }
 
     /// True if the gaps between batches are exponential, so that the interval is the mean wait of a
@@ -92,12 +99,12 @@ extension BroadcastProtocol {
     package var hasPoissonBatches: Bool { batchTick != nil && batchClock == .poisson }
 
     /// True if a node forwards a new value as soon as it learns it.
-    var flushesAtOnce: Bool { batching == .eager && !traits.alwaysBatches }
+    var flushesAtOnce: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
     /// Returns the time between two exchanges of a node; nil if there are none.
     package func exchangeInterval(nodeCount: Int) -> TimeSpan? {
         antiEntropy.map {
-            $0.interval * Int64(strategyType?.exchangeScale(nodeCount: nodeCount) ?? 1)
+            $0.interval * Int64(traits.recovery.exchangeScale?(nodeCount) ?? 1)
         }
     }
 
@@ -108,17 +115,17 @@ extension BroadcastProtocol {
             // The exchanges were the way in which values spread, and the new rounds replace them.
             if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
             // Such a rule has anti-entropy only if the user adds it.
-            if new.traits.ownRepair != nil { antiEntropy = nil }
+            if new.traits.recovery.isBuiltIn { antiEntropy = nil }
             rule = new
-            traits.adoptDefaults?(&self)
+            traits.tuning.adoptDefaults?(&self)
         } else if new.traits.file != nil || traits.file != nil {
             rule = new
         }
-        if new.sendsNothing || new.roundInterval != nil || traits.decidesWhenToSend {
+        if new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend {
             batching = .eager
         }
         if !canGossipWithNeighbors { gossipsWithNeighbors = false }
-        if !traits.carriesOrigins { antiEntropy?.usesVectors = false }
+        if !traits.recovery.carriesOrigins { antiEntropy?.usesVectors = false }
     }
 }
 

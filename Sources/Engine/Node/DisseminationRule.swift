@@ -30,17 +30,14 @@ package struct DisseminationRule: Hashable, Sendable {
     /// The settings that only this rule has. Its file declares a `SettingKey` for each.
     var settings: [OwnSetting] = []
     var receivers = Receivers.nobody
-    /// The traits, in a one-element array, so that the rule's copies in a million nodes share
-    /// storage.
-    let shared: [ProtocolTraits]
-
-    package var traits: ProtocolTraits { shared[0] }
+    /// The traits. They are indirect, so that the rule's copies in a million nodes share them.
+    @Indirect package var traits: ProtocolTraits
 
     /// The name, without the settings.
     package var name: String { traits.name }
 
     /// The metrics that only this rule has.
-    package var metrics: [ProtocolMetric] { traits.metrics }
+    package var metrics: [ProtocolMetric] { traits.reporting.metrics }
 
     /// True if values go to all neighbours but their sender.
     package var floods: Bool { receivers == .neighbors }

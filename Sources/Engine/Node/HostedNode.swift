@@ -1,123 +1,68 @@
 /// A broadcast node as a deterministic state machine without I/O.
 ///
-/// Its host supplies messages, requests and the time, stores its values, and performs its effects.
-/// The same initial state and the same calls have the same effects on any host. The article's
-/// algorithm is in `Flood.swift`, `Batching.swift` and `AntiEntropy.swift`; a strategy replaces the
-/// first two.
+/// Its host supplies requests, messages and the time, stores its values, and performs its effects.
+/// The same initial state and the same calls have the same effects on any host.
+///
+/// The node only routes those inputs to the article's three ideas, which are in `Article`:
+///
+///     broadcast, receive -> learn -> forward -> Flood, or Batcher
+///     batch timer        -> Batcher
+///     anti-entropy timer -> RandomGossip
+///
+/// A protocol with its own messages and state, such as the hub, has a `DisseminationStrategy` in
+/// place of the first two. To follow the article, skip every line with `strategy`.
 package struct HostedNode: Sendable {
-    /// The node's index in the cluster.
-    package let id: NodeID
-    /// The number of nodes in the cluster, including this one.
-    package let nodeCount: Int
-    /// The protocol by which it spreads values.
+    /// The protocol by which the node spreads values.
     package private(set) var protocolInUse: BroadcastProtocol
 
-    /// The values that wait for the next batch.
-    var pending: [PendingValue] = []
-    /// The node's strategy, if any. An array keeps the node small: there may be a million nodes,
-    /// and most rules need no strategy.
-    var strategy: [any DisseminationStrategy] = []
-    private var batchTicker: Ticker?
-    private var antiEntropyTicker: Ticker?
-    /// The values that the node held at its latest exchange; kept only for strict rounds.
-    var valuesAtRoundStart = ValueSet()
-    private var random: RandomStream
+    private var sampler: PeerSampler
+    private(set) var batcher = Batcher()
+    private var gossip = RandomGossip()
+    @IndirectOptional var strategy: (any DisseminationStrategy)?
+
+    /// The node's index in the cluster.
+    package var id: NodeID { sampler.id }
+    /// The number of nodes in the cluster, including this one.
+    package var nodeCount: Int { sampler.nodeCount }
+
+    private var hasStrategy: Bool { _strategy.isPresent }
 
     /// Creates node `id` of `nodeCount`. `random` must be a stream that no other node uses.
-    package init(
-        id: NodeID, nodeCount: Int, protocol: BroadcastProtocol, random: RandomStream
-    ) {
+    package init(id: NodeID, nodeCount: Int, protocol: BroadcastProtocol, random: RandomStream) {
         precondition(
             (0..<nodeCount).contains(id.index), "\(id) is not in a cluster of \(nodeCount) nodes")
-        self.id = id
-        self.nodeCount = nodeCount
-        self.protocolInUse = `protocol`
-        self.random = random
-        adoptStrategy()
-    }
 
-    /// The values that the node's strategy has yet to send, or to send again.
-    var unsent: [ValueID] { strategy.first?.unsent ?? [] }
-
-    /// Everything that the node's timers will do for single values, apart from anti-entropy.
-    var plannedSends: [PlannedSend] {
-        let event: AwaitedEvent = protocolInUse.rule.roundInterval == nil ? .batch : .round
-        return strategy.first?.plannedSends(awaiting: event) ?? [
-            PlannedSend(pending.map(\.value), awaiting: event)
-        ]
-    }
-
-    /// True if a timer may yet send values that are not `unsent`.
-    var maySendLater: Bool { strategy.first?.maySendLater ?? false }
-
-    /// The length of the lists that the node searches for each message.
-    var backlog: Int { strategy.first?.backlog ?? pending.count }
-
-    /// The number of values that wait for the next batch.
-    var waitingCount: Int { strategy.first?.unsent.count ?? pending.count }
-
-    /// The approximate size of the node's protocol state in bytes.
-    var estimatedBytes: Int { pending.bufferBytes + (strategy.first?.estimatedBytes ?? 0) }
-
-    private mutating func adoptStrategy() {
-        strategy =
-            protocolInUse.strategyType.map {
-                [$0.init(id: id, nodeCount: nodeCount, in: protocolInUse, random: &random)]
-            } ?? []
+        protocolInUse = `protocol`
+        sampler = PeerSampler(id: id, nodeCount: nodeCount, random: random)
+        createStrategy()
     }
 
     /// Starts the node. Call this exactly once, before any other method.
-    ///
-    /// A restarted node disseminates the values that it persisted before its crash.
-    package mutating func start(at now: Instant, on host: inout some NodeHost) {
-        if !strategy.isEmpty { strategy[0].start(on: &host) }
+    package mutating func start(on host: inout some NodeHost) {
+        strategy?.start(on: &host)
+
+        // A durable node may have crashed before it passed these values on.
         for value in host.storedValues {
             learn(value, from: nil, relays: true, on: &host)
         }
-        if protocolInUse.batchTick != nil { start(.batch, at: now, on: &host) }
-        if protocolInUse.antiEntropy != nil { start(.antiEntropy, at: now, on: &host) }
+
+        if protocolInUse.batchTick != nil {
+            batcher.startTimer(under: protocolInUse, using: &sampler, on: &host)
+        }
+        if protocolInUse.antiEntropy != nil {
+            gossip.startTimer(under: protocolInUse, using: &sampler, on: &host)
+        }
     }
 
-    /// Lets a node that has started again after a crash tell the others, if its protocol does that.
-    package mutating func announceRestart(on host: inout some NodeHost) {
-        if !strategy.isEmpty { strategy[0].announceRestart(on: &host) }
-    }
+    // MARK: Inputs
 
-    /// Stops sending and receiving, while the timers keep running.
-    mutating func stall() { if !strategy.isEmpty { strategy[0].stall() } }
-
-    /// Resumes after a pause.
-    mutating func resume(on host: inout some NodeHost) {
-        if !strategy.isEmpty { strategy[0].resume(on: &host) }
-    }
-
-    /// Tells the node that the run is over.
-    package mutating func stop(on host: inout some NodeHost) {
-        if !strategy.isEmpty { strategy[0].stop(on: &host) }
-    }
-
-    /// Returns the node's strategy; nil if it has another type, or none.
-    func strategy<Strategy: DisseminationStrategy>(as type: Strategy.Type) -> Strategy? {
-        strategy.first as? Strategy
-    }
-
-    /// Returns the node's fields and chosen links.
-    func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
-        strategy.first?.report(neighbors: neighbors) ?? NodeReport()
-    }
-
-    /// Tells the node that the user has broadcast its latest value by hand.
-    mutating func handleManualBroadcast() {
-        if !strategy.isEmpty { strategy[0].handleManualBroadcast() }
-    }
-
-    // MARK: Learning
-
-    /// Accepts a value from a client, and acknowledges it once it is stored.
+    /// Accepts a value from a client.
     package mutating func broadcast(
         _ value: ValueID, _ request: RequestID, on host: inout some NodeHost
     ) {
+        // Store first, so that a value that the client was refused never spreads.
         guard host.store(value, request) else { return }
+
         learn(value, from: nil, relays: true, on: &host)
         host.acknowledge(request)
     }
@@ -126,167 +71,187 @@ package struct HostedNode: Sendable {
     package mutating func receive(
         _ message: Message.Content, from source: NodeID, on host: inout some NodeHost
     ) {
-        if let controlMessage = message.controlMessage, !strategy.isEmpty {
-            if case .all(let all) = message.payload {
-                // Reply first, so that the reply has only the values that the node held before.
-                strategy[0].receive([], controlMessage, from: source, on: &host)
-                let relays = protocolInUse.antiEntropy?.relays ?? true
-                for value in all.subtracting(host.values) {
-                    learn(value, from: source, relays: relays, on: &host)
-                }
-            } else {
-                strategy[0].receive(message.values, controlMessage, from: source, on: &host)
-            }
-            if protocolInUse.flushesAtOnce { strategy[0].flush(on: &host) }
-            return
+        if hasStrategy, let controlMessage = message.controlMessage {
+            return passToStrategy(controlMessage, in: message, from: source, on: &host)
         }
-        var relays = true
-        if message.kind != .dissemination {
-            relays = protocolInUse.antiEntropy?.relays ?? true
-            if message.kind == .request { answer(message.payload, to: source, on: &host) }
+
+        // Reply first, so that the peer does not get its own values back.
+        if message.kind == .request {
+            gossip.answer(message.payload, to: source, under: protocolInUse, on: &host)
         }
-        switch message.payload {
+
+        let relays = message.kind == .dissemination || protocolInUse.relaysRepairs
+        learn(valuesIn: message.payload, from: source, relays: relays, on: &host)
+    }
+
+    /// Handles the expiry of the timer with this number.
+    package mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        switch NodeTimer(rawValue: timer) {
+        case .batch:
+            strategy?.flush(on: &host)
+            batcher.send(under: protocolInUse, using: &sampler, on: &host)
+            batcher.rearmTimer(using: &sampler, on: &host)
+
+        case .antiEntropy:
+            exchangeWithRandomPeers(on: &host)
+            gossip.rearmTimer(using: &sampler, on: &host)
+
+        case nil:
+            precondition(timer >= firstStrategyTimer, "the node has no timer \(timer)")
+            strategy?.fire(timer, on: &host)
+        }
+    }
+
+    // MARK: Spreading values
+
+    private mutating func learn(
+        valuesIn payload: Message.Payload, from source: NodeID, relays: Bool,
+        on host: inout some NodeHost
+    ) {
+        switch payload {
         case .one(let value):
             learn(value, from: source, relays: relays, on: &host)
-        case .batch(let batch), .difference(let batch, _):
-            for value in batch { learn(value, from: source, relays: relays, on: &host) }
-        case .all(let all):
-            for value in all.subtracting(host.values) {
+
+        case .batch(let values), .difference(let values, _):
+            for value in values { learn(value, from: source, relays: relays, on: &host) }
+
+        case .all(let values):
+            // Nearly all are known, and a subtraction skips them 64 at a time.
+            for value in values.subtracting(host.values) {
                 learn(value, from: source, relays: relays, on: &host)
             }
+
         case .digest:
             break
         }
     }
 
+    /// Adds a value to the node's set, and passes it on unless `relays` is false.
+    @inline(__always)
+    private mutating func learn(
+        _ value: ValueID, from source: NodeID?, relays: Bool, on host: inout some NodeHost
+    ) {
+        // A known value stops here, or it would circle for ever.
+        let isNew = host.learn(value, from: source)
+        if isNew && relays { forward(value, from: source, on: &host) }
+    }
+
     /// Passes on a value that the node has just learned from another node or, if `source` is nil,
     /// from a client.
-    mutating func forward(
-        _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
-    ) {
-        if !strategy.isEmpty {
-            strategy[0].take(value, from: source, on: &host)
-            if protocolInUse.flushesAtOnce { strategy[0].flush(on: &host) }
-            return
-        }
-        flood(value, from: source, on: &host)
-    }
+    mutating func forward(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        if hasStrategy { return passToStrategy(value, from: source, on: &host) }
 
-    // MARK: Sending
+        // Where the origin sends to all nodes, there is nobody left to tell.
+        if protocolInUse.rule.sendsToAll && source != nil { return }
 
-    /// Returns the nodes that get the next value or batch.
-    mutating func nextReceivers(
-        among neighbors: ArraySlice<NodeID>
-    ) -> ArraySlice<NodeID> {
-        switch protocolInUse.rule.receivers {
-        case .nobody: []
-        case .neighbors: neighbors
-        case .random: randomPeers(count: protocolInUse.rule.fanout ?? .max, among: neighbors)[...]
-        case .all: random.peers(count: .max, of: id, nodeCount: nodeCount)[...]
-        }
-    }
-
-    /// Returns `count` different peers, drawn uniformly, or all of them if there are fewer.
-    mutating func randomPeers(count: Int, among neighbors: ArraySlice<NodeID>) -> [NodeID] {
-        protocolInUse.gossipsWithNeighbors
-            ? random.peers(count: count, of: id, among: neighbors)
-            : random.peers(count: count, of: id, nodeCount: nodeCount)
-    }
-
-    // MARK: Timers
-
-    /// Handles the expiry of the timer with this number.
-    package mutating func fire(_ timer: Int, at now: Instant, on host: inout some NodeHost) {
-        switch NodeTimer(rawValue: timer) {
-        case .batch:
-            if !strategy.isEmpty { strategy[0].flush(on: &host) }
-            sendBatches(on: &host)
-            Self.rearm(.batch, &batchTicker, at: now, &random, on: &host)
-        case .antiEntropy:
-            exchange(on: &host)
-            Self.rearm(.antiEntropy, &antiEntropyTicker, at: now, &random, on: &host)
-        case nil:
-            precondition(timer >= firstStrategyTimer, "the node has no timer \(timer)")
-            // The strategy may have changed since the timer was set.
-            if !strategy.isEmpty { strategy[0].fire(timer, on: &host) }
-        }
-    }
-
-    private mutating func start(
-        _ timer: NodeTimer, at now: Instant, on host: inout some NodeHost
-    ) {
-        let ticker: Ticker?
-        switch timer {
-        case .batch:
-            ticker = protocolInUse.batchTick.map {
-                Ticker(every: $0, clock: protocolInUse.batchClock, start: now, random: &random)
+        if case .every = protocolInUse.batching {
+            batcher.add(value, from: source)
+        } else if protocolInUse.rule.floods {
+            // This is `Flood.forward`.
+            host.relay(value, excluding: source)
+        } else {
+            // The variants of the flood send to random nodes or to all.
+            for receiver in sampler.receivers(under: protocolInUse, among: host.neighbors) {
+                host.send(.disseminating(value), to: receiver)
             }
-            batchTicker = ticker
-        case .antiEntropy:
-            ticker = protocolInUse.antiEntropy.map {
-                let interval = protocolInUse.exchangeInterval(nodeCount: nodeCount) ?? $0.interval
-                return Ticker(every: interval, clock: $0.clock, start: now, random: &random)
-            }
-            antiEntropyTicker = ticker
         }
-        host.set(timer.rawValue, at: ticker?.deadline)
     }
 
-    private static func rearm(
-        _ timer: NodeTimer, _ ticker: inout Ticker?, at now: Instant,
-        _ random: inout RandomStream, on host: inout some NodeHost
-    ) {
-        ticker?.advance(past: now, random: &random)
-        if let deadline = ticker?.deadline { host.set(timer.rawValue, at: deadline) }
-    }
+    private mutating func exchangeWithRandomPeers(on host: inout some NodeHost) {
+        guard let mode = protocolInUse.antiEntropy?.mode,
+            var peers = gossip.beginRound(under: protocolInUse, using: &sampler, on: &host)
+        else { return }
 
-    /// Changes the protocol. Values that wait for a batch are sent first, so that none are lost. A
-    /// ticker keeps its phase if its interval and clock stay the same.
-    package mutating func change(
-        to newProtocol: BroadcastProtocol, at now: Instant, on host: inout some NodeHost
-    ) {
-        let previous = protocolInUse
-        let hasNewPeers =
-            previous.gossipsWithNeighbors != newProtocol.gossipsWithNeighbors
-            && newProtocol.rule.roundInterval != nil
-        let isNewRule = previous.rule != newProtocol.rule || hasNewPeers
-        let isNewBatching = previous.batching != newProtocol.batching
-        if !pending.isEmpty, isNewRule || isNewBatching { sendBatches(on: &host) }
-        protocolInUse = newProtocol
-        let isNewTime = isNewBatching || previous.antiEntropy != newProtocol.antiEntropy
-        switch (previous.strategyType, newProtocol.strategyType) {
-        case (nil, nil): break
-        case (_?, let strategyType?)
-        where !isNewRule && !(strategyType.dependsOnBatching && isNewTime): break
-        default: changeStrategy(on: &host)
-        }
-        if previous.batchTick != newProtocol.batchTick
-            || previous.batchClock != newProtocol.batchClock
-        {
-            start(.batch, at: now, on: &host)
-        }
-        if previous.antiEntropy?.interval != newProtocol.antiEntropy?.interval
-            || previous.antiEntropy?.clock != newProtocol.antiEntropy?.clock
-        {
-            start(.antiEntropy, at: now, on: &host)
-        }
+        // A strategy may have an exchange of its own, or know that a peer is dead.
+        if strategy?.exchange(with: peers, on: &host) == true { return }
+        if let strategy { peers.removeAll { !strategy.mayExchange(with: $0) } }
+
+        gossip.exchange(with: peers, mode: mode, on: &host)
     }
 }
 
+// MARK: - Strategies
+
 extension HostedNode {
-    /// Switches to the strategy of the current protocol, and hands it the values that the previous
-    /// strategy had not sent.
-    private mutating func changeStrategy(on host: inout some NodeHost) {
-        if !strategy.isEmpty, strategy[0].change(to: protocolInUse, on: &host) { return }
-        if !strategy.isEmpty { strategy[0].flush(on: &host) }
-        let unsent = unsent
-        adoptStrategy()
-        if !strategy.isEmpty { strategy[0].start(on: &host) }
-        if protocolInUse.usesVectors, id != NodeID(0) {
-            // Version vectors do not cover earlier values, so n0 collects those.
-            let held = Message.Content(kind: .request, payload: .digest(host.values))
-            host.send(held, to: NodeID(0))
+    /// Lets a node that has started again after a crash tell the others, if its protocol does that.
+    package mutating func announceRestart(on host: inout some NodeHost) {
+        strategy?.announceRestart(on: &host)
+    }
+
+    /// Tells the node that the run is over.
+    package mutating func stop(on host: inout some NodeHost) {
+        strategy?.stop(on: &host)
+    }
+
+    private mutating func createStrategy() {
+        strategy = protocolInUse.strategyType?.init(
+            id: id, nodeCount: nodeCount, in: protocolInUse, random: &sampler.random)
+    }
+
+    private mutating func passToStrategy(
+        _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
+    ) {
+        strategy?.take(value, from: source, on: &host)
+        if protocolInUse.flushesAtOnce { strategy?.flush(on: &host) }
+    }
+
+    private mutating func passToStrategy(
+        _ controlMessage: ControlMessage, in message: Message.Content, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        if case .all = message.payload {
+            // A whole set is anti-entropy, so again the reply comes before the learning.
+            strategy?.receive([], controlMessage, from: source, on: &host)
+            let relays = protocolInUse.relaysRepairs
+            learn(valuesIn: message.payload, from: source, relays: relays, on: &host)
+        } else {
+            strategy?.receive(message.values, controlMessage, from: source, on: &host)
         }
-        for value in unsent { forward(value, from: nil, on: &host) }
+
+        if protocolInUse.flushesAtOnce { strategy?.flush(on: &host) }
+    }
+}
+
+// MARK: - Switching protocols
+
+extension HostedNode {
+    /// Changes the protocol of a running node, without losing the values that it has yet to send.
+    package mutating func change(to newProtocol: BroadcastProtocol, on host: inout some NodeHost) {
+        let change = ProtocolChange(old: protocolInUse, new: newProtocol)
+
+        // The new protocol may never send a batch, so the old protocol sends what is waiting.
+        if change.endsBatch && !batcher.pending.isEmpty {
+            batcher.send(under: protocolInUse, using: &sampler, on: &host)
+        }
+
+        protocolInUse = newProtocol
+        if change.affectsStrategy { changeStrategy(on: &host) }
+
+        // A timer that the change does not affect keeps its phase.
+        if change.affectsBatchTimer {
+            batcher.startTimer(under: protocolInUse, using: &sampler, on: &host)
+        }
+        if change.affectsAntiEntropyTimer {
+            gossip.startTimer(under: protocolInUse, using: &sampler, on: &host)
+        }
+    }
+
+    private mutating func changeStrategy(on host: inout some NodeHost) {
+        // A strategy that can adopt the new settings keeps its state, such as its mesh.
+        let newProtocol = protocolInUse
+        if strategy?.change(to: newProtocol, on: &host) == true { return }
+
+        // Otherwise it sends what it can, and leaves the rest to its successor.
+        strategy?.flush(on: &host)
+        let leftovers = unsent
+        createStrategy()
+        strategy?.start(on: &host)
+
+        // Version vectors do not cover earlier values, so n0 collects those.
+        if protocolInUse.usesVectors, id != NodeID(0) {
+            gossip.exchange(with: [NodeID(0)], mode: .pushPullDigest, on: &host)
+        }
+
+        for value in leftovers { forward(value, from: nil, on: &host) }
     }
 }

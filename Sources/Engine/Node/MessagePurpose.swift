@@ -56,12 +56,12 @@ extension Message.Content {
         guard let name = controlMessage?.verb else { return .repair }
         if controlMessage?.isFromFile == true { return valueCount == 0 ? .control : .repair }
         let verb =
-            rule?.traits.verbs.first { $0.name == name }
+            rule?.traits.messages.verbs.first { $0.name == name }
             ?? Self.builtInVerbs.first { $0.name == name }
         return verb?.purpose ?? .repair
     }
 
-    private static let builtInVerbs = DisseminationRule.all.flatMap(\.traits.verbs)
+    private static let builtInVerbs = DisseminationRule.all.flatMap(\.traits.messages.verbs)
 }
 
 extension ControlMessage {
@@ -73,7 +73,7 @@ extension ControlMessage {
             return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
         }
         for rule in DisseminationRule.all {
-            if let words = rule.traits.words?(self) { return words }
+            if let words = rule.traits.wording.message?(self) { return words }
         }
         return nil
     }

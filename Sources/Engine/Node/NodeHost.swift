@@ -39,7 +39,7 @@ package protocol NodeHost {
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool
     /// Sends a message to a node, which may be the sender itself.
     mutating func send(_ content: Message.Content, to destination: NodeID)
-    /// Sends a new value to all neighbours but `source`, each in a message of its own.
+    /// Sends a new value to all neighbours but `source`, as `Flood` describes.
     mutating func relay(_ value: ValueID, excluding source: NodeID?)
     /// Sets a timer to fire at the deadline, or as soon after it as possible; nil cancels the
     /// timer.
@@ -84,7 +84,7 @@ package protocol NodeHost {
     /// Ends the run, or the process, because of a mistake in a protocol file.
     mutating func stop(after failure: ProtocolFailure)
     /// Records a line that a protocol file has printed.
-    mutating func log(_ line: PrintedLine)
+    mutating func log(_ line: NodeLogLine)
 }
 
 /// The defaults are mutating as well, or an immutable host would silently get them.
@@ -133,13 +133,7 @@ extension NodeHost {
 
     package mutating func stop(after failure: ProtocolFailure) {}
 
-    package mutating func log(_ line: PrintedLine) {}
-
-    package mutating func relay(_ value: ValueID, excluding source: NodeID?) {
-        for neighbor in neighbors where neighbor != source {
-            send(.disseminating(value), to: neighbor)
-        }
-    }
+    package mutating func log(_ line: NodeLogLine) {}
 
     /// Sends a control message, with the values that it carries.
     mutating func send(

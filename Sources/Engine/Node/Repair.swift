@@ -20,7 +20,7 @@ package struct Repair: Hashable, Sendable {
 
 extension BroadcastProtocol {
     /// The rule's own repair of some values; nil if it has none with these settings.
-    package var partialRepair: Repair? { traits.partialRepair?(rule) }
+    package var partialRepair: Repair? { traits.recovery.partialRepair?(rule) }
 
     /// The widest repair; nil if there is none. With two, its name stands for both.
     package var repair: Repair? {
@@ -29,7 +29,7 @@ extension BroadcastProtocol {
     }
 
     /// True if nodes detect and recover all missing values.
-    package var repairsLosses: Bool { antiEntropy != nil || traits.ownRepair != nil }
+    package var repairsLosses: Bool { antiEntropy != nil || traits.recovery.isBuiltIn }
 
     /// True if values cross a partition of any length once it has healed; nil if that is not known.
     package var survivesPartitions: Bool? {

@@ -16,8 +16,6 @@ struct DirectNode: DisseminationStrategy {
     /// flight.
     private var previousVectors = [VersionVector(), VersionVector()]
 
-    static let usesVectors = true
-
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream
@@ -34,7 +32,7 @@ struct DirectNode: DisseminationStrategy {
         previousVectors.reduce(log.estimatedBytes) { $0 + $1.estimatedBytes }
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         let storedNumber = host.sequenceNumber(ofStored: value)
         pending.append(log.write(value, at: id, now: host.now, storedNumber: storedNumber))
     }
@@ -69,7 +67,7 @@ struct DirectNode: DisseminationStrategy {
             if let request { answer(log.entries(missingFrom: request), nil, to: source, on: &host) }
         case nil:
             // The message is from another program, so this node becomes the origin of its values.
-            for value in values where host.learn(value, from: source) { take(value, on: &host) }
+            learnAndTake(values, from: source, on: &host)
         }
     }
 
@@ -87,11 +85,9 @@ extension DisseminationRule {
     /// The origin sends its values to all other nodes. Only version vectors need a strategy.
     package static let direct = DisseminationRule(
         receivers: .all,
-        shared: [
-            ProtocolTraits(
-                name: "direct", summary: "to all nodes, which do not pass it on",
-                routing: .own(.total),
-                carriesOrigins: true,
-                strategyType: { $0.antiEntropy?.usesVectors == true ? DirectNode.self : nil })
-        ])
+        traits: ProtocolTraits(
+            name: "direct", routing: .own(.total),
+            strategyType: { $0.antiEntropy?.usesVectors == true ? DirectNode.self : nil },
+            recovery: .init(carriesOrigins: true),
+            wording: .init(summary: "to all nodes, which do not pass it on")))
 }

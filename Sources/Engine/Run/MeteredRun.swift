@@ -186,7 +186,7 @@ package struct MeteredRun: Sendable {
         let draws = spreading.gossipsWithNeighbors && spreading.antiEntropy?.fanout ?? 1 > 1
         let reachesAll = batches && spreading.rule.receivers == .all
         peerSteps = reachesAll ? 4 * nodeCount : batches || draws ? linkCount / nodeCount : 0
-        searchedPeerCount = spreading.traits.hasMesh ? linkCount / nodeCount : 0
+        searchedPeerCount = spreading.traits.sending.hasMesh ? linkCount / nodeCount : 0
         // Comparing two version vectors visits every node.
         if let repair = spreading.antiEntropy, repair.usesVectors {
             peerSteps += 2 * nodeCount * min(repair.fanout, nodeCount)

@@ -230,7 +230,7 @@ public struct WatchedRun: Sendable {
 
     /// The latest lines that a protocol file has printed, oldest first, each with the number of the
     /// event in the `journal` that follows it.
-    package var printedLines: [(number: Int, line: PrintedLine)] {
+    package var printedLines: [(number: Int, line: NodeLogLine)] {
         let printed = cluster.watchLog.printed
         return (0..<printed.count).reversed().map { printed[age: $0] }
     }

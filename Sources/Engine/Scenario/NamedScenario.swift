@@ -175,7 +175,7 @@ extension Scenario {
     /// that every node can complete an anti-entropy exchange and attempt a rejoin.
     package var recoveryForExchanges: TimeSpan {
         let usual = Scenario().recovery
-        guard broadcastProtocol.traits.missesNodes else { return usual }
+        guard broadcastProtocol.traits.sending.missesNodes else { return usual }
         let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
         return usual + max(exchange, membership.rejoinInterval ?? .zero)
     }

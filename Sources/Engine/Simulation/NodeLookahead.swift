@@ -87,8 +87,6 @@ extension Simulation {
         let forecast = NodeForecast(
             instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
-        if !nodes.all[node.index].strategy.isEmpty {
-            nodes.all[node.index].strategy[0].expect(forecast)
-        }
+        nodes.all[node.index].strategy?.expect(forecast)
     }
 }

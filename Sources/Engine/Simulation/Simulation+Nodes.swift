@@ -117,7 +117,7 @@ extension Simulation {
 
 /// A runner that also wants the lines that its nodes print.
 package protocol PrintingRunner: ProtocolRunner {
-    func report(_ line: PrintedLine, in scenario: Scenario)
+    func report(_ line: NodeLogLine, in scenario: Scenario)
 }
 
 extension Simulation: NodeHost {
@@ -206,7 +206,7 @@ extension Simulation: NodeHost {
         current.broadcastProtocol.traits.file?.runner.report(failure, seed: scenario.seed)
     }
 
-    mutating func log(_ line: PrintedLine) {
+    mutating func log(_ line: NodeLogLine) {
         if isObserved { watchLog.record(line) }
         (current.broadcastProtocol.traits.file?.runner as? any PrintingRunner)?.report(
             line, in: scenario)

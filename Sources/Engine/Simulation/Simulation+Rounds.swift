@@ -82,7 +82,7 @@ extension Simulation {
     }
 
     private mutating func adoptMonitor() {
-        convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.monitor
+        convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
         let hasRecords =
             current.broadcastProtocol.traits.file?.declarations?.records.isEmpty == false
@@ -110,7 +110,8 @@ extension Simulation {
         if spreading.repairsLosses || spreading.batching != .eager {
             return isComplete ? .converged : nil
         }
-        if spreading.traits.decidesWhenToSend, live.contains(where: { nodes.all[$0].maySendLater })
+        if spreading.traits.sending.decidesWhenToSend,
+            live.contains(where: { nodes.all[$0].maySendLater })
         {
             // Lazy repair ends by itself, and its messages belong to the cost of the value. The
             // timers of a file may never end.

@@ -17,7 +17,7 @@ extension Simulation {
         guard spreading.routing == .given, current.overlay != .total else { return nil }
 
         // The peers in a mesh send to each other, also over a one-way link.
-        let addsWaysBack = spreading.traits.hasMesh && !current.overlay.isUndirected
+        let addsWaysBack = spreading.traits.sending.hasMesh && !current.overlay.isUndirected
         return addsWaysBack ? neighborLists.undirected.map(Array.init) : neighborLists
     }
 }

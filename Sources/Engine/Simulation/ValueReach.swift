@@ -81,7 +81,8 @@ final class ValueReach {
 
         let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
         let fallsBackToPush =
-            spreading.antiEntropy?.usesVectors == true && spreading.traits.pushesToSilentPeers
+            spreading.antiEntropy?.usesVectors == true
+            && spreading.traits.recovery.pushesToSilentPeers
         return hasContact(across: holders, cache: &exchanges) { isHolder, hasReply in
             switch mode {
             case .push: isHolder

@@ -116,7 +116,7 @@ final class ValueSurvey {
     private func add(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let receivers = receivers(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
-        let needsConnections = spreading.traits.hasMesh
+        let needsConnections = spreading.traits.sending.hasMesh
 
         for index in plan.values.compactMap(entries.index(of:))
         where entries[index].state != .inFlight && entries[index].state != waiting {

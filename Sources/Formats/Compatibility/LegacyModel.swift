@@ -69,7 +69,7 @@ package struct LegacyModel: Sendable, Equatable {
         LegacyModel(
             subject: "a hub without anti-entropy", effect: .noAntiEntropy,
             lastRelease: ReleaseNumber(0, 10),
-            affects: { $0.scenario.broadcastProtocol.traits.ownRepair != nil }),
+            affects: { $0.scenario.broadcastProtocol.traits.recovery.isBuiltIn }),
         LegacyModel(
             subject: "the same nodes for a percentage", effect: .sharesOfDefaultSeed,
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),

@@ -12,7 +12,7 @@ extension Scenario {
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
         let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
-        let adjustment = broadcastProtocol.traits.adjustment?(broadcastProtocol.rule)
+        let adjustment = broadcastProtocol.traits.wording.adjustment?(broadcastProtocol.rule)
         let ofScript = script?.liveCommands.isolationNote(in: self)
         return ([adjustment, ofScript] + isolations).compactMap(\.self)
     }

@@ -63,7 +63,8 @@ extension Scenario {
     private var links: String { hasOwnPeers ? broadcastProtocol.traits.name : overlay.title }
 
     private var hasOwnPeers: Bool {
-        broadcastProtocol.traits.routing == .random && broadcastProtocol.traits.knowsAllNodes
+        broadcastProtocol.traits.routing == .random
+            && broadcastProtocol.traits.sending.knowsAllNodes
     }
 
     /// Returns the phrases after the topology. Faults come early in a header, because its end may
@@ -119,7 +120,7 @@ extension Scenario {
     private var disseminationPhrase: String {
         let rule = broadcastProtocol.rule
         var way = broadcastProtocol.rule.fanout.map { "fan-out \($0)" } ?? rule.name
-        way += rule.traits.settingsPhrase(rule)
+        way += rule.traits.wording.settingsPhrase(rule)
         if rule.sendsNothing {
             return broadcastProtocol.antiEntropy == nil ? "no dissemination" : "gossip only"
         }
@@ -139,7 +140,7 @@ extension Scenario {
         // In the dashboard's statistics, "push" is the message that spreads a new value.
         let saysGossip = isForHeader && !broadcastProtocol.rule.sendsNothing
         if let text = broadcastProtocol.antiEntropy.map({ phrase(for: $0, saysGossip: saysGossip) })
-            ?? broadcastProtocol.traits.ownRepair
+            ?? broadcastProtocol.traits.wording.ownRepair
         {
             return ScenarioPhrase(.antiEntropy, text)
         }

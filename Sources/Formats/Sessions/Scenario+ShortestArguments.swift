@@ -63,7 +63,7 @@ extension Scenario {
             switch setting.name {
             case "node-count" where overlay.fixedNodeCount != nil: continue
             case Setting.topologyFormat.name where topology.hasPrefix(InlineGraph.prefix): continue
-            case "recovery" where broadcastProtocol.traits.missesNodes:
+            case "recovery" where broadcastProtocol.traits.sending.missesNodes:
                 implied.recovery = recoveryForExchanges
             default: break
             }

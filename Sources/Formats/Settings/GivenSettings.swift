@@ -129,15 +129,15 @@ package struct GivenSettings: Sendable {
         try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
         // The base keeps its own recovery period unless the exchanges have changed.
         let hasSameExchanges =
-            !contains("preset") && base.broadcastProtocol.traits.missesNodes
+            !contains("preset") && base.broadcastProtocol.traits.sending.missesNodes
             && base.recoveryForExchanges == scenario.recoveryForExchanges
         if !contains("recovery"), challenge == nil, !hasSameExchanges,
-            scenario.broadcastProtocol.traits.missesNodes
+            scenario.broadcastProtocol.traits.sending.missesNodes
         {
             scenario.recovery = scenario.recoveryForExchanges
         }
         let rule = scenario.broadcastProtocol.rule
-        if let problem = rule.traits.contradiction?(rule) { throw ValidationError(problem) }
+        if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
         try checkWarmUp(of: scenario)
         try checkLatencyMap(of: scenario)
         try scenario.checkLinkLatencies(given: values[Setting.linkLatency.name])
@@ -184,7 +184,7 @@ package struct GivenSettings: Sendable {
     private func checkVectors(of scenario: Scenario, skipsInactive: Bool) throws {
         let spreading = scenario.broadcastProtocol
         guard spreading.repairMode?.usesVectors == true, !skipsInactive,
-            !spreading.traits.carriesOrigins
+            !spreading.traits.recovery.carriesOrigins
         else { return }
         throw ValidationError(
             "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
@@ -227,7 +227,7 @@ package struct GivenSettings: Sendable {
     /// Rejects values that do not fit into a packet, because the nodes would never send them.
     private func checkValueSize(of scenario: Scenario) throws {
         let traits = scenario.broadcastProtocol.traits
-        guard let limit = traits.valueLimit else { return }
+        guard let limit = traits.messages.valueLimit else { return }
         let isStreamed = scenario.network.opensConnections
         let largest = isStreamed ? limit.inStream : limit.inDatagram
         guard scenario.workload.valueSize > largest else { return }
@@ -294,7 +294,7 @@ extension Scenario {
         var standard = Scenario()
         challenge?.apply(to: &standard)
         var stated: Set = ["seed"]
-        if broadcastProtocol.traits.hasOwnDefaults {
+        if broadcastProtocol.traits.tuning.hasOwnDefaults {
             let rule = DisseminationRule.all.first { $0.name == broadcastProtocol.rule.name }
             standard.broadcastProtocol.adopt(rule ?? broadcastProtocol.rule)
             if challenge == nil { standard.recovery = recoveryForExchanges }

@@ -244,7 +244,7 @@ extension Setting {
                 advice:
                     "has no use with '--protocol', whose file decides when to send: leave it out.")
         }
-        if case let traits = scenario.broadcastProtocol.traits, traits.decidesWhenToSend {
+        if case let traits = scenario.broadcastProtocol.traits, traits.sending.decidesWhenToSend {
             return Inactivity(
                 reason: "\(traits.name) sends at once",
                 advice: "has no use with '--protocol \(traits.name)', which forwards each "
@@ -320,7 +320,7 @@ extension Setting {
 
     @Sendable private static func nothingToRepair(_ scenario: Scenario) -> Inactivity? {
         let traits = scenario.broadcastProtocol.traits
-        guard traits.ownRepair != nil, traits.goal != nil else { return nil }
+        guard traits.recovery.isBuiltIn, traits.goal != nil else { return nil }
         return Inactivity(
             reason: "\(traits.name) has no repair",
             advice: "has no use with '--protocol \(traits.name)', whose rounds have "

@@ -67,7 +67,7 @@ extension Setting {
 
     /// The names of all built-in protocols, each with its description.
     static let protocols: [(name: String, summary: String)] =
-        DisseminationRule.all.map { ($0.name, $0.traits.summary) }
+        DisseminationRule.all.map { ($0.name, $0.traits.wording.summary) }
         + BareWord.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
         + [("swim", "another name for memberlist")]
 

@@ -94,7 +94,8 @@ struct AdviceText {
             return "\(rule.name); change it with --protocol"
         }
         if let name = usual.textbookGossipName { return "\(name) (anti-entropy only)" }
-        return rule.sendsNothing ? "anti-entropy only" : "\(rule.name) (\(rule.traits.summary))"
+        return rule.sendsNothing
+            ? "anti-entropy only" : "\(rule.name) (\(rule.traits.wording.summary))"
     }
 
     // MARK: Answer

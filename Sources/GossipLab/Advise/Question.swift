@@ -102,7 +102,7 @@ struct Question {
                 "without '--rate' and '--time-limit' there is nothing to measure.")
         }
         let traits = scenario.broadcastProtocol.traits
-        guard !traits.decidesWhenToSend else {
+        guard !traits.sending.decidesWhenToSend else {
             throw ValidationError(
                 "'advise' searches for the interval between messages, and \(traits.name) sends at "
                     + "once: compare its settings with 'gossip-lab sweep', as in \"gossip-lab sweep "

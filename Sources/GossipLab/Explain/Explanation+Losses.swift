@@ -183,10 +183,12 @@ private struct AbsenceCauses {
         let spreading = scenario.broadcastProtocol
         floods = spreading.rule.floods
         self.journey = journey
-        omission = spreading.traits.omission
+        omission = spreading.traits.wording.omission
         silentNodes = spreading.silentNodes(among: scenario.nodeCount)
         // If no node has the value, none could send it.
-        guard floods || spreading.traits.partialRepair != nil, journey.heldCount > 0 else { return }
+        guard floods || spreading.traits.recovery.partialRepair != nil, journey.heldCount > 0 else {
+            return
+        }
         let nodeCount = scenario.nodeCount
         linkSources = Array(repeating: [], count: nodeCount)
         for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {

@@ -58,10 +58,10 @@ struct RaceCommand: ParsableCommand {
 
     /// The race; nil before the arguments are validated. It is kept because some files, such as
     /// pipes, can be read only once.
-    private var race: Race?
+    private var race: RacePlan?
 
     mutating func validate() throws {
-        race = try Race(arguments: arguments, seedCount: seeds ?? 20, commands: commands)
+        race = try RacePlan(arguments: arguments, seedCount: seeds ?? 20, commands: commands)
     }
 
     func run() throws {
@@ -93,7 +93,7 @@ struct RaceCommand: ParsableCommand {
 }
 
 /// Two to four scenarios to be run with the same seeds.
-struct Race: Equatable {
+struct RacePlan: Equatable {
     private static let longestName = 32
 
     let contenders: [RaceReport.Contender]

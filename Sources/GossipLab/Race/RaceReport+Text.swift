@@ -17,7 +17,8 @@ extension RaceReport {
         lines += [""] + tableLines + [""]
         for side in Side.allCases {
             let name = "by kind \(side.rawValue.uppercased())"
-            lines += Fact(name, kindsOf: heats.map { $0[side] })?.lines() ?? []
+            let outcomes = heats.map { $0[side] }
+            lines += Fact(name, kindsOf: outcomes, in: self[side].scenario)?.lines() ?? []
         }
         return (lines + Self.commandLines(ofPairs: [self])).joined(separator: "\n")
     }

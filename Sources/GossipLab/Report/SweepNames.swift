@@ -133,7 +133,7 @@ struct SweepNames {
             }
         }
         if first.workload.valueInterval != nil { always.remove("rate") }
-        if report.isAboutDeliveries, first.broadcastProtocol.traits.hasOwnDefaults,
+        if report.isAboutDeliveries, first.broadcastProtocol.traits.tuning.hasOwnDefaults,
             let rule = DisseminationRule.all.first(where: {
                 $0.name == first.broadcastProtocol.rule.name
             })

@@ -80,7 +80,8 @@ extension RunReport {
         if hasValues { facts += propagationFacts + deliveryFacts }
         facts += [Fact("counts", countsText), Fact("payload", payloadText)]
         return facts
-            + [Fact(kindsOf: traffic), faultsText.map { Fact("faults", $0) }].compactMap(\.self)
+            + [Fact(kindsOf: traffic, in: scenario), faultsText.map { Fact("faults", $0) }]
+            .compactMap(\.self)
     }
 
     private var ratiosText: String {

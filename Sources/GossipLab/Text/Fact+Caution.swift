@@ -6,7 +6,7 @@ extension Fact {
     /// Creates the caution that the model is unreliable for one of `scenarios`; nil if it is not.
     init?(limitOfModelIn scenarios: [Scenario]) {
         let limits = scenarios.lazy.compactMap {
-            $0.broadcastProtocol.traits.limitOfModel?($0.workload.valueSize)
+            $0.broadcastProtocol.traits.wording.limitOfModel?($0.workload.valueSize)
         }
         guard let limit = limits.first else { return nil }
         self.init("caution", limit)

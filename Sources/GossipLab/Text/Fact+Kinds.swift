@@ -6,28 +6,28 @@ extension Fact {
     private typealias Kind = (name: String, messages: Double, bytes: Double)
 
     /// Creates the fact for a run; nil if nothing was sent.
-    init?(kindsOf traffic: TrafficCounts) {
-        self.init(
-            "by kind",
-            kinds: traffic.byKind.map { ($0.kind, Double($0.messageCount), Double($0.byteCount)) })
+    init?(kindsOf traffic: TrafficCounts, in scenario: Scenario) {
+        self.init("by kind", kindsOfRuns: [traffic.byKind], in: scenario)
     }
 
     /// Creates the fact with the means over several runs; nil if nothing was sent.
-    init?(_ name: String, kindsOf outcomes: [RunOutcome]) {
-        let kinds = outcomes.flatMap(\.kinds).grouped(by: \.kind).map { name, entries -> Kind in
-            let mean = { (counts: [Int]) in Double(counts.reduce(0, +)) / Double(outcomes.count) }
-            return (name, mean(entries.map(\.messageCount)), mean(entries.map(\.byteCount)))
-        }
-        let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
-        self.init(name, kinds: kinds.sorted { rank($0) < rank($1) }, runCount: outcomes.count)
+    init?(_ name: String, kindsOf outcomes: [RunOutcome], in scenario: Scenario) {
+        self.init(name, kindsOfRuns: outcomes.map(\.kinds), in: scenario)
     }
 
-    private init?(_ name: String, kinds: [Kind], runCount: Int = 1) {
+    private init?(_ name: String, kindsOfRuns runs: [[KindCounts.Entry]], in scenario: Scenario) {
+        let all = runs.joined().map { $0.displayed(under: scenario.broadcastProtocol.rule) }
+        let kinds = all.grouped(by: \.kind).map { name, entries -> Kind in
+            let mean = { (counts: [Int]) in Double(counts.reduce(0, +)) / Double(runs.count) }
+            return (name, mean(entries.map(\.messageCount)), mean(entries.map(\.byteCount)))
+        }
         guard !kinds.isEmpty else { return nil }
-        let texts = kinds.map { kind in
+
+        let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
+        let texts = kinds.sorted { rank($0) < rank($1) }.map { kind in
             let count = kind.messages < 0.5 ? "<1" : kind.messages.whole
             return "\(kind.name) \(count) (\(kind.bytes.byteText))".unbroken
         }
-        self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runCount))
+        self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runs.count))
     }
 }

@@ -130,7 +130,8 @@ struct ChangeSurvey {
         let spreading = snapshot.scenario.broadcastProtocol
         let hasOtherBatches =
             old.broadcastProtocol.batching.interval != spreading.batching.interval
-            && old.broadcastProtocol.rule == spreading.rule && !spreading.traits.alwaysBatches
+            && old.broadcastProtocol.rule == spreading.rule
+            && !spreading.traits.sending.alwaysBatches
         if hasOtherBatches, change?.overlay == nil, isAboutValues {
             return .batching(trials(after: old))
         }

@@ -8,7 +8,7 @@ struct ClusterRun: Sendable {
     /// The run before the latest change in the past, or of its protocol file; nil if there is none.
     @Indirect private(set) var replaced: (run: WatchedRun, statistics: RunFigures, fork: Instant)?
     /// The commands that a failure has kept from running to their end; nil if there are none.
-    private var unfinished: RunScript?
+    private var unfinished: PortableCommands?
 
     /// The real nodes that are shown; nil for a simulated cluster.
     @Indirect var nodes: (any RealRun)?
@@ -46,7 +46,7 @@ struct ClusterRun: Sendable {
     /// Restores a saved session at its end.
     init(_ session: Session) {
         history = session.history
-        if failure != nil { unfinished = RunScript(session, failedIn: history) }
+        if failure != nil { unfinished = PortableCommands(session, failedIn: history) }
     }
 
     /// Shows real nodes; a recorded run from its start.
@@ -91,14 +91,14 @@ struct ClusterRun: Sendable {
     /// Repeats the whole run with another version of its protocol file, until `isCancelled` returns
     /// true. The moment shown becomes the earlier run, unless that has failed.
     mutating func replay(with file: ProtocolFile, unless isCancelled: () -> Bool) {
-        let (script, previous) = (unfinished ?? RunScript(history), history.run)
+        let (commands, previous) = (unfinished ?? PortableCommands(history), history.run)
         if failure == nil {
             let statistics = previous.snapshot(newest: 0).statistics
             replaced = statistics.deliveries.count > 0 ? (previous, statistics, .zero) : nil
         }
-        history = script.history(
+        history = commands.history(
             of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
-        (steps, unfinished) = ([], failure == nil ? nil : script)
+        (steps, unfinished) = ([], failure == nil ? nil : commands)
     }
 
     /// True if real nodes are running, and so may produce events while the screen is paused.

@@ -24,7 +24,7 @@ extension DashboardState {
 extension Scenario {
     /// False if the protocol may repair losses in its own way, which anti-entropy would hide.
     var acceptsDeferredAntiEntropy: Bool {
-        protocolFile == nil && broadcastProtocol.traits.partialRepair == nil
+        protocolFile == nil && broadcastProtocol.traits.recovery.partialRepair == nil
     }
 }
 

@@ -21,7 +21,9 @@ extension ParetoPlan {
     private init(subject: Scenario) {
         let space = SearchSpace(for: subject, given: [])
         var intervals = Self.intervals
-        if space.period.name == "batch-interval", !subject.broadcastProtocol.traits.alwaysBatches {
+        if space.period.name == "batch-interval",
+            !subject.broadcastProtocol.traits.sending.alwaysBatches
+        {
             intervals.insert("0ms", at: 0)
         }
         // A setting with only one value stays as it is, and needs no name.
@@ -81,7 +83,7 @@ extension ParetoPlan {
         var scenario = scenario
         scenario.workload.timeLimit = .milliseconds(Int64(1_000 * seconds))
         scenario.recovery = Scenario().recovery
-        if spreading.traits.missesNodes {
+        if spreading.traits.sending.missesNodes {
             // These nodes never go quiet, and a value spreads within a few rounds or not at all.
             let rounds = TimeSpan.milliseconds(Int64(15_000 * period.inSeconds))
             scenario.recovery = min(scenario.recovery, .seconds(3) + rounds)

@@ -45,8 +45,8 @@ extension DefaultScenario {
     /// anti-entropy and gets it at the first fault: nobody has chosen it, and nothing needs it yet.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
         leavesAntiEntropyOpen && !Setting.antiEntropyNames.contains(where: options.given.contains)
-            && !scenario.broadcastProtocol.traits.hasOwnDefaults
-            && scenario.broadcastProtocol.traits.ownRepair == nil && !scenario.needsAntiEntropy
+            && !scenario.broadcastProtocol.traits.tuning.hasOwnDefaults
+            && !scenario.broadcastProtocol.traits.recovery.isBuiltIn && !scenario.needsAntiEntropy
             && !(options.given.contains(Setting.fanout.name)
                 && scenario.broadcastProtocol.rule.fanout == nil)
     }

@@ -24,7 +24,7 @@ enum LeadingCommands {
     @TaskLocal static var tester: any NodeTester.Type = MissingTester.self
 
     static let commands: [any FirstWordCommand.Type] = [
-        WaveCommand.self, tester.command, WatchRaceCommand.self, LessonCommand.self,
+        WaveCommand.self, tester.command, WatchRaceCommand.self, PlayLessonCommand.self,
     ]
 
     /// Their entries in the list of subcommands.

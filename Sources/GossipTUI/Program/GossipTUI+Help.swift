@@ -46,7 +46,7 @@ extension WatchRaceCommand: DocumentedCommand {
     }
 }
 
-extension LessonCommand: DocumentedCommand {
+extension PlayLessonCommand: DocumentedCommand {
     static var shortHelp: ShortHelp {
         ShortHelp(
             [

@@ -145,7 +145,7 @@ extension DashboardState {
         let shortest = TimeSpan.milliseconds(20)
         var next = snapshot.scenario.broadcastProtocol
         let present = next.batching.interval ?? .zero
-        let isAtEnd = present == shortest && !next.traits.alwaysBatches
+        let isAtEnd = present == shortest && !next.traits.sending.alwaysBatches
         let interval = isAtEnd ? nil : ladder.first { $0 > present } ?? shortest
         if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
         next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager

@@ -77,7 +77,7 @@ extension DashboardState {
         }
         if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
-        if snapshot.scenario.broadcastProtocol.traits.decidesWhenToSend {
+        if snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
             footer = footer.calling(.cluster(.cycleBatchInterval), nil)
         }
         // Protocols that choose their own peers ignore the topology.

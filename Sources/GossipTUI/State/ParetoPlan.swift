@@ -75,7 +75,7 @@ struct ParetoPlan: Hashable {
     /// Returns true if the search is for the challenges. It is not for a protocol that cannot send
     /// at once, nor for another network, where other combinations are best.
     static func isChallenge(_ scenario: Scenario) -> Bool {
-        if scenario.broadcastProtocol.traits.alwaysBatches { return false }
+        if scenario.broadcastProtocol.traits.sending.alwaysBatches { return false }
         return ChallengeLimits.areMeant(for: scenario) && scenario.network == Scenario().network
             && scenario.workload.valueSize == 0
     }
@@ -98,7 +98,7 @@ struct ParetoPlan: Hashable {
     private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
         let traits = scenario.broadcastProtocol.traits
         // A topology and a time need no names: `tree4, 50 ms`.
-        if isForChallenge || traits.routing == .given && traits.tunableSettings.isEmpty {
+        if isForChallenge || traits.routing == .given && traits.tuning.settings.isEmpty {
             return scenario.combinationName
         }
         return axes.compactMap { axis in

@@ -5,7 +5,7 @@ struct ProtocolFileStatus: Hashable {
     /// A printed line with the number of the event that follows it.
     struct PrintedEntry: Hashable {
         let number: Int
-        let line: PrintedLine
+        let line: NodeLogLine
     }
 
     /// The mistake that has stopped the run at the moment shown; nil if there is none.

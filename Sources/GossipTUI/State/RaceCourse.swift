@@ -73,7 +73,7 @@ struct RaceCourse: Hashable {
         var longest = (time: TimeSpan.zero, hopCount: 0)
         for (side, scenario) in scenarios.enumerated()
         where scenario.broadcastProtocol.routing == .given && scenario.protocolFile == nil
-            && !scenario.broadcastProtocol.traits.hasMesh
+            && !scenario.broadcastProtocol.traits.sending.hasMesh
         {
             let profile = FloodProfile(scenario)
             guard let hops = profile.hops, let time = profile.worstLatency,

@@ -81,7 +81,7 @@ public struct BroadcastService: Sendable {
         {
             host.deadlines[timer] = nil
             start(at: now)
-            node?.fire(timer, at: now, on: &host)
+            node?.fire(timer, on: &host)
         }
     }
 
@@ -96,7 +96,7 @@ public struct BroadcastService: Sendable {
         if hasStarted { return }
         hasStarted = true
         awakening = nil
-        node?.start(at: now, on: &host)
+        node?.start(on: &host)
     }
 
     // MARK: Requests

@@ -158,7 +158,7 @@ extension ServiceHost: NodeHost {
         self.failure = self.failure ?? failure
     }
 
-    mutating func log(_ line: PrintedLine) { output.report(line.text) }
+    mutating func log(_ line: NodeLogLine) { output.report(line.text) }
 
     mutating func acknowledge(_ request: RequestID) { reply(.broadcastOK, to: request) }
 

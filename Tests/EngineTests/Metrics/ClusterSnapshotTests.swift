@@ -58,7 +58,7 @@ struct ClusterSnapshotTests {
                 }
                 let isInBatch = cluster.nodes.all.contains { node in
                     snapshot.nodeStates[node.id.index] == .running
-                        && node.pending.contains { $0.value == value }
+                        && node.batcher.pending.contains { $0.value == value }
                 }
                 return !isInFlight && !isInBatch
             }

@@ -99,6 +99,6 @@ struct EpidemicTests {
         [], [1, 0, 3], [1, -1, 3], [1, 1, Int.max], [1, 1, Int.min], [1, 1, 1, 1],
     ])
     func aMalformedShareIsIgnored(numbers: [Int]) {
-        #expect(PushSumMass(ControlMessage("share", numbers: numbers)) == nil)
+        #expect(PushSumShare(ControlMessage("share", numbers: numbers)) == nil)
     }
 }

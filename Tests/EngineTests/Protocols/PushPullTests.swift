@@ -72,8 +72,9 @@ struct PushPullTests {
             default: break
             }
         }
-        let count = verbs.count { $0 == SWIMNode.Verb.list }
-        #expect(count > 20 && verbs.count { $0 == SWIMNode.Verb.answer } == count)
+        let count = verbs.count { $0 == SWIMMessage.Verb.pushPull.rawValue }
+        #expect(
+            count > 20 && verbs.count { $0 == SWIMMessage.Verb.pushPullReply.rawValue } == count)
         #expect(verbs.count == 2 * count)
     }
 

@@ -166,7 +166,8 @@ import Testing
         ], ["grid", "heap"],
     ])
     func allButTheCommandsIsEightyColumnsWide(words: [String]) throws {
-        let race = try Race(arguments: words + ["--time-limit", "6", "--rate", "20"], seedCount: 2)
+        let race = try RacePlan(
+            arguments: words + ["--time-limit", "6", "--rate", "20"], seedCount: 2)
         let lines = race.run { _ in true }.text.split(separator: "\n")
         for line in lines where !line.contains(" gossip-lab ") {
             #expect(line.count <= 80 && line.last != " ", "\(line)")

@@ -12,15 +12,16 @@ import Testing
 @Suite struct RaceTests {
     private static let short = ["--time-limit", "1", "--node-count", "9"]
 
-    private static func race(_ a: String, _ b: String, _ common: [String] = []) throws -> Race {
-        try Race(arguments: [a, b] + short + common, seedCount: 4)
+    private static func race(_ a: String, _ b: String, _ common: [String] = []) throws -> RacePlan {
+        try RacePlan(arguments: [a, b] + short + common, seedCount: 4)
     }
 
     @Test func `a flag both ways makes two contenders, and large values are judged by bytes`()
         throws
     {
         let options = "--idontwant --no-idontwant --preset ethereum --node-count 30 --time-limit 12"
-        let race = try Race(arguments: options.split(separator: " ").map(String.init), seedCount: 3)
+        let race = try RacePlan(
+            arguments: options.split(separator: " ").map(String.init), seedCount: 3)
         let report = race.run { _ in true }
         #expect(report.verdictText.hasPrefix("idontwant wins: it needs "), "\(report.verdictText)")
         #expect(report.verdictText.contains("% fewer bytes"))
@@ -134,11 +135,11 @@ import Testing
     }
 
     @Test func anEndedRaceHasTheSeedsThatBothFinished() throws {
-        let race = try Race(
+        let race = try RacePlan(
             arguments: ["grid", "heap", "--time-limit", "1"], seedCount: 50)
         let report = race.run { progress in progress().finishedCount < 5 }
         #expect(report.isPartial && report.heats.count < 10)
-        let whole = try Race(
+        let whole = try RacePlan(
             arguments: ["grid", "heap", "--time-limit", "1"], seedCount: 6
         ).run { _ in true }
         #expect(report.heats.allSatisfy { $0.seed >= 48 || whole.heats.contains($0) })
@@ -170,7 +171,7 @@ import Testing
 }
 
 /// A race of two.
-extension Race {
+extension RacePlan {
     var a: RaceReport.Contender { contenders[0] }
     var b: RaceReport.Contender { contenders[1] }
 

@@ -71,10 +71,10 @@ import Testing
             #"{"scenario": \#(Self.mapped)}"#.replacingOccurrences(of: "\n", with: " "))
         defer { file.remove() }
         let error = try #require(throws: (any Error).self) {
-            try Race(arguments: [file.path, "heap", "--latency", "50"], seedCount: 2)
+            try RacePlan(arguments: [file.path, "heap", "--latency", "50"], seedCount: 2)
         }
         #expect("\(error)".contains("'--latency' contradicts the latency map in the file"))
-        let race = try Race(arguments: [file.path, "heap", "--loss", "0.5"], seedCount: 2)
+        let race = try RacePlan(arguments: [file.path, "heap", "--loss", "0.5"], seedCount: 2)
         #expect(race.a.scenario.network.latencyMap?.name == "all.map")
         #expect(race.a.scenario.network.loss == 0.5)
     }

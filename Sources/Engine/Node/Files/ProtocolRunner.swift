@@ -133,7 +133,7 @@ package struct NodeEffects: Sendable {
 }
 
 /// A line that a node of a protocol file has printed.
-package struct PrintedLine: Hashable, Sendable {
+package struct NodeLogLine: Hashable, Sendable {
     package let node: NodeID
     package let instant: Instant
     package let text: String

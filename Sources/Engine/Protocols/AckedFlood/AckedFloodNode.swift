@@ -30,8 +30,6 @@ struct AckedFloodNode: DisseminationStrategy {
         batching = broadcastProtocol.batching
     }
 
-    static let dependsOnBatching = true
-
     var unsent: [ValueID] { Array(ValueSet(outboxes.flatMap { $0.fresh + $0.unacknowledged })) }
 
     var estimatedBytes: Int { outboxes.reduce(0) { $0 + $1.estimatedBytes } }
@@ -62,10 +60,6 @@ struct AckedFloodNode: DisseminationStrategy {
         return true
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
-        take(value, from: nil, on: &host)
-    }
-
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         for peer in host.neighbors where peer != source {
             outboxes[outboxIndex(of: peer)].fresh.append(value)
@@ -84,9 +78,7 @@ struct AckedFloodNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        for value in values where host.learn(value, from: source) {
-            take(value, from: source, on: &host)
-        }
+        learnAndTake(values, from: source, on: &host)
         if controlMessage.verb != Verb.ack.name {
             host.send(Message.Content(Verb.ack, naming: values), to: source)
         } else if let index = outboxIndices[source] {
@@ -144,16 +136,14 @@ extension DisseminationRule {
 
     package static let ackedFlood = DisseminationRule(
         settings: [retryInterval.setting()],
-        shared: [
-            ProtocolTraits(
-                name: "acked-flood", summary: "to all neighbours, until they acknowledge it",
-                routing: .given,
-                partialRepair: { _ in Repair(name: "retries", scope: .lostMessages) },
-                verbs: [
-                    AckedFloodNode.Verb.forward, AckedFloodNode.Verb.retry, AckedFloodNode.Verb.ack,
-                ],
-                strategyType: { _ in AckedFloodNode.self })
-        ])
+        traits: ProtocolTraits(
+            name: "acked-flood", routing: .given, strategyType: { _ in AckedFloodNode.self },
+            sending: .init(retriesInBatches: true),
+            recovery: .init(partialRepair: { _ in Repair(name: "retries", scope: .lostMessages) }),
+            messages: .init(verbs: [
+                AckedFloodNode.Verb.forward, AckedFloodNode.Verb.retry, AckedFloodNode.Verb.ack,
+            ]),
+            wording: .init(summary: "to all neighbours, until they acknowledge it")))
 }
 
 extension BroadcastProtocol {

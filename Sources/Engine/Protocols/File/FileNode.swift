@@ -82,10 +82,6 @@ struct FileNode: DisseminationStrategy {
         isRunning = false
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
-        take(value, from: nil, on: &host)
-    }
-
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         context.hear(of: value)
         handle(.values(new: [value], source: source), on: &host)
@@ -269,7 +265,7 @@ struct FileNode: DisseminationStrategy {
     }
 
     private func log(_ lines: [String], on host: inout some NodeHost) {
-        for text in lines { host.log(PrintedLine(node: context.id, instant: host.now, text: text)) }
+        for text in lines { host.log(NodeLogLine(node: context.id, instant: host.now, text: text)) }
     }
 }
 
@@ -288,21 +284,24 @@ extension DisseminationRule {
     /// Creates the rule that `file` defines. It starts without anti-entropy.
     package init(_ file: ProtocolFile) {
         let validationSeconds = min(max(0, file.number("validation") ?? 0), 1e9)
-        let traits = ProtocolTraits(
-            name: file.name, summary: file.declarations?.summary ?? "", routing: .given,
-            partialRepair: { _ in
-                file.declarations?.repairVerbs.isEmpty == false
-                    ? Repair(name: "requests", scope: .recentValues) : nil
-            },
-            decidesWhenToSend: true, file: file,
+        let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
+        let hasRepairs = file.declarations?.repairVerbs.isEmpty == false
+        let repair = hasRepairs ? Repair(name: "requests", scope: .recentValues) : nil
+
+        let wording = ProtocolTraits.Wording(
+            summary: file.declarations?.summary ?? "",
             settingsPhrase: { _ in
                 let name = file.declarations?.className ?? ""
                 return (name.isEmpty ? "" : " (class \(name))")
                     + (file.settings.isEmpty
                         ? "" : " with " + file.assignments.joined(separator: " "))
-            }, validationTime: { _ in .microseconds(Int64((validationSeconds * 1e6).rounded())) },
-            adoptDefaults: { $0.antiEntropy = nil },
-            strategyType: { _ in FileNode.self }, monitor: FileMonitor())
-        self.init(shared: [traits])
+            })
+        let traits = ProtocolTraits(
+            name: file.name, routing: .given, strategyType: { _ in FileNode.self }, file: file,
+            sending: .init(decidesWhenToSend: true, validationTime: { _ in validationTime }),
+            recovery: .init(partialRepair: { _ in repair }),
+            tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),
+            reporting: .init(monitor: FileMonitor()), wording: wording)
+        self.init(traits: traits)
     }
 }

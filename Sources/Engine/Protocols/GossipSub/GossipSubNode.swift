@@ -113,10 +113,6 @@ struct GossipSubNode: DisseminationStrategy {
 
     // MARK: Values
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
-        forward(value, from: nil, on: &host)
-    }
-
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         guard let source else { return forward(value, from: nil, on: &host) }
         if let threshold = parameters.idontwantThreshold, host.valueSize >= threshold {
@@ -159,9 +155,7 @@ struct GossipSubNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        for value in values where host.learn(value, from: source) {
-            take(value, from: source, on: &host)
-        }
+        learnAndTake(values, from: source, on: &host)
         let named = controlMessage.named
         switch controlMessage.verb {
         case Verb.idontwant.name:

@@ -55,25 +55,28 @@ extension DisseminationRule {
     /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
     package static func gossipSub() -> DisseminationRule {
         let traits = ProtocolTraits(
-            name: "gossipsub", summary: "to a mesh of D neighbours, and announced to others",
-            routing: .given,
-            partialRepair: {
+            name: "gossipsub", routing: .given, strategyType: { _ in GossipSubNode.self },
+            sending: .init(
+                hasMesh: true, decidesWhenToSend: true,
+                validationTime: { $0.value(GossipSubKeys.validation) },
+                silentNodes: { rule, nodeCount in
+                    let nodes = (0..<nodeCount).map(NodeID.init)
+                    return NodeSet(nodes.filter(GossipSubParameters(rule).isSilent))
+                }),
+            recovery: .init(partialRepair: {
                 GossipSubParameters($0).gossips
                     ? Repair(name: "IHAVE and IWANT", scope: .recentValues) : nil
-            }, hasMesh: true, omission: "did not have it in its mesh, and sent it no IHAVE",
-            decidesWhenToSend: true,
-            metrics: [GossipSubMonitor.meshDegree], verbs: GossipSubNode.Verb.all,
-            announcement: GossipSubNode.Verb.ihave,
-            settingsPhrase: { " with D = \($0.value(GossipSubKeys.d))" },
-            validationTime: { $0.value(GossipSubKeys.validation) },
-            silentNodes: { rule, nodeCount in
-                NodeSet((0..<nodeCount).map(NodeID.init).filter(GossipSubParameters(rule).isSilent))
-            },
-            contradiction: contradiction(in:), adjustment: adjustment(in:),
-            limitOfModel: limitOfModel(valueSize:),
-            adoptDefaults: { $0.antiEntropy = nil }, strategyType: { _ in GossipSubNode.self },
-            monitor: GossipSubMonitor())
-        return DisseminationRule(settings: GossipSubKeys.defaults, shared: [traits])
+            }),
+            messages: .init(verbs: GossipSubNode.Verb.all, announcement: GossipSubNode.Verb.ihave),
+            tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),
+            reporting: .init(metrics: [GossipSubMonitor.meshDegree], monitor: GossipSubMonitor()),
+            wording: .init(
+                summary: "to a mesh of D neighbours, and announced to others",
+                omission: "did not have it in its mesh, and sent it no IHAVE",
+                settingsPhrase: { " with D = \($0.value(GossipSubKeys.d))" },
+                contradiction: contradiction(in:), adjustment: adjustment(in:),
+                limitOfModel: limitOfModel(valueSize:)))
+        return DisseminationRule(settings: GossipSubKeys.defaults, traits: traits)
     }
 
     /// GossipSub's D. A new D also sets D_low and D_high, by a rule that gives both the library's

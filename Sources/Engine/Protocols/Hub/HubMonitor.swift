@@ -27,14 +27,3 @@ struct HubMonitor: ProtocolMonitor {
 
     func links(in cluster: MonitoredCluster) -> [[NodeID]]? { state(of: cluster).links }
 }
-
-extension DisseminationRule {
-    /// The rule of `HubNode`.
-    package static let hub = DisseminationRule(shared: [
-        ProtocolTraits(
-            name: "hub", summary: "to one node, which tells all others", routing: .own(.star),
-            ownRepair: "compare vectors with the hub", carriesOrigins: true,
-            pushesToSilentPeers: true, knowsAllNodes: true,
-            strategyType: { _ in HubNode.self }, monitor: HubMonitor())
-    ])
-}

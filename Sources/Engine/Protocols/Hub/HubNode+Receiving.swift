@@ -22,7 +22,7 @@ extension HubNode {
             receive(message, from: source, on: &host)
         } else {
             // The message is from another program, so this node becomes the origin of its values.
-            for value in values where host.learn(value, from: source) { take(value, on: &host) }
+            learnAndTake(values, from: source, on: &host)
         }
     }
 

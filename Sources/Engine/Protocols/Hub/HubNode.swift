@@ -69,10 +69,6 @@ struct HubNode: DisseminationStrategy {
         static let announcement = firstStrategyTimer + 2
     }
 
-    static let schedulesBatches = true
-    static let usesVectors = true
-    static let announcesRestarts = true
-
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream
@@ -125,7 +121,7 @@ struct HubNode: DisseminationStrategy {
             + (vectorExchange?.estimatedBytes ?? 0)
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         let storedNumber = host.sequenceNumber(ofStored: value)
         let entry = log.write(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
@@ -232,4 +228,19 @@ struct HubNode: DisseminationStrategy {
         vectorExchange?.begin(with: peers, log: log, on: &host)
         return exchangesVectors
     }
+}
+
+extension DisseminationRule {
+    /// The rule of `HubNode`.
+    package static let hub = DisseminationRule(
+        traits: ProtocolTraits(
+            name: "hub", routing: .own(.star), strategyType: { _ in HubNode.self },
+            sending: .init(knowsAllNodes: true, schedulesBatches: { _ in true }),
+            recovery: .init(
+                isBuiltIn: true, carriesOrigins: true, pushesToSilentPeers: true,
+                announcesRestarts: true),
+            reporting: .init(monitor: HubMonitor()),
+            wording: .init(
+                summary: "to one node, which tells all others",
+                ownRepair: "compare vectors with the hub")))
 }

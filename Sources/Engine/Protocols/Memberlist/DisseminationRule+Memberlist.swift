@@ -8,38 +8,48 @@ extension DisseminationRule {
         -> DisseminationRule
     {
         let traits = ProtocolTraits(
-            name: "memberlist", summary: "to a few random nodes, several times, as Consul does",
-            routing: .random, missesNodes: true, knowsAllNodes: true, alwaysBatches: true,
-            tunableSettings: [
-                .init(
-                    name: "dissemination-fanout", values: [1, 2, 3, 4, 6],
-                    valuesUnderFaults: [2, 3, 4]),
-                .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
-            ],
-            settingNames: [
-                "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
-                "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
-            ],
-            valueLimit: ProtocolTraits.ValueLimit(inDatagram: 1_300, inStream: 10_000_000),
-            settingsPhrase: { ", multiplier \($0.multiplier ?? 0)" },
-            words: { $0.membershipSummary.map { MessageWords(label: $0) } },
-            adoptDefaults: { broadcastProtocol in
-                let usual = GossipSettings(broadcastProtocol)
-                if broadcastProtocol.batching == .eager {
-                    broadcastProtocol.batching = .every(usual.interval, sendsEmpty: false)
-                }
-                broadcastProtocol.antiEntropy =
-                    broadcastProtocol.antiEntropy
-                    ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
-            },
+            name: "memberlist", routing: .random,
             strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
-            monitor: MemberlistMonitor())
+            sending: .init(
+                knowsAllNodes: true, missesNodes: true, alwaysBatches: true,
+                schedulesBatches: { $0.probes == true }),
+            recovery: .init(exchangeScale: { MemberlistNode.exchangeScale(nodeCount: $0) }),
+            messages: .init(valueLimit: .init(inDatagram: 1_300, inStream: 10_000_000)),
+            tuning: memberlistTuning,
+            reporting: .init(monitor: MemberlistMonitor()), wording: memberlistWording)
         let settings = [
             retransmitMultKey.setting(multiplier), probesKey.setting(probes),
             legacyKey.setting(false),
         ]
-        return DisseminationRule(fanout: fanout, settings: settings, shared: [traits])
+        return DisseminationRule(fanout: fanout, settings: settings, traits: traits)
     }
+
+    private static let memberlistTuning = ProtocolTraits.Tuning(
+        settings: [
+            .init(
+                name: "dissemination-fanout", values: [1, 2, 3, 4, 6], valuesUnderFaults: [2, 3, 4]),
+            .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
+        ],
+        adoptDefaults: { broadcastProtocol in
+            let usual = GossipSettings(broadcastProtocol)
+            if broadcastProtocol.batching == .eager {
+                broadcastProtocol.batching = .every(usual.interval, sendsEmpty: false)
+            }
+            broadcastProtocol.antiEntropy =
+                broadcastProtocol.antiEntropy
+                ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
+        })
+
+    private static let memberlistWording = ProtocolTraits.Wording(
+        summary: "to a few random nodes, several times, as Consul does",
+        settingNames: [
+            "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
+            "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
+        ],
+        verbNames: Dictionary(
+            uniqueKeysWithValues: SWIMMessage.Verb.allCases.map { ($0.rawValue, $0.displayName) }),
+        settingsPhrase: { ", multiplier \($0.multiplier ?? 0)" },
+        message: SWIMMessage.words(for:))
 
     /// The retransmit multiplier: a node sends each value this many times per decimal digit of the
     /// node count.

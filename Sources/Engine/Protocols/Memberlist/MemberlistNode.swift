@@ -47,7 +47,7 @@ struct MemberlistNode: DisseminationStrategy {
         }
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         queue.append(value)
     }
 
@@ -56,7 +56,7 @@ struct MemberlistNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        for value in values where host.learn(value, from: source) { take(value, on: &host) }
+        learnAndTake(values, from: source, on: &host)
     }
 
     var unsent: [ValueID] { queue.values }

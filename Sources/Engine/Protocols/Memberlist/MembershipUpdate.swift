@@ -12,27 +12,6 @@ struct MembershipUpdate: Hashable, Sendable {
     var size: Int { status == .alive ? 67 : 47 }
 }
 
-extension ControlMessage {
-    /// A summary of a SWIM control message, such as `ping, n7 suspect`; nil for other protocols.
-    ///
-    /// It has the paper's names of messages, and an incarnation number once that has been raised.
-    var membershipSummary: String? {
-        SWIMNode.updates(in: self, nodeCount: Int(Int32.max)).map { updates in
-            let words = updates.map {
-                "\($0.node) \($0.status)" + ($0.incarnation > 1 ? " #\($0.incarnation)" : "")
-            }
-            let name: [String] =
-                switch verb {
-                case SWIMNode.Verb.gossip: []
-                case SWIMNode.Verb.pingRequest: ["ping-req \(NodeID(numbers[1]))"]
-                case SWIMNode.Verb.nack: ["nack"]
-                default: [verb]
-                }
-            return (name + words).joined(separator: ", ")
-        }
-    }
-}
-
 extension [MembershipUpdate] {
     /// Decodes updates from the numbers of a control message; nil if they are malformed.
     init?(_ numbers: ArraySlice<Int>, nodeCount: Int) {

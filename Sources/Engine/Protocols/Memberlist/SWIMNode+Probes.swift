@@ -35,7 +35,7 @@ extension SWIMNode {
             entry.status == .alive || !settings.usesBuddySystem
             ? nextPiggyback(on: &host)
             : Piggyback(updates: [makeUpdate(.suspect, of: started.node, entry.incarnation)])
-        send(Verb.ping, [started.number], piggyback, size: 76, to: started.node, on: &host)
+        send(.ping(sequenceNumber: started.number), with: piggyback, to: started.node, on: &host)
         probe?.step = .waiting
         probe?.timeout = min(started.deadline, host.now + settings.probeTimeout)
     }
@@ -53,13 +53,9 @@ extension SWIMNode {
             $0 != silent.node && $1.status == .alive
         }
         probe?.helpers = helpers
-        for helper in helpers {
-            send(
-                Verb.pingRequest, [silent.number, silent.node.index], nextPiggyback(on: &host),
-                size: 92,
-                to: helper,
-                on: &host)
-        }
+        let request = SWIMMessage.pingRequest(sequenceNumber: silent.number, target: silent.node)
+        for helper in helpers { send(request, to: helper, on: &host) }
+
         // The TCP fallback adds nothing if every packet already uses TCP, as in dskit.
         if gossip.isLegacy || !host.opensConnections { probe?.stream.start(at: host.now) }
         tryStreams(on: &host)
@@ -92,10 +88,7 @@ extension SWIMNode {
     }
 
     mutating func sendNack(_ request: Request, on host: inout some NodeHost) {
-        send(
-            Verb.nack, [request.sourceNumber], nextPiggyback(on: &host), size: 19,
-            to: request.source,
-            on: &host)
+        send(.nack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
     }
 
     // MARK: Packets
@@ -104,61 +97,41 @@ extension SWIMNode {
     mutating func receive(
         _ controlMessage: ControlMessage, from source: NodeID, on host: inout some NodeHost
     ) {
-        let numbers = controlMessage.numbers
-        guard let received = Self.updates(in: controlMessage, nodeCount: nodeCount) else { return }
-        switch controlMessage.verb {
-        case Verb.ping:
-            send(Verb.ack, [numbers[0]], nextPiggyback(on: &host), size: 19, to: source, on: &host)
-        case Verb.pingRequest:
+        guard let (message, received) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
+        else { return }
+
+        switch message {
+        case .ping(let number):
+            send(.ack(sequenceNumber: number), to: source, on: &host)
+        case .ack(let number):
+            receiveAck(to: number, on: &host)
+        case .pingRequest(let number, let target):
             probeCount += 1
             requests.append(
                 Request(
-                    number: probeCount, source: source, sourceNumber: numbers[0],
+                    number: probeCount, source: source, sourceNumber: number,
                     deadline: host.now + settings.probeTimeout))
-            send(
-                Verb.ping, [probeCount], nextPiggyback(on: &host), size: 76, to: NodeID(numbers[1]),
-                on: &host)
-        case Verb.nack: if probe?.number == numbers[0] { probe?.nackCount += 1 }
-        case Verb.ack: receiveAck(to: numbers[0], on: &host)
-        case Verb.list:
-            sendState(Verb.answer, .repair, to: source, on: &host)
+            send(.ping(sequenceNumber: probeCount), to: target, on: &host)
+        case .nack(let number):
+            if probe?.number == number { probe?.nackCount += 1 }
+        case .gossip:
+            break
+        case .pushPull, .pushPullReply:
+            if message == .pushPull { sendState(.pushPullReply, to: source, on: &host) }
             merge(received, on: &host)
             return sleep(on: &host)
-        case Verb.answer:
-            merge(received, on: &host)
-            return sleep(on: &host)
-        default: break
         }
+
         // Like memberlist, apply the `alive` updates first, and each group newest first.
         for update in received.reversed() where update.status == .alive { take(update, on: &host) }
         for update in received.reversed() where update.status != .alive { take(update, on: &host) }
         sleep(on: &host)
     }
 
-    /// Returns the updates in a control message; nil if it is not a valid SWIM message.
-    static func updates(in controlMessage: ControlMessage, nodeCount: Int) -> [MembershipUpdate]? {
-        let headCount: Int
-        switch controlMessage.verb {
-        case Verb.gossip, Verb.list, Verb.answer: headCount = 0
-        case Verb.ping, Verb.ack, Verb.nack: headCount = 1
-        case Verb.pingRequest: headCount = 2
-        default: return nil
-        }
-        let numbers = controlMessage.numbers
-        guard numbers.count >= headCount else { return nil }
-        if controlMessage.verb == Verb.pingRequest, !(0..<nodeCount).contains(numbers[1]) {
-            return nil
-        }
-        return [MembershipUpdate](numbers.dropFirst(headCount), nodeCount: nodeCount)
-    }
-
     mutating func receiveAck(to number: Int, on host: inout some NodeHost) {
         if let index = requests.firstIndex(where: { $0.number == number }) {
             let request = requests.remove(at: index)
-            send(
-                Verb.ack, [request.sourceNumber], nextPiggyback(on: &host), size: 19,
-                to: request.source,
-                on: &host)
+            send(.ack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
         } else if let current = probe, current.number == number, host.now < current.deadline {
             if current.step == .waiting || current.step == .watching {
                 finishProbe(health: -1, on: &host)
@@ -168,13 +141,18 @@ extension SWIMNode {
         }
     }
 
+    /// Sends a packet with the `given` updates and values or, by default, with the next in the
+    /// queues.
     mutating func send(
-        _ verb: String, _ numbers: [Int], _ piggyback: Piggyback, size: Int, to destination: NodeID,
+        _ message: SWIMMessage, with given: Piggyback? = nil, to destination: NodeID,
         on host: inout some NodeHost
     ) {
-        traffic = (traffic.packets + 1, traffic.bytes + size + piggyback.updates.size)
+        let piggyback = given ?? nextPiggyback(on: &host)
+        traffic.packets += 1
+        traffic.bytes += message.size + piggyback.updates.size
+
         host.send(
-            ControlMessage(verb, numbers: numbers + piggyback.updates.numbers),
+            message.encoded(with: piggyback.updates),
             piggyback.values.isEmpty ? .repair : .dissemination, carrying: piggyback.values,
             to: destination)
     }
@@ -186,7 +164,7 @@ extension SWIMNode {
             let content = Message.Content(kind: .dissemination, payload: .batch(piggyback.values))
             return host.send(content, to: destination)
         }
-        send(Verb.gossip, [], piggyback, size: 5, to: destination, on: &host)
+        send(.gossip, with: piggyback, to: destination, on: &host)
     }
 
     /// Returns the updates and values to piggyback on a packet, and counts them as sent. Updates

@@ -4,7 +4,7 @@
 extension SWIMNode {
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
-        gossip.exchangeInterval * Int64(Self.exchangeScale(nodeCount: list.count))
+        gossip.exchangeInterval * Int64(MemberlistNode.exchangeScale(nodeCount: list.count))
     }
 
     /// Returns true if the node's own push/pull carries the values, so that no other exchange is
@@ -59,7 +59,7 @@ extension SWIMNode {
             due.stream.fail()
             return due
         }
-        sendState(Verb.list, .request, to: due.peer, on: &host)
+        sendState(.pushPull, to: due.peer, on: &host)
         return nil
     }
 
@@ -68,12 +68,11 @@ extension SWIMNode {
     }
 
     /// Sends one half of a push/pull: the list of members, and all values.
-    func sendState(
-        _ verb: String, _ kind: Message.Kind, to peer: NodeID, on host: inout some NodeHost
-    ) {
+    func sendState(_ message: SWIMMessage, to peer: NodeID, on host: inout some NodeHost) {
         let content = Message.Content(
-            kind: kind, payload: gossip.exchangesValues ? .all(host.values) : .batch([]),
-            controlMessages: [ControlMessage(verb, numbers: memberStates.numbers)])
+            kind: message == .pushPull ? .request : .repair,
+            payload: gossip.exchangesValues ? .all(host.values) : .batch([]),
+            controlMessages: [message.encoded(with: memberStates)])
         if gossip.isLegacy { host.send(content, to: peer) } else { host.stream(content, to: peer) }
     }
 

@@ -105,30 +105,15 @@ struct SWIMNode: DisseminationStrategy {
         var stream = ConnectionAttempts()
     }
 
-    enum Verb {
-        static let gossip = "news"
-        static let ping = "ping"
-        static let ack = "ack"
-        static let pingRequest = "ask"
-        static let nack = "refuse"
-        static let list = "list"
-        static let answer = "list-back"
-    }
-
     /// The single host timer that wakes the node for all its deadlines.
     static let timer = unpausedTimer
-
-    static let schedulesBatches = true
-
-    static func exchangeScale(nodeCount: Int) -> Int {
-        MemberlistNode.exchangeScale(nodeCount: nodeCount)
-    }
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream
     ) {
-        (self.id, self.nodeCount) = (id, nodeCount)
+        self.id = id
+        self.nodeCount = nodeCount
         self.random = RandomStream(state: random.next())
         gossip = GossipSettings(broadcastProtocol)
         list = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
@@ -176,7 +161,9 @@ struct SWIMNode: DisseminationStrategy {
 
     // MARK: Values
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) { values.append(value) }
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        values.append(value)
+    }
 
     var unsent: [ValueID] { values.values }
 
@@ -191,7 +178,7 @@ struct SWIMNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        for value in values where host.learn(value, from: source) { take(value, on: &host) }
+        learnAndTake(values, from: source, on: &host)
         receive(controlMessage, from: source, on: &host)
     }
 

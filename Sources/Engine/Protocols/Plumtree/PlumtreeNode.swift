@@ -91,7 +91,7 @@ struct PlumtreeNode: DisseminationStrategy {
             ], links: neighbors.filter { !lazy.contains($0) })
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         pending.append(PendingValue(value: value, root: id, source: nil))
     }
 
@@ -220,10 +220,11 @@ extension DisseminationRule {
     /// Returns the rule of `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
-            name: "plumtree", summary: "along a tree, and announced on all other links",
-            routing: .given, strategyType: { _ in PlumtreeNode.self }, monitor: PlumtreeMonitor())
+            name: "plumtree", routing: .given, strategyType: { _ in PlumtreeNode.self },
+            reporting: .init(monitor: PlumtreeMonitor()),
+            wording: .init(summary: "along a tree, and announced on all other links"))
         return DisseminationRule(
-            settings: [graftTimeoutKey.setting(graftTimeout)], shared: [traits])
+            settings: [graftTimeoutKey.setting(graftTimeout)], traits: traits)
     }
 
     /// The time after which a node asks for a value that was only announced to it.

@@ -68,7 +68,7 @@ struct Averaging {
         if cluster.countsDownNodes { downCount = 0 }
         for message in messages
         where downCount == 0 || cluster.nodeStates[message.destination.index] != .down {
-            if let share = message.content.controlMessage.flatMap(PushSumMass.init) {
+            if let share = message.content.controlMessage.flatMap(PushSumShare.init)?.mass {
                 held.add(share)
             }
         }

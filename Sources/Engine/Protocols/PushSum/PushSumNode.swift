@@ -24,11 +24,11 @@ struct PushSumNode: DisseminationStrategy {
     }
 
     /// False once lost shares have drained the weight.
-    var maySendLater: Bool { mass.half != nil }
+    var maySendLater: Bool { PushSumShare(halfOf: mass) != nil }
 
     mutating func start(on host: inout some NodeHost) { rounds.setTimer(on: &host) }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {}
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {}
 
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
@@ -55,14 +55,14 @@ struct PushSumNode: DisseminationStrategy {
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
-        if let peer = rounds.nextPeer(among: host.neighbors), let share = mass.half,
-            let sent = PushSumMass(share: share)
+
+        if let peer = rounds.nextPeer(among: host.neighbors), let share = PushSumShare(halfOf: mass)
         {
+            // Subtract the rounded share rather than halve the mass, so that the total stays exact.
+            let sent = share.mass
             mass.sum -= sent.sum
             mass.weight -= sent.weight
-            host.send(
-                Message.Content(PushSumMass.verb, payload: .all(host.values), numbers: share),
-                to: peer)
+            host.send(share.content(carrying: host.values), to: peer)
         }
         rounds.setTimer(on: &host)
     }
@@ -72,7 +72,7 @@ struct PushSumNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         for value in values { _ = host.learn(value, from: source) }
-        if let share = PushSumMass(controlMessage) { mass.add(share) }
+        if let share = PushSumShare(controlMessage) { mass.add(share.mass) }
     }
 }
 
@@ -82,11 +82,16 @@ extension DisseminationRule {
         roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {
         let traits = ProtocolTraits(
-            name: "push-sum", summary: "half of a sum and a weight per round, to compute a mean",
-            routing: .random, ownRepair: "no repair of lost mass", goal: PushSumMonitor.goal,
-            metrics: [PushSumMonitor.mean, PushSumMonitor.estimate, PushSumMonitor.error],
-            verbs: [PushSumMass.verb], words: { PushSumMass($0)?.words },
-            strategyType: { _ in PushSumNode.self }, monitor: PushSumMonitor())
-        return DisseminationRule(roundInterval: roundInterval, shared: [traits])
+            name: "push-sum", routing: .random, strategyType: { _ in PushSumNode.self },
+            goal: PushSumMonitor.goal,
+            recovery: .init(isBuiltIn: true),
+            messages: .init(verbs: [PushSumShare.verb]),
+            reporting: .init(
+                metrics: [PushSumMonitor.mean, PushSumMonitor.estimate, PushSumMonitor.error],
+                monitor: PushSumMonitor()),
+            wording: .init(
+                summary: "half of a sum and a weight per round, to compute a mean",
+                ownRepair: "no repair of lost mass", message: { PushSumShare($0)?.mass.words }))
+        return DisseminationRule(roundInterval: roundInterval, traits: traits)
     }
 }

@@ -54,7 +54,7 @@ struct RumorNode: DisseminationStrategy {
         return true
     }
 
-    mutating func take(_ value: ValueID, on host: inout some NodeHost) {
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         hot.append(HotRumor(value: value))
         fresh.append(value)
         if !isTimerSet { rounds.setTimer(on: &host) }
@@ -78,7 +78,7 @@ struct RumorNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         let known = values.map { host.holds($0) && !fresh.contains($0) ? 1 : 0 }
-        for value in values where host.learn(value, from: source) { take(value, on: &host) }
+        learnAndTake(values, from: source, on: &host)
         if controlMessage.verb == Verb.rumor.name {
             host.send(Message.Content(Verb.feedback, naming: values, numbers: known), to: source)
         } else if controlMessage.verb == Verb.feedback.name {
@@ -99,15 +99,16 @@ extension DisseminationRule {
         counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {
         let traits = ProtocolTraits(
-            name: "rumor", summary: "to one random node per round, until k in a row knew it",
-            routing: .random,
-            tunableSettings: [.init(name: "rumor-counter", values: [1, 2, 3, 4, 5, 6, 8])],
-            verbs: [RumorNode.Verb.rumor, RumorNode.Verb.feedback],
-            settingsPhrase: { " with k = \($0.rumorCounter ?? 0)" },
-            strategyType: { _ in RumorNode.self }, monitor: RumorMonitor())
+            name: "rumor", routing: .random, strategyType: { _ in RumorNode.self },
+            messages: .init(verbs: [RumorNode.Verb.rumor, RumorNode.Verb.feedback]),
+            tuning: .init(settings: [.init(name: "rumor-counter", values: [1, 2, 3, 4, 5, 6, 8])]),
+            reporting: .init(monitor: RumorMonitor()),
+            wording: .init(
+                summary: "to one random node per round, until k in a row knew it",
+                settingsPhrase: { " with k = \($0.rumorCounter ?? 0)" }))
         return DisseminationRule(
             roundInterval: roundInterval, settings: [rumorCounterKey.setting(counter)],
-            shared: [traits])
+            traits: traits)
     }
 
     /// The number of consecutive peers that knew a rumour, after which a node stops spreading it.

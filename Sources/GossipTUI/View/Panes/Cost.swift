@@ -25,7 +25,7 @@ struct Cost {
         else { return nil }
         self.total = total
         // Traffic counts include messages of any other purpose among the repairs.
-        let isKnown = run.scenario.broadcastProtocol.traits.verbs.allSatisfy {
+        let isKnown = run.scenario.broadcastProtocol.traits.messages.verbs.allSatisfy {
             $0.purpose == .dissemination || $0.purpose == .repair
         }
         repair = isKnown && !run.runsProtocolFile ? traffic.repairsPerOperation ?? 0 : 0

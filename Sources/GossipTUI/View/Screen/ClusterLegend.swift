@@ -133,7 +133,7 @@ struct ClusterLegend {
         add(.label("(3)"), "three values queued for the next batch", if: hasBatches)
         let hasControl =
             state.snapshot.runsProtocolFile
-            || spreading.traits.verbs.contains { $0.purpose == .control }
+            || spreading.traits.messages.verbs.contains { $0.purpose == .control }
         if hasControl {
             add(.sign(signs.control, .label), "a control message, without values", if: hasMessages)
         }

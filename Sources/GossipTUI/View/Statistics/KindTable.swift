@@ -14,8 +14,9 @@ struct KindTable {
     /// The kinds, most bytes first.
     private let entries: [KindCounts.Entry]
 
-    init(_ traffic: TrafficCounts) {
-        entries = traffic.byKind.sorted { ($1.byteCount, $0.kind) < ($0.byteCount, $1.kind) }
+    init(_ traffic: TrafficCounts, under rule: DisseminationRule) {
+        entries = traffic.byKind.map { $0.displayed(under: rule) }
+            .sorted { ($1.byteCount, $0.kind) < ($0.byteCount, $1.kind) }
     }
 
     var kindCount: Int { entries.count }

@@ -48,7 +48,7 @@ struct TrafficPane: Pane {
         // The payload gets a line if two rows are left for the rate.
         let lines = area.rows >= 6 ? [costs, payload] : [costs]
         canvas.append(lines.map { .joining($0, by: "   ", within: area.columns) }, to: &rest)
-        let kinds = KindTable(statistics.traffic)
+        let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
         if kinds.kindCount > 1, rest.rows >= kinds.kindCount + 4 {
             canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         }
@@ -59,7 +59,7 @@ struct TrafficPane: Pane {
         var rest = area
         let first = StyledText.joining([total, lost], within: area.columns)
         canvas.append([first], to: &rest)
-        let kinds = KindTable(statistics.traffic)
+        let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
         canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
     }

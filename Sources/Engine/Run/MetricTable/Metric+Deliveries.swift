@@ -46,7 +46,7 @@ extension Metric {
     /// The kinds of messages that have rows: those without a verb, and the declared verbs.
     private static let kinds =
         [KindCounts.push, KindCounts.antiEntropy]
-        + DisseminationRule.all.flatMap(\.traits.verbs).map { $0.name.lowercased() }
+        + DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
 
     static let ofKinds: [Metric] =
         kinds.map { kind in

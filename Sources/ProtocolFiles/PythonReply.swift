@@ -1,7 +1,7 @@
 import JSON
 
 /// A reply of a Python process, which is read from front to back. Beyond its end, it has zeros.
-struct Reply {
+struct PythonReply {
     /// A description, fields or a failure; nil if the reply has only the effects of events.
     private(set) var json: JSONValue?
     private let bytes: [UInt8]
@@ -50,12 +50,12 @@ struct Reply {
     /// Returns the bits of a float; nil, without reading anything, for another value.
     mutating func floatBits() -> Int? { skip(.float) ? bits(byteCount: 8) : nil }
 
-    mutating func list<Element>(_ element: (inout Reply) -> Element) -> [Element] {
+    mutating func list<Element>(_ element: (inout PythonReply) -> Element) -> [Element] {
         (0..<count()).map { _ in element(&self) }
     }
 
     /// Reads a dictionary, of which `item` reads one key and its value.
-    mutating func items<Item>(_ item: (inout Reply) -> Item) -> [Item] {
+    mutating func items<Item>(_ item: (inout PythonReply) -> Item) -> [Item] {
         position += 1
         var items: [Item] = []
         while position < bytes.count, !skip(.endOfDictionary) { items.append(item(&self)) }

@@ -5,7 +5,7 @@ import Formats
 ///
 /// That version has other events and messages. So commands have only times, and a command on a
 /// message knows the message's link and content.
-struct RunScript: Sendable {
+struct PortableCommands: Sendable {
     private struct Step: Sendable {
         let instant: Instant
         let command: LiveCommand

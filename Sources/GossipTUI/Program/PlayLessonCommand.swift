@@ -5,7 +5,7 @@ import Formats
 import Lessons
 
 /// `gossip-tui lesson`: plays a built-in course, or a lesson from a file.
-struct LessonCommand: FirstWordCommand {
+struct PlayLessonCommand: FirstWordCommand {
     static let word = "lesson"
 
     static func command(called name: String) -> CommandConfiguration {

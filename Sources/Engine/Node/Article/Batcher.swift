@@ -1,0 +1,64 @@
+/// Batching: a node collects new values, and sends them together when its batch timer fires.
+///
+/// A link then carries at most one message per interval, however many values there are. In return,
+/// a value waits up to one interval at each hop.
+struct Batcher: Sendable {
+    /// A value that waits for the next batch, and its sender; nil for a client.
+    struct PendingValue: Hashable, Sendable {
+        let value: ValueID
+        let source: NodeID?
+    }
+
+    private(set) var pending: [PendingValue] = []
+    /// Nil if the node has no batch timer.
+    private var ticker: Ticker?
+
+    /// Keeps a new value for the next batch.
+    mutating func add(_ value: ValueID, from source: NodeID?) {
+        pending.append(PendingValue(value: value, source: source))
+    }
+
+    /// Sends the collected values to each receiver. In the article, those are the neighbours.
+    mutating func send(
+        under settings: BroadcastProtocol, using sampler: inout PeerSampler,
+        on host: inout some NodeHost
+    ) {
+        guard case .every(_, let sendsEmpty) = settings.batching else { return }
+
+        for receiver in sampler.receivers(under: settings, among: host.neighbors) {
+            // As without batches, a flood does not send a value back to where it came from.
+            let values = settings.rule.floods ? values(notFrom: receiver) : pending.map(\.value)
+
+            // The article also sends empty batches, so its traffic does not depend on the load.
+            guard sendsEmpty || !values.isEmpty else { continue }
+            host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: receiver)
+        }
+
+        pending.removeAll(keepingCapacity: true)
+    }
+
+    private func values(notFrom node: NodeID) -> [ValueID] {
+        var values: [ValueID] = []
+        values.reserveCapacity(pending.count)
+        for next in pending where next.source != node { values.append(next.value) }
+        return values
+    }
+
+    // MARK: Timer
+
+    /// Sets the timer for the first batch, or cancels it if the protocol needs none.
+    mutating func startTimer(
+        under settings: BroadcastProtocol, using sampler: inout PeerSampler,
+        on host: inout some NodeHost
+    ) {
+        ticker = settings.batchTick.map {
+            Ticker(every: $0, clock: settings.batchClock, start: host.now, random: &sampler.random)
+        }
+        host.set(NodeTimer.batch.rawValue, at: ticker?.deadline)
+    }
+
+    /// Sets the timer for the next batch.
+    mutating func rearmTimer(using sampler: inout PeerSampler, on host: inout some NodeHost) {
+        ticker?.rearm(.batch, random: &sampler.random, on: &host)
+    }
+}

@@ -1,0 +1,51 @@
+/// The only message of push-sum: half of its sender's mass.
+///
+/// The wire has only whole numbers, so the sum and the weight are fixed-point numbers with `scale`
+/// binary places. The scale gives the weight 31 bits.
+struct PushSumShare: Hashable, Sendable {
+    static let verb = MessageVerb("share", .computation)
+    /// The possible scales. The largest keeps weights clear of underflow.
+    static let scales = -64...900
+
+    private let sum: Int
+    private let weight: Int
+    private let scale: Int
+
+    /// Creates a share with half of `mass`; nil if the weight is too small to divide.
+    init?(halfOf mass: PushSumMass) {
+        let factor = Double(sign: .plus, exponent: mass.scale - 1, significand: 1)
+        guard mass.isDivisible, let sum = Int(exactly: (mass.sum * factor).rounded()),
+            let weight = Int(exactly: (mass.weight * factor).rounded())
+        else { return nil }
+
+        self.sum = sum
+        self.weight = weight
+        scale = mass.scale
+    }
+
+    /// Decodes a share; nil if the message is malformed, or belongs to another protocol.
+    init?(_ message: ControlMessage) {
+        var numbers = message.numbers[...]
+        guard message.verb == Self.verb.name,
+            let sum = numbers.popFirst(),
+            let weight = numbers.popFirst(), weight > 0,
+            let scale = numbers.popFirst(), Self.scales.contains(scale),
+            numbers.isEmpty
+        else { return nil }
+
+        self.sum = sum
+        self.weight = weight
+        self.scale = scale
+    }
+
+    /// The mass that the share carries, after rounding.
+    var mass: PushSumMass {
+        let unit = Double(sign: .plus, exponent: -scale, significand: 1)
+        return PushSumMass(sum: Double(sum) * unit, weight: Double(weight) * unit)
+    }
+
+    /// Returns the encoded message.
+    func content(carrying values: ValueSet) -> Message.Content {
+        Message.Content(Self.verb, payload: .all(values), numbers: [sum, weight, scale])
+    }
+}

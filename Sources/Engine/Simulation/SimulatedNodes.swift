@@ -1,0 +1,109 @@
+/// The nodes of a simulated cluster.
+struct SimulatedNodes: ClusterNodes {
+    private let seed: UInt64
+    private(set) var all: [HostedNode]
+    /// The number of crashes of each node.
+    private var crashCounts: [Int32]
+    /// The verb of the protocol's announcements; nil if it has none.
+    private var announcement: String?
+
+    init(_ scenario: Scenario) {
+        seed = scenario.seed
+        announcement = scenario.broadcastProtocol.traits.messages.announcement?.name
+        all = (0..<scenario.nodeCount).map { index in
+            HostedNode(
+                id: NodeID(index), nodeCount: scenario.nodeCount,
+                protocol: scenario.broadcastProtocol,
+                random: RandomStream(seed: scenario.seed, purpose: .node, index: index))
+        }
+        crashCounts = Array(repeating: 0, count: all.count)
+    }
+
+    mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost) {
+        all[node.index].start(on: &host)
+    }
+
+    mutating func announceRestart(of node: NodeID, on host: inout some NodeHost) {
+        all[node.index].announceRestart(on: &host)
+    }
+
+    mutating func stop(_ node: NodeID, on host: inout some NodeHost) {
+        all[node.index].stop(on: &host)
+    }
+
+    mutating func resume(_ node: NodeID, on host: inout some NodeHost) {
+        all[node.index].strategy?.resume(on: &host)
+    }
+
+    @inline(__always)
+    mutating func receive(
+        _ content: Message.Content, number: Int, from source: NodeID, by node: NodeID,
+        on host: inout some NodeHost
+    ) {
+        guard content.kind == .dissemination, case .one(let value) = content.payload else {
+            if announcement != nil, isRedundant(content, on: &host) { return }
+            return all[node.index].receive(content, from: source, on: &host)
+        }
+
+        // This does the same as `HostedNode.receive`. Most messages of a flood are redundant, and
+        // the shortcut does not even load the node for those.
+        if host.learn(value, from: source) {
+            all[node.index].forward(value, from: source, on: &host)
+        }
+    }
+
+    /// Returns true if `content` only announces values that its receiver holds. In a large cluster,
+    /// most of the time for such a message would go into loading the receiver's state.
+    private func isRedundant(_ content: Message.Content, on host: inout some NodeHost) -> Bool {
+        guard let control = content.controlMessage, control.verb == announcement else {
+            return false
+        }
+        for value in control.named where !host.holds(value) { return false }
+        return true
+    }
+
+    mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost) {
+        switch operation.action {
+        case .broadcast(let value):
+            all[operation.node.index].broadcast(value, operation.request, on: &host)
+        case .read: host.answer(operation.request)
+        case .call: preconditionFailure("simulated nodes serve only broadcasts and reads")
+        }
+    }
+
+    mutating func fire(
+        _ timer: Int, of node: NodeID, at now: Instant, on host: inout some NodeHost
+    ) {
+        all[node.index].fire(timer, on: &host)
+    }
+
+    mutating func change(
+        _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
+        on host: inout some NodeHost
+    ) {
+        announcement = newProtocol.traits.messages.announcement?.name
+        all[node.index].change(to: newProtocol, on: &host)
+    }
+
+    mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
+        if change == .paused && scenario.membership.timersRunWhilePaused {
+            for node in nodes { all[node.index].strategy?.stall() }
+        }
+        guard change == .restarted else { return }
+        for node in nodes { replace(node, in: scenario) }
+    }
+
+    mutating func handleManualBroadcast(at node: NodeID) {
+        all[node.index].strategy?.handleManualBroadcast()
+    }
+
+    /// Replaces a crashed node. The node gets a new random stream after each restart.
+    private mutating func replace(_ node: NodeID, in scenario: Scenario) {
+        crashCounts[node.index] += 1
+        let life = Int(crashCounts[node.index])
+        all[node.index] = HostedNode(
+            id: node, nodeCount: all.count, protocol: scenario.broadcastProtocol,
+            random: RandomStream(
+                seed: seed, purpose: .node, index: node.index + life * all.count))
+    }
+}
