@@ -10,7 +10,8 @@
 ///     anti-entropy timer -> RandomGossip
 ///
 /// A protocol with its own messages and state, such as the hub, has a `DisseminationStrategy` in
-/// place of the first two. To follow the article, skip every line with `strategy`.
+/// place of the first two, and may have its own exchange in the third. To follow the article, skip
+/// every line with `strategy`.
 package struct HostedNode: Sendable {
     /// The protocol by which the node spreads values.
     package private(set) var protocolInUse: BroadcastProtocol
