@@ -75,13 +75,13 @@ package struct Session: Equatable {
         return versionRemark
     }
 
-    private var versionRemark: String? {
-        guard let otherVersion else { return nil }
-        if let release = ReleaseNumber(otherVersion), release.predatesCorrection(of: planned) {
-            return release.correctionRemark
-        }
+    private var correctionRemark: String? {
+        guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
+        return release.predatesCorrection(of: planned) ? release.correctionRemark : nil
+    }
 
-        guard let file = scenario.protocolFile else { return nil }
+    private var versionRemark: String? {
+        guard let otherVersion, let file = scenario.protocolFile else { return correctionRemark }
         return "this run differs from the saved run: version \(otherVersion), or its Python, "
             + "may have run \(file.name) differently"
     }
@@ -174,6 +174,8 @@ extension Session {
         guard let commands = json.value(at: "commands") else {
             (entries, end, digest) = ([], nil, nil)
             if !isChanged { reportedDigest = json.value(at: "digest") }
+            // The head of a trace has no digest that could show a difference.
+            if reportedDigest == nil, !isChanged { protocolRemark = correctionRemark }
             return
         }
         guard case .array(let list) = commands else {
