@@ -19,6 +19,11 @@ struct VersionVector: Hashable, Sendable {
     /// vector, so an array for each origin would cost an allocation per node and message.
     private var runs: [Run] = []
 
+    /// Creates the vector of `entries`.
+    init(of entries: [SequencedValue] = []) {
+        for entry in entries { _ = insert(entry.number, of: entry.origin) }
+    }
+
     /// The approximate size in memory.
     var estimatedBytes: Int { runs.bufferBytes }
 

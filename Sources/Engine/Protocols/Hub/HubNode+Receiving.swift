@@ -101,8 +101,7 @@ extension HubNode {
     /// Stops reporting the `entries` of a batch.
     private mutating func acknowledge(_ entries: [SequencedValue]) {
         guard !unacknowledged.isEmpty || !pending.isEmpty else { return }
-        var relayed = VersionVector()
-        for entry in entries { _ = relayed.insert(entry.number, of: entry.origin) }
+        let relayed = VersionVector(of: entries)
 
         unacknowledged.removeAll(where: relayed.contains)
         // An exchange can overtake a report, and the hub would not relay its entries again.
@@ -161,9 +160,10 @@ extension HubNode {
 
         unacknowledged = []
         isComparing = false
-        // After a detour, anti-entropy brings the values that only the hub has.
+        // Anti-entropy brings what a detour could not, or what a `RepairBudget` has held back.
         if source == leadership.hub || exchangesVectors { gaps.close() }
         if source == leadership.hub { stopWaiting(on: &host) }
+        // This needs no budget, because the answer proves that its sender receives reports.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 }

@@ -1,13 +1,14 @@
 /// The limit on the values that a node sends to one peer to repair losses.
 ///
 /// Behind a one-way cut, a peer can ask for the same values for ever without receiving them. A
-/// request is therefore no proof that its answer will arrive; only a reply from the peer is. QUIC's
-/// anti-amplification limit follows the same reasoning.
+/// request is therefore no proof that its answer will arrive. QUIC's anti-amplification limit
+/// follows the same reasoning.
 ///
-/// While little has been sent since the peer's latest reply, the peer gets all that it asks for.
-/// After that it gets only pushes: each value once, and then a small slice at a time.
+/// A peer gets all that it asks for until too many bytes are unconfirmed. It confirms them with a
+/// reply, or with a vector that contains them. Pushes need no confirmation, so they carry each
+/// value once, and then only a small slice at a time.
 struct RepairBudget: Sendable {
-    /// The bytes of values after which a peer must reply before it gets another answer.
+    /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000
     /// The bytes of new values at which a push ends.
     private static let newBytesPerPush = 16_000
@@ -16,16 +17,36 @@ struct RepairBudget: Sendable {
 
     /// The number of the node's entries, in order of arrival, that a push need not treat as new.
     var offeredCount = 0
-    /// The bytes of the values that were sent since the peer's latest reply.
+    /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
+    /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
+    private var finalAnswer: VersionVector?
     private var awaitsReply = false
     /// The index of the entry to repeat next; nil before the first.
     private var cursor: Int?
     /// The bytes that pushes may still repeat; negative after a large value.
     private var repeatCredit = 0
 
-    /// True if the peer's requests must wait until it has replied.
-    var isExhausted: Bool { unconfirmedBytes >= Self.unconfirmedBytesLimit }
+    // MARK: Answers
+
+    /// Returns the entries of `log` that the peer's `vector` lacks, and spends their bytes; nil if
+    /// the budget is exhausted.
+    mutating func nextAnswer(
+        to vector: VersionVector, from log: OriginLog, on host: inout some NodeHost
+    ) -> [SequencedValue]? {
+        if let finalAnswer {
+            // Mere progress is not enough, because a third node may be pushing to the peer.
+            guard finalAnswer.subtracting(vector).isEmpty else { return nil }
+            renew()
+        }
+
+        let missing = log.entries(missingFrom: vector)
+        for entry in missing { unconfirmedBytes += host.size(of: entry.value) }
+        if unconfirmedBytes >= Self.unconfirmedBytesLimit {
+            finalAnswer = VersionVector(of: missing)
+        }
+        return missing
+    }
 
     /// Records a message to which the peer will reply if it can.
     mutating func expectReply() { awaitsReply = true }
@@ -33,17 +54,19 @@ struct RepairBudget: Sendable {
     /// Renews the budget. A peer that resumes after a pause sends many replies at once, and only
     /// the first counts.
     mutating func recordReply() {
-        if awaitsReply { unconfirmedBytes = 0 }
+        if awaitsReply { renew() }
         awaitsReply = false
     }
 
-    /// Records that `entries` are sent to the peer.
-    mutating func spend(on entries: [SequencedValue], host: inout some NodeHost) {
-        for entry in entries { unconfirmedBytes += host.size(of: entry.value) }
+    private mutating func renew() {
+        unconfirmedBytes = 0
+        finalAnswer = nil
     }
 
-    /// Returns the `arrivals` for the next push, and spends their bytes. The repeated entries
-    /// rotate, beginning at `firstIndex`.
+    // MARK: Pushes
+
+    /// Returns the `arrivals` for the next push. The repeated entries rotate, beginning at
+    /// `firstIndex`.
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
@@ -65,7 +88,6 @@ struct RepairBudget: Sendable {
             offeredCount += 1
         }
 
-        spend(on: entries, host: &host)
         // In this order, the sequence numbers have the shortest encoding.
         return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
     }

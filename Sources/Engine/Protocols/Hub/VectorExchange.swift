@@ -5,8 +5,8 @@
 /// around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply may still be listening, behind a one-way cut. It gets the article's
-/// push, which needs no reply. But it may also be dead for ever, so all repairs pass through the
-/// peer's `RepairBudget`.
+/// push, which needs no reply. But it may also be dead for ever, so pushes and answers pass through
+/// the peer's `RepairBudget`.
 struct VectorExchange: Sendable {
     private let id: NodeID
     private let nodeCount: Int
@@ -49,7 +49,7 @@ struct VectorExchange: Sendable {
     ) {
         switch message {
         case .compare(let vector):
-            // A peer that can ask needs no push of these entries.
+            // Either the peer gets these entries by asking, or a push would not reach it either.
             self[peer].offeredCount = arrivals.count
             let missing = entries(missingFrom: vector, of: peer, log: log, on: &host)
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
@@ -59,6 +59,8 @@ struct VectorExchange: Sendable {
                 silentPeers.remove(at: index)
                 self[peer].offeredCount = comparedCount
             }
+
+            // Any message shows that the peer can send, but only a reply that it can receive.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[peer].recordReply() }
 
@@ -77,15 +79,11 @@ struct VectorExchange: Sendable {
         missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
         on host: inout some NodeHost
     ) -> [SequencedValue] {
-        guard !self[peer].isExhausted else {
-            if !probedPeers.contains(peer) { compare(log, with: peer, on: &host) }
-            probedPeers.insert(peer)
-            return []
-        }
+        if let missing = self[peer].nextAnswer(to: vector, from: log, on: &host) { return missing }
 
-        let missing = log.entries(missingFrom: vector)
-        self[peer].spend(on: missing, host: &host)
-        return missing
+        if !probedPeers.contains(peer) { compare(log, with: peer, on: &host) }
+        probedPeers.insert(peer)
+        return []
     }
 
     private mutating func compare(
