@@ -61,6 +61,7 @@ extension DisseminationStrategy {
     var unsent: [ValueID] { [] }
 
     /// Learns `values`, and takes those that are new.
+    @inline(__always)
     mutating func learnAndTake(
         _ values: [ValueID], from source: NodeID, on host: inout some NodeHost
     ) {

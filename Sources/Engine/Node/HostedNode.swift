@@ -19,14 +19,12 @@ package struct HostedNode: Sendable {
     private var sampler: PeerSampler
     private(set) var batcher = Batcher()
     private var gossip = RandomGossip()
-    @IndirectOptional var strategy: (any DisseminationStrategy)?
+    var strategy: StrategyBox?
 
     /// The node's index in the cluster.
     package var id: NodeID { sampler.id }
     /// The number of nodes in the cluster, including this one.
     package var nodeCount: Int { sampler.nodeCount }
-
-    private var hasStrategy: Bool { _strategy.isPresent }
 
     /// Creates node `id` of `nodeCount`. `random` must be a stream that no other node uses.
     package init(id: NodeID, nodeCount: Int, protocol: BroadcastProtocol, random: RandomStream) {
@@ -72,7 +70,7 @@ package struct HostedNode: Sendable {
     package mutating func receive(
         _ message: Message.Content, from source: NodeID, on host: inout some NodeHost
     ) {
-        if hasStrategy, let controlMessage = message.controlMessage {
+        if strategy != nil, let controlMessage = message.controlMessage {
             return passToStrategy(controlMessage, in: message, from: source, on: &host)
         }
 
@@ -105,6 +103,7 @@ package struct HostedNode: Sendable {
 
     // MARK: Spreading values
 
+    @inline(__always)
     private mutating func learn(
         valuesIn payload: Message.Payload, from source: NodeID, relays: Bool,
         on host: inout some NodeHost
@@ -140,7 +139,7 @@ package struct HostedNode: Sendable {
     /// Passes on a value that the node has just learned from another node or, if `source` is nil,
     /// from a client.
     mutating func forward(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        if hasStrategy { return passToStrategy(value, from: source, on: &host) }
+        if strategy != nil { return passToStrategy(value, from: source, on: &host) }
 
         // Where the origin sends to all nodes, there is nobody left to tell.
         if protocolInUse.rule.sendsToAll && source != nil { return }
@@ -165,7 +164,7 @@ package struct HostedNode: Sendable {
 
         // A strategy may have an exchange of its own, or know that a peer is dead.
         if strategy?.exchange(with: peers, on: &host) == true { return }
-        if let strategy { peers.removeAll { !strategy.mayExchange(with: $0) } }
+        if let strategy { peers.removeAll { !strategy.base.mayExchange(with: $0) } }
 
         gossip.exchange(with: peers, mode: mode, on: &host)
     }
@@ -185,8 +184,9 @@ extension HostedNode {
     }
 
     private mutating func createStrategy() {
-        strategy = protocolInUse.strategyType?.init(
+        let created = protocolInUse.strategyType?.init(
             id: id, nodeCount: nodeCount, in: protocolInUse, random: &sampler.random)
+        strategy = created.map(StrategyBox.init)
     }
 
     private mutating func passToStrategy(
@@ -239,8 +239,7 @@ extension HostedNode {
 
     private mutating func changeStrategy(on host: inout some NodeHost) {
         // A strategy that can adopt the new settings keeps its state, such as its mesh.
-        let newProtocol = protocolInUse
-        if strategy?.change(to: newProtocol, on: &host) == true { return }
+        if strategy?.change(to: protocolInUse, on: &host) == true { return }
 
         // Otherwise it sends what it can, and leaves the rest to its successor.
         strategy?.flush(on: &host)

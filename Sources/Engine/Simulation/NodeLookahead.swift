@@ -87,6 +87,6 @@ extension Simulation {
         let forecast = NodeForecast(
             instant: instant, message: message, held: holdings.values(at: node),
             connectionVersion: connectionVersion)
-        nodes.all[node.index].strategy?.expect(forecast)
+        nodes.all[node.index].strategy?.base.expect(forecast)
     }
 }

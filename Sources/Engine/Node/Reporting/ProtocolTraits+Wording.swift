@@ -10,8 +10,8 @@ extension ProtocolTraits {
         /// The names of the settings in a library that implements the rule, keyed by our names;
         /// empty if the rule models no library.
         package var settingNames: [String: String] = [:]
-        /// The names to show for verbs, where those differ from the verbs in traces.
-        var verbNames: [String: String] = [:]
+        /// Returns the name to show for a verb in a trace; nil to show the verb.
+        var verbName: (@Sendable (String) -> String?)?
         /// Returns the words that follow the rule's name to state its own settings: ` with k = 2`.
         package var settingsPhrase: @Sendable (DisseminationRule) -> String = { _ in "" }
         /// Returns a sentence about own settings that contradict each other; nil if there are none.
@@ -32,6 +32,6 @@ extension DisseminationRule {
     /// of a protocol file are its own.
     package func displayName(ofVerb verb: String) -> String {
         guard traits.file == nil else { return verb }
-        return Self.all.compactMap { $0.traits.wording.verbNames[verb] }.first ?? verb
+        return Self.all.compactMap { $0.traits.wording.verbName?(verb) }.first ?? verb
     }
 }

@@ -46,8 +46,7 @@ extension DisseminationRule {
             "batch-interval": "gossip_interval", "dissemination-fanout": "gossip_nodes",
             "retransmit-mult": "retransmit_mult", "gossip-interval": "push_pull_interval",
         ],
-        verbNames: Dictionary(
-            uniqueKeysWithValues: SWIMMessage.Verb.allCases.map { ($0.rawValue, $0.displayName) }),
+        verbName: { SWIMMessage.Verb(rawValue: $0)?.displayName },
         settingsPhrase: { ", multiplier \($0.multiplier ?? 0)" },
         message: SWIMMessage.words(for:))
 

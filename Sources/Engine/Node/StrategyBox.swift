@@ -1,0 +1,57 @@
+/// A node's strategy, stored on the heap and copied on write.
+///
+/// A cluster may have a million nodes, and most rules need no strategy. An optional box takes one
+/// word in each node, where the strategy itself would take five.
+///
+/// The box repeats the mutating methods of `DisseminationStrategy`. A property wrapper would be
+/// shorter, but its accessors allocate on each call, which slows a run by 6 to 19 %.
+struct StrategyBox: Sendable {
+    /// Exactly one element.
+    private var storage: [any DisseminationStrategy]
+
+    init(_ strategy: any DisseminationStrategy) { storage = [strategy] }
+
+    /// The strategy, for queries.
+    var base: any DisseminationStrategy { storage[0] }
+
+    mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        storage[0].take(value, from: source, on: &host)
+    }
+
+    mutating func receive(
+        _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
+        on host: inout some NodeHost
+    ) {
+        storage[0].receive(values, controlMessage, from: source, on: &host)
+    }
+
+    mutating func start(on host: inout some NodeHost) { storage[0].start(on: &host) }
+
+    mutating func flush(on host: inout some NodeHost) { storage[0].flush(on: &host) }
+
+    mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        storage[0].fire(timer, on: &host)
+    }
+
+    mutating func change(to newProtocol: BroadcastProtocol, on host: inout some NodeHost) -> Bool {
+        storage[0].change(to: newProtocol, on: &host)
+    }
+
+    // MARK: Capabilities
+
+    mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
+        storage[0].exchange(with: peers, on: &host)
+    }
+
+    mutating func announceRestart(on host: inout some NodeHost) {
+        storage[0].announceRestart(on: &host)
+    }
+
+    mutating func stall() { storage[0].stall() }
+
+    mutating func resume(on host: inout some NodeHost) { storage[0].resume(on: &host) }
+
+    mutating func handleManualBroadcast() { storage[0].handleManualBroadcast() }
+
+    mutating func stop(on host: inout some NodeHost) { storage[0].stop(on: &host) }
+}
