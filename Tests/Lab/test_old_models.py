@@ -123,7 +123,8 @@ DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --
     (f"run {DURABLE_PAIR} --do '{RESTARTS}'", 0, False),
     (f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 3 --output sweep.ndjson", 0, True),
     ("run --scenario trace.ndjson", 0, True),
-    ("explain trace.ndjson", 0, False),
+    ("explain trace.ndjson", 0, True),
+    ("explain --trace trace.ndjson", 0, False),
     ("report sweep.ndjson", 0, False),
     ("replay session.json", 2, True),
     ("replay trace.ndjson", 2, True)])

@@ -69,3 +69,12 @@ def test_frequent_work_takes_no_more_instructions_than_before(work, measure, les
     assert instructions <= 1.1 * known, (
         f"{work} takes {instructions} instructions, and not {known} as before. Make it faster or, "
         f"if the change is worth that, write {instructions} into Tests/Node/{KNOWN.name}")
+
+
+def test_the_work_for_the_default_node_grows_no_faster_than_its_bytes():
+    def instructions_per_byte(node_count):
+        instructions, report = count(
+            LABORATORY, "run", "default-node", f"--node-count={node_count}", "--format=json")
+        return instructions / json.loads(report)["net"]["servers"]["byte-count"]
+
+    assert instructions_per_byte(200) <= instructions_per_byte(50)
