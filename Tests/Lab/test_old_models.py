@@ -133,3 +133,12 @@ def test_a_run_of_a_corrected_protocol_opens(line, status, has_notice):
     ended = lab(line)
     assert ended.returncode == status, ended.stderr
     assert ("corrected after version 0.11.0, so details may differ" in ended.stderr) == has_notice
+
+
+@pytest.mark.parametrize("differs", [False, True])
+def test_an_old_trace_keeps_its_retries_whether_or_not_it_can_be_repeated(differs):
+    *events, end = (STORED / "0.9.0/trace-acked.ndjson").read_text().splitlines(keepends=True)
+    if differs:
+        events.append('{"event":"unknown"}\n')
+    pathlib.Path("trace.ndjson").write_text("".join(events) + end)
+    assert "retries brought it to n1" in lab("explain --trace trace.ndjson").stdout

@@ -82,10 +82,16 @@ package struct TraceReader {
         let values = try members.values()
         let payload: Message.Payload = values.count == 1 ? .one(values[0]) : .batch(values)
         let kind = Message.Kind(rawValue: try members.text("kind")) ?? .dissemination
+
+        var content = Message.Content(kind: kind, payload: payload)
+        // The verb of a built-in protocol tells its own repairs from anti-entropy.
+        if scenario.protocolFile == nil, case .string(let verb) = members.line.value(at: "says") {
+            content = Message.Content(kind, carrying: values, ControlMessage(verb))
+        }
+
         let message = Message(
             number: number, source: try members.node("from"), destination: try members.node("to"),
-            content: Message.Content(kind: kind, payload: payload),
-            sentAt: try members.instant)
+            content: content, sentAt: try members.instant)
         messages[number] = (message, 1)
         return message
     }

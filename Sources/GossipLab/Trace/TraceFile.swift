@@ -22,7 +22,25 @@ struct TraceFile: ~Copyable {
     private var difference: (cause: String, advice: String)?
 
     /// False if a new run could differ from what the file says, or would need a protocol file.
-    var canBeRepeated: Bool { origin.difference(in: scenario) == nil }
+    ///
+    /// A correction leaves most runs of its protocol unchanged. Such a trace is therefore verified
+    /// in a pass of its own, unless it comes from a pipe.
+    var canBeRepeated: Bool {
+        guard origin.difference == nil, scenario.protocolFile == nil else { return false }
+        guard origin.release.predatesCorrection(of: PlannedRun(scenario)) else { return true }
+
+        let path = lines.path
+        guard path != "-", !TextFile.mayBlock(path: path) else { return false }
+        return (try? Self.verifyFile(at: path)) ?? false
+    }
+
+    /// Compares a trace with a new run, and throws if they differ. Returns false after Ctrl-C.
+    private static func verifyFile(at path: String) throws -> Bool {
+        var lines = try NumberedLines(path: path)
+        let first = try lines.first()
+        var file = try TraceFile(first, followedBy: lines)
+        return try file.verify(while: { _ in !ProgressLine.isInterrupted }) != nil
+    }
 
     /// Reads the head of a trace, `first`; the other lines are read by `verify` or `read`.
     init(
