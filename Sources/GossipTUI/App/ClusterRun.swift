@@ -91,14 +91,17 @@ struct ClusterRun: Sendable {
     /// Repeats the whole run with another version of its protocol file, until `isCancelled` returns
     /// true. The moment shown becomes the earlier run, unless that has failed.
     mutating func replay(with file: ProtocolFile, unless isCancelled: () -> Bool) {
-        let (commands, previous) = (unfinished ?? PortableCommands(history), history.run)
+        let commands = unfinished ?? PortableCommands(history)
+        let previous = history.run
         if failure == nil {
             let statistics = previous.snapshot(newest: 0).statistics
             replaced = statistics.deliveries.count > 0 ? (previous, statistics, .zero) : nil
         }
+
         history = commands.history(
             of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
-        (steps, unfinished) = ([], failure == nil ? nil : commands)
+        steps = []
+        unfinished = failure == nil ? nil : commands
     }
 
     /// True if real nodes are running, and so may produce events while the screen is paused.
