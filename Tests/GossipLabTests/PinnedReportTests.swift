@@ -114,6 +114,7 @@ import Testing
         }
         if case .object(var net) = report["net"], case .object(var servers) = net["servers"] {
             servers["by-kind"] = .none
+            servers["by-outcome"] = .none
             net["servers"] = .object(servers)
             report["net"] = .object(net)
         }

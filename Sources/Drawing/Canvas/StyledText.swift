@@ -66,6 +66,21 @@ package struct StyledText: Hashable {
         return line
     }
 
+    /// Joins the parts into lines of at most `columns`, without breaking any part.
+    package static func packing(
+        _ parts: [StyledText], by separator: String = "  ", within columns: Int
+    ) -> [StyledText] {
+        var lines: [StyledText] = []
+        for part in parts {
+            if let last = lines.last, last.columns + separator.columns + part.columns <= columns {
+                lines[lines.count - 1] += .label(separator) + part
+            } else {
+                lines.append(part)
+            }
+        }
+        return lines
+    }
+
     /// Returns the line with blanks at its end, at least `width` cells wide.
     package func padded(to width: Int, style: Style = .label) -> StyledText {
         self + .sign(" ", style, count: width - columns)

@@ -105,7 +105,6 @@ extension InFlightMessage {
 }
 
 extension Message.Content {
-    var isEmptyBatch: Bool { kind == .dissemination && valueCount == 0 }
     /// True for a message that only steers the protocol, such as IHAVE or a ping.
     var isControl: Bool { controlMessage != nil && valueCount == 0 && purpose() == .control }
 }

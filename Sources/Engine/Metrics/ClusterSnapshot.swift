@@ -52,6 +52,9 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var serviceMessages: [InFlightMessage] = []
     /// The answers of real nodes to their clients; nil for a simulated cluster.
     public var answers: NodeAnswers?
+    /// True if real nodes send values that cannot be found in their messages, whose outcomes are
+    /// therefore unknown.
+    package var hasHiddenValues = false
 
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send
     /// values at once, and in large clusters.

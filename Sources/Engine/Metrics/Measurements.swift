@@ -1,5 +1,13 @@
 /// All measurements of a run, computed from its trace.
 public struct Measurements: Sendable {
+    /// A message that has arrived.
+    private struct Arrival: Sendable {
+        let number: Int
+        /// The index of the message's period; nil for the current period.
+        let endedPeriod: Int?
+        var outcome: MessageOutcome
+    }
+
     /// The values that each node holds, and the time that each value took to spread.
     public private(set) var ledger: SpreadLedger
     /// The counts of messages and operations since the start.
@@ -8,6 +16,7 @@ public struct Measurements: Sendable {
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
+    private(set) var duplicated = DuplicatedMessages()
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the dashboard shows the run.
     var deliveryLog: DeliveryLog?
@@ -19,6 +28,8 @@ public struct Measurements: Sendable {
     private var deliveries = DeliveryLatencies()
     private var checker: SetFullChecker
     private var sendRate = SendRate()
+    /// The latest delivery. The events that follow it show whether it was useful.
+    private var latestArrival: Arrival?
     /// The redundant copies of the whole run, up to the newest broadcast.
     private var earlierRedundantCount = 0
     /// The number of the first value accepted since the last change that may be incomplete; all
@@ -129,7 +140,7 @@ public struct Measurements: Sendable {
             countSent(
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
-            countDelivered(message.content)
+            countDelivered(message.content, number: message.number)
             deliveryLog?.carrier = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
@@ -143,8 +154,9 @@ public struct Measurements: Sendable {
     /// that learned the value.
     @inline(__always)
     mutating func record(_ spread: RelayCounts, of value: ValueID, at instant: Instant) {
-        traffic.count(spread, of: value, size: valueSize)
-        periods.attribute(to: value) { [valueSize] in $0.count(spread, of: value, size: valueSize) }
+        count(in: periods.endedIndex(of: value)) { [valueSize] in
+            $0.count(spread, of: value, size: valueSize)
+        }
         if spread.sentCount > 0 {
             sendRate.record(spread.sentCount, at: instant)
             ledger.countSent(spread.sentCount, towards: value, at: instant)
@@ -172,11 +184,15 @@ public struct Measurements: Sendable {
         periods.recordDeliveries(1, of: value, after: latency)
     }
 
-    /// Counts a message in the whole run and in its period.
+    /// Counts traffic in the whole run, and in an ended period or else the current period.
     @inline(__always)
-    private mutating func count(_ content: Message.Content, _ add: (inout TrafficCounts) -> Void) {
+    private mutating func count(in endedPeriod: Int?, _ add: (inout TrafficCounts) -> Void) {
         add(&traffic)
-        periods.attribute(content, add)
+        if let endedPeriod { periods.attribute(to: endedPeriod, add) }
+    }
+
+    private mutating func count(_ message: Message, _ add: (inout TrafficCounts) -> Void) {
+        count(in: periods.endedIndex(ofMessage: message.number, with: message.content), add)
     }
 
     mutating func countSent(
@@ -186,15 +202,31 @@ public struct Measurements: Sendable {
         sendRate.record(at: instant)
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
-        count(content) { $0.countSent(content, bytes: bytes) }
+        let period = periods.endedIndex(ofMessage: traffic.serverSendCount, with: content)
+        count(in: period) { $0.countSent(content, bytes: bytes) }
     }
 
-    mutating func countDelivered(_ content: Message.Content) {
+    @inline(__always)
+    mutating func countDelivered(_ content: Message.Content, number: Int) {
         let copies = content.valueCount
-        count(content) {
+        let period = periods.endedIndex(ofMessage: number, with: content)
+        count(in: period) {
             $0.serverReceiveCount += 1
             $0.deliveredCopies += copies
         }
+
+        let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
+        latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
+        if earlierOutcome == .undelivered { setLatestOutcome(content.outcomeUnlessUseful) }
+    }
+
+    /// Changes the outcome of the message that was delivered last.
+    @inline(__always)
+    mutating func setLatestOutcome(_ outcome: MessageOutcome) {
+        guard let arrival = latestArrival, arrival.outcome != outcome else { return }
+        count(in: arrival.endedPeriod) { $0.outcomes.move(from: arrival.outcome, to: outcome) }
+        latestArrival?.outcome = outcome
+        if !duplicated.isEmpty { duplicated.record(outcome, of: arrival.number) }
     }
 
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
@@ -208,14 +240,12 @@ public struct Measurements: Sendable {
         }
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
-        case .dropped(let message, .cut):
-            count(message.content) { $0.cutCount += 1 }
-        case .dropped(let message, .lost):
-            count(message.content) { $0.lostCount += 1 }
-        case .dropped(let message, .down):
-            count(message.content) { $0.downCount += 1 }
+        case .dropped(let message, let reason):
+            count(message) { $0.countDrop(because: reason) }
+            duplicated.removeCopy(of: message.number)
         case .duplicated(let message):
-            count(message.content) { $0.duplicateCount += 1 }
+            count(message) { $0.duplicateCount += 1 }
+            duplicated.addCopy(of: message.number)
         case .invoked(let operation):
             invoke(operation, at: instant)
         case .completed(let operation):
@@ -259,8 +289,8 @@ public struct Measurements: Sendable {
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
         if source != nil {
-            traffic.usefulCopies += 1
-            periods.attribute(to: value) { $0.usefulCopies += 1 }
+            count(in: periods.endedIndex(of: value)) { $0.usefulCopies += 1 }
+            setLatestOutcome(.useful)
         }
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
@@ -319,44 +349,5 @@ extension Measurements {
         guard phase == .finished, statistics.since == .zero else { return statistics }
         statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
         return statistics
-    }
-}
-
-// MARK: Late deliveries
-
-extension Measurements {
-    @inline(never)
-    private mutating func recordHoldUps(by event: RunEvent, at instant: Instant) {
-        switch event {
-        case .changed(.rate): break
-        case .changed: if periods.current.start == instant { deliveryLog?.beginPeriod() }
-        case .dropped(let message, let reason):
-            deliveryLog?.recordDrop(
-                of: message, reason, over: periods.current.scenario.network, ledger)
-        // `crash` has recorded it.
-        case .nodes(_, .killed): break
-        default: deliveryLog?.record(event, at: instant, ledger)
-        }
-    }
-
-    /// Records whether a delivery is late, before the ledger has it.
-    @inline(never)
-    private mutating func judgeDelivery(
-        of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
-    ) {
-        guard value.index < ledger.valueCount, ledger.isAccepted(value) else {
-            let spread = ValueSpread(
-                value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
-            deliveryLog?.accept(spread, ledger)
-            undisturbedLatencies.begin(value, nodeCount: ledger.nodeCount)
-            return
-        }
-
-        let spread = ledger.spread(of: value)
-        let latency = max(.zero, instant - spread.acceptedAt)
-        let isLate =
-            deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) == true
-        undisturbedLatencies.record(latency, of: value, isLate: isLate)
-        periods.judgeDelivery(of: value, after: latency, isLate: isLate)
     }
 }

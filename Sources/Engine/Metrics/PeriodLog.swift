@@ -5,6 +5,8 @@ struct PeriodLog: Sendable {
     struct Ended: Sendable {
         var period: RunPeriod
         let end: Instant
+        /// The number of messages that the whole run had sent by then.
+        let sendCount: Int
         /// The change that ended it.
         let change: LiveChange
         /// The messages of the period, and later messages that only disseminate its values.
@@ -66,7 +68,8 @@ struct PeriodLog: Sendable {
             current.end(valueCount: totals.valueCount)
             ended.append(
                 Ended(
-                    period: current, end: instant, change: change,
+                    period: current, end: instant, sendCount: totals.traffic.serverSendCount,
+                    change: change,
                     traffic: totals.traffic.since(endedTraffic),
                     sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
             endedTraffic = totals.traffic
@@ -117,22 +120,34 @@ struct PeriodLog: Sendable {
         updateRecovery { $0?.record(completion, at: instant) }
     }
 
-    /// Moves a message into the period of its newest value, if it only disseminates values of
-    /// earlier periods. `count` adds the message to some counts.
+    /// Returns the index of the ended period to which a message belongs; nil for the current
+    /// period.
+    ///
+    /// A list of values belongs to the period of its newest value, and any other message to the
+    /// period in which it was sent.
     @inline(__always)
-    mutating func attribute(_ content: Message.Content, _ count: (inout TrafficCounts) -> Void) {
-        guard firstValue > 0 else { return }
-        switch content.payload {
-        case .one(let value): attribute(to: value, count)
-        case .batch(let values): if let newest = values.max() { attribute(to: newest, count) }
-        case .all, .difference, .digest: break
-        }
+    func endedIndex(ofMessage number: Int, with content: Message.Content) -> Int? {
+        guard let lastIndex = ended.indices.last else { return nil }
+        let newest: ValueID? =
+            switch content.payload {
+            case .one(let value): value
+            case .batch(let values): values.max()
+            case .all, .difference, .digest: nil
+            }
+        if let newest { return endedIndex(of: newest) }
+        guard number < ended[lastIndex].sendCount else { return nil }
+        return ended.firstIndex { number < $0.sendCount }
     }
 
-    /// Moves what `count` adds into the period of `value`, if that period has ended.
+    /// Returns the index of the ended period of `value`; nil for the current period.
     @inline(__always)
-    mutating func attribute(to value: ValueID, _ count: (inout TrafficCounts) -> Void) {
-        guard value.index < firstValue, let index = endedIndex(of: value) else { return }
+    func endedIndex(of value: ValueID) -> Int? {
+        value.index < firstValue ? searchEndedPeriods(for: value) : nil
+    }
+
+    /// Moves what `count` adds from the current period into an ended period.
+    @inline(__always)
+    mutating func attribute(to index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
         count(&endedTraffic)
     }
@@ -153,7 +168,7 @@ struct PeriodLog: Sendable {
     }
 
     @inline(never)
-    private func endedIndex(of value: ValueID) -> Int? {
+    private func searchEndedPeriods(for value: ValueID) -> Int? {
         ended.lastIndex { $0.period.values.contains(value.index) }
     }
 }

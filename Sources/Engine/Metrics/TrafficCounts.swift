@@ -38,6 +38,8 @@ public struct TrafficCounts: Hashable, Sendable {
     public var timeOutCount = 0
     /// The sent messages other than plain pushes, by verb.
     private(set) var kinds = KindCounts()
+    /// The sent messages by their outcomes so far.
+    package var outcomes = OutcomeCounts()
 
     /// Creates counts of 0.
     public init() {}
@@ -51,14 +53,10 @@ public struct TrafficCounts: Hashable, Sendable {
 
     /// Messages between nodes per client operation, Maelstrom's msgs-per-op; nil before the first
     /// operation.
-    public var messagesPerOperation: Double? {
-        operationCount == 0 ? nil : Double(serverSendCount) / Double(operationCount)
-    }
+    public var messagesPerOperation: Double? { perOperation(serverSendCount) }
 
     /// The part of `messagesPerOperation` that belongs to anti-entropy or another repair.
-    public var repairsPerOperation: Double? {
-        operationCount == 0 ? nil : Double(repairSendCount) / Double(operationCount)
-    }
+    public var repairsPerOperation: Double? { perOperation(repairSendCount) }
 
     /// Messages between nodes per broadcast; nil before the first broadcast.
     public var messagesPerBroadcast: Double? {
@@ -66,9 +64,7 @@ public struct TrafficCounts: Hashable, Sendable {
     }
 
     /// Bytes between nodes per client operation; nil before the first operation.
-    public var bytesPerOperation: Double? {
-        operationCount == 0 ? nil : Double(sentBytes) / Double(operationCount)
-    }
+    public var bytesPerOperation: Double? { perOperation(sentBytes) }
 
     /// Bytes between nodes per broadcast; nil before the first broadcast.
     public var bytesPerBroadcast: Double? {
@@ -93,15 +89,29 @@ public struct TrafficCounts: Hashable, Sendable {
     /// The delivered copies that their receivers had already.
     package var redundantCopies: Int { deliveredCopies - usefulCopies }
 
+    /// Returns `count` per client operation; nil before the first operation.
+    package func perOperation(_ count: Int) -> Double? {
+        operationCount == 0 ? nil : Double(count) / Double(operationCount)
+    }
+
     /// Adds a sent message between nodes with its bytes.
     mutating func countSent(_ content: Message.Content, bytes: Int) {
         // Huge sets of huge values could overflow the sum, which therefore stops at 4 EB.
         let bytes = min(bytes, max(0, 1 << 62 - sentBytes))
         serverSendCount += 1
+        outcomes.add(1, to: .undelivered)
         if content.kind != .dissemination { repairSendCount += 1 }
         kinds.count(content, bytes: bytes)
         sentCopies += content.valueCount
         sentBytes += bytes
+    }
+
+    mutating func countDrop(because reason: DropReason) {
+        switch reason {
+        case .cut: cutCount += 1
+        case .lost: lostCount += 1
+        case .down: downCount += 1
+        }
     }
 
     /// Adds messages that carry only a new `value`, with `size` bytes beyond its number.
@@ -113,6 +123,10 @@ public struct TrafficCounts: Hashable, Sendable {
         serverSendCount += spread.sentCount
         sentCopies += spread.sentCount
         sentBytes += spread.sentCount * (value.frameSize + size) + spread.digitCount
+
+        outcomes.add(spread.usefulCount, to: .useful)
+        outcomes.add(spread.arrivedCount - spread.usefulCount, to: .redundant)
+        outcomes.add(spread.sentCount - spread.arrivedCount, to: .undelivered)
     }
 
     /// Returns the counts since `earlier`, a previous state of these counts.
@@ -135,6 +149,7 @@ public struct TrafficCounts: Hashable, Sendable {
         counts.replyCount -= earlier.replyCount
         counts.timeOutCount -= earlier.timeOutCount
         counts.kinds.subtract(earlier.kinds)
+        counts.outcomes.subtract(earlier.outcomes)
         return counts
     }
 }

@@ -118,6 +118,10 @@ package struct RecordedEvent: Hashable, Sendable {
 
     package let instant: Instant
     package let event: RunEvent
+    /// The outcome of a delivered message, which for real nodes also depends on its body.
+    package var outcome: MessageOutcome?
+    /// True if, by now, a node has got a value that no message to it seemed to contain.
+    package var hasHiddenValues = false
     /// Most events have none, and share one box.
     private var details = Self.noDetails
 

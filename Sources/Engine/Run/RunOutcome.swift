@@ -21,6 +21,8 @@ public struct RunOutcome: Hashable, Sendable {
     package var protocolMetrics: ProtocolMetricValues = [:]
     /// The traffic by kind of message.
     package var kinds: [KindCounts.Entry] = []
+    /// The traffic by outcome; all zero if the run comes from a file.
+    package private(set) var messageOutcomes = OutcomeCounts()
 
     /// The changes and faults of the run; nil if it comes from a file without them.
     package var disturbances: Disturbances?
@@ -49,6 +51,7 @@ public struct RunOutcome: Hashable, Sendable {
         unusedCommands = report.scriptResult.unusedCommands
         protocolMetrics = report.protocolMetrics
         kinds = report.traffic.byKind
+        messageOutcomes = report.traffic.outcomes
         disturbances = report.disturbances
         neededForcedHealing = report.forcedHealing != nil
         hasOnlyFinalReads = report.hasOnlyFinalReads

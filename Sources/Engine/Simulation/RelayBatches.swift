@@ -230,6 +230,7 @@ extension Simulation {
     var isPlainFlood: Bool {
         isMeasured && !isObserved && pacer == nil && !outages.areAnyStopped && dormantNodes.isEmpty
             && outdatedNodes.isEmpty && current.broadcastProtocol.floodsAtOnce
+            && measurements.duplicated.isEmpty
     }
 
     /// Delivers the rest of the arriving batch in a plain flood. This is equivalent to calling

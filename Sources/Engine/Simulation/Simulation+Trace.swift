@@ -27,7 +27,7 @@ extension Simulation {
         digest.addDelivery(
             message.number, from: message.source, to: message.destination, at: now)
         if isMeasured {
-            measurements.countDelivered(content)
+            measurements.countDelivered(content, number: message.number)
             if isObserved { watchDelivery(of: content, in: message) }
         } else {
             keep(.delivered(Message(message, content)))
@@ -39,7 +39,7 @@ extension Simulation {
         digest.addDelivery(
             message.number, from: message.source, to: message.destination, at: now)
         if isMeasured {
-            measurements.record(RelayCounts(arrivedCount: 1), of: value, at: now)
+            measurements.countDelivered(.disseminating(value), number: message.number)
             if isObserved { watchDelivery(of: .disseminating(value), in: message) }
         } else {
             keep(.delivered(Message(message, .disseminating(value))))

@@ -11,7 +11,8 @@ extension RunReport {
     package var json: JSONValue {
         let results: JSONObject = [
             "scenario": scenario.json, "digest": .string(digest.digestText),
-            "net": traffic.json(messagesPerSecond: messagesPerSecond, listsKinds: true),
+            "net": traffic.json(
+                messagesPerSecond: messagesPerSecond, listsKinds: true, outcomes: traffic.outcomes),
             "workload": workload.json(isPartial: isPartial), "propagation": propagationJSON,
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
@@ -78,13 +79,13 @@ extension TrafficCounts {
     /// counts as received, even by a node that is down.
     ///
     /// `forwardCount` is the number of messages that nodes forwarded on behalf of clients.
+    /// `outcomes` is nil if they are unknown.
     package func json(
-        messagesPerSecond: Double? = nil, forwardCount: Int = 0, listsKinds: Bool = false
+        messagesPerSecond: Double? = nil, forwardCount: Int = 0, listsKinds: Bool = false,
+        outcomes: OutcomeCounts? = nil
     ) -> JSONValue {
         let clientSendCount = clientSendCount + forwardCount
         let allSendCount = clientSendCount + serverSendCount
-        let allPerOperation =
-            operationCount == 0 ? nil : Double(allSendCount) / Double(operationCount)
         let kinds = byKind.map { entry -> (String, JSONValue) in
             let (messages, bytes) = (JSONValue(entry.messageCount), JSONValue(entry.byteCount))
             return (entry.kind, ["send-count": messages, "byte-count": bytes])
@@ -94,7 +95,7 @@ extension TrafficCounts {
                 "send-count": JSONValue(allSendCount),
                 "recv-count": JSONValue(clientSendCount + serverReceiveCount),
                 "msg-count": JSONValue(allSendCount),
-                "msgs-per-op": JSONValue(allPerOperation),
+                "msgs-per-op": JSONValue(perOperation(allSendCount)),
             ],
             "clients": [
                 "send-count": JSONValue(clientSendCount),
@@ -118,8 +119,15 @@ extension TrafficCounts {
                 "lost-count": JSONValue(lostCount),
                 "down-count": JSONValue(downCount),
                 "duplicate-count": JSONValue(duplicateCount),
-            ]).with("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none),
+            ]).with("by-kind", listsKinds ? .some(JSONValue(members: kinds)) : .none)
+                .with("by-outcome", outcomes?.json),
         ]
+    }
+}
+
+extension OutcomeCounts {
+    fileprivate var json: JSONValue {
+        JSONValue(members: MessageOutcome.allCases.map { ($0.rawValue, JSONValue(self[$0])) })
     }
 }
 

@@ -16,6 +16,11 @@ extension RaceReport {
         lines += Fact(downNodesOf: heats.flatMap { [$0.a, $0.b] })?.lines() ?? []
         lines += [""] + tableLines + [""]
         for side in Side.allCases {
+            let name = "\(Fact.outcomesName) \(side.rawValue.uppercased())"
+            let runs = heats.map { $0[side] }
+            lines += Fact(name, outcomesOf: runs, in: self[side].scenario)?.lines() ?? []
+        }
+        for side in Side.allCases {
             let name = "by kind \(side.rawValue.uppercased())"
             let outcomes = heats.map { $0[side] }
             lines += Fact(name, kindsOf: outcomes, in: self[side].scenario)?.lines() ?? []

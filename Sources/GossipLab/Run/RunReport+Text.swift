@@ -71,6 +71,10 @@ extension RunReport {
     /// The messages and latencies, beginning with those that the challenges limit.
     fileprivate var figures: [Fact] {
         var facts = [Fact("messages", ratiosText)]
+        let cost = hasOperations ? traffic.messagesPerOperation : nil
+        if let outcomes = Fact(traffic.outcomes, messagesPerOperation: cost) {
+            facts.append(outcomes)
+        }
         if hasReads {
             facts += [
                 Fact("stable", stableText),

@@ -99,6 +99,7 @@ extension SeriesReport {
     private func details(of request: RunRequest) -> [Fact] {
         let hasGroups = scenario.network.latencyMap?.groups.count ?? 0 > 1
         return [
+            Fact(Fact.outcomesName, outcomesOf: outcomes, in: scenario),
             Fact("by kind", kindsOf: outcomes, in: scenario), Fact(downNodesOf: outcomes),
             hasGroups ? Fact("groups", "a run without --runs has statistics per group") : nil,
             Fact("scenario", scenario.summaryWithoutSeed), scenario.commandsFact,

@@ -25,8 +25,7 @@ extension Fact {
 
         let rank = { (kind: Kind) in kind.name == KindCounts.push ? "" : kind.name }
         let texts = kinds.sorted { rank($0) < rank($1) }.map { kind in
-            let count = kind.messages < 0.5 ? "<1" : kind.messages.whole
-            return "\(kind.name) \(count) (\(kind.bytes.byteText))".unbroken
+            "\(kind.name) \(kind.messages.fixedOrBound(0)) (\(kind.bytes.byteText))".unbroken
         }
         self.init(name, texts.joined(separator: ", ") + Self.meanRemark(runCount: runs.count))
     }

@@ -10,7 +10,7 @@ extension Origin {
     /// equals `stored` if the runs agree in everything that can be compared.
     func form(of new: JSONValue, like stored: String) -> JSONValue {
         // Builds that name the same version have written reports without these members.
-        let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes"]
+        let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
         let isComplete = self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
         guard !isComplete, let stored = try? JSONValue(parsing: Array(stored.utf8)[...]) else {
             return new

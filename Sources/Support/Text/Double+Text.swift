@@ -25,6 +25,13 @@ extension Double {
         return isPlain ? text : "\(text)e\(exponent)"
     }
 
+    /// Returns a positive number with `digits` decimals, or a bound such as `<0.01` if it would
+    /// round to zero.
+    package func fixedOrBound(_ digits: Int) -> String {
+        let text = fixed(digits, isGrouped: true)
+        return text == 0.0.fixed(digits) ? "<\(text.dropLast())1" : text
+    }
+
     /// The number with thousands separators and no decimals: `1,240`.
     package var whole: String { abs(self) < 1e12 ? fixed(0, isGrouped: true) : "no number" }
     package var withOneDecimal: String { fixed(1, isGrouped: true) }

@@ -117,7 +117,9 @@ struct ScreenAgreementTests {
     func `The parts of a cost add up`() throws {
         let player = try Self.player("end@40", in: NamedScenario.blogHeapBatched.scenario)
         let cost = try #require(Cost(player.state.snapshot))
-        #expect(cost.text == "15.9" && cost.parts == "15.5 to spread + 0.4 to repair")
+        #expect(cost.text == "15.9")
+        let text = drawn(TrafficPane(snapshot: player.state.snapshot), columns: 80, rows: 5).text
+        #expect(text.contains("█ 7.1 useful  ▒ 2.8 redundant  ░ 5.9 empty  ✗ 0.1 undelivered"))
     }
 
     @Test(.needsOptimizedEngine)

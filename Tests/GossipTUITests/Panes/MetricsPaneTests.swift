@@ -75,14 +75,9 @@ import Testing
         #expect(lines.last?.hasPrefix("24 useful") == true)
     }
 
-    @Test func `Costs have two parts, and no number before a few values are complete`() {
+    @Test func `Costs have no number before a few values are complete`() {
         var snapshot = Scene.busy()
-        snapshot.statistics.traffic.repairSendCount = 12_810
         let text = { drawn(pane($0), columns: 44, rows: MetricsPane.rows).text }
-        #expect(Cost(snapshot)?.parts == "15.0 to spread + 12.8 to repair")
-        var rumor = snapshot
-        rumor.scenario.broadcastProtocol = .rumor()
-        #expect(Cost(rumor)?.parts == nil, "feedback repairs nothing")
         snapshot.statistics.propagation = LatencyHistogram()
         #expect(text(snapshot).contains("27.8 messages"), "many operations are enough")
         (snapshot.statistics.traffic.readCount, snapshot.statistics.traffic.broadcastCount) = (2, 2)

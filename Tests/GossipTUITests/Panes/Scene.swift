@@ -37,6 +37,9 @@ enum Scene {
         snapshot.statistics.traffic.usefulCopies = 429
         snapshot.statistics.traffic.cutCount = 1_012
         snapshot.statistics.traffic.lostCount = 3
+        snapshot.statistics.traffic.outcomes.add(11_495, to: .useful)
+        snapshot.statistics.traffic.outcomes.add(15_300, to: .redundant)
+        snapshot.statistics.traffic.outcomes.add(1_015, to: .undelivered)
         for (hops, count) in [(4, 10), (5, 40), (6, 80), (7, 60), (8, 15)] {
             for index in 0..<count {
                 snapshot.statistics.propagation.record(.milliseconds(Int64(hops * 100)))

@@ -8,6 +8,7 @@ import Testing
     private static func snapshot(sent: Int, operations: Int) -> ClusterSnapshot {
         var snapshot = Scene.quiet()
         snapshot.statistics.traffic.serverSendCount = sent
+        snapshot.statistics.traffic.outcomes.add(sent, to: .useful)
         snapshot.statistics.traffic.readCount = operations
         return snapshot
     }
@@ -22,15 +23,17 @@ import Testing
     @Test func `The messages per operation are beside what the challenges allow`() {
         let lines = lines(Scene.busy(), columns: 60)
         #expect(lines[0] == "27.8 messages per operation   1,015 lost")
-        #expect(lines[1].hasSuffix(" 20 and 30 allowed"))
-        #expect(lines[2] == "55.6 per value   43 % useful")
+        let cellCounts = "█▒✗▁│".map { glyph in lines[1].count { $0 == glyph } }
+        #expect(cellCounts == [22, 30, 2, 4, 2])
+        #expect(lines[2] == "█ 11.5 useful  ▒ 15.3 redundant  ✗ 1.0 undelivered")
+        #expect(lines[3] == "│ 20 and 30 allowed")
         var other = Scene.busy()
         other.scenario.workload.rate = 10
         #expect(!self.lines(other).joined().contains("allowed"))
     }
 
-    @Test func `The payload has a line where the rate keeps two rows`() {
-        for (rows, isShown) in [(4, false), (5, false), (6, true), (9, true)] {
+    @Test func `The payload has a line where the rate keeps a row`() {
+        for (rows, isShown) in [(5, false), (6, false), (7, true), (9, true)] {
             let lines = lines(Scene.busy(), columns: 60, rows: rows)
             let payload = "bytes 1,894/op, 68/msg   values 1.01/msg"
             #expect(lines.contains(payload) == isShown)
@@ -38,19 +41,18 @@ import Testing
         }
     }
 
-    /// Above 20 messages one challenge fails, above 30 both.
-    @Test(arguments: [(10, Style.pass), (20, .bar), (29, .bar), (30, .fail)])
-    func `The gauge is as full as the limits are used up`(messages: Int, style: Style) throws {
-        let snapshot = Self.snapshot(sent: messages * 100, operations: 100)
-        let row = drawn(TrafficPane(snapshot: snapshot), columns: 57, rows: 4).row(1)
-        let marks = row.indices.filter { row[$0].glyph == "┃" }.map { $0 - row.startIndex }
-        try #require(marks.count == 2)
-        let filled = row.filter { $0.glyph == "█" }
-        #expect(filled.allSatisfy { $0.style == style })
-        // The marks at 20 and 30 messages cover a cell each.
-        let length = filled.count + marks.count { $0 <= filled.count }
-        #expect(abs(length - messages * marks[1] / 30) <= 1)
-        #expect(abs(marks[0] - 20 * marks[1] / 30) <= 1)
+    @Test(arguments: [(10, [10, 0, 0]), (25, [20, 5, 0]), (60, [10, 5, 15])])
+    func `The limits divide the bar`(messages: Int, cellCounts: [Int]) {
+        let bar = lines(Self.snapshot(sent: messages * 100, operations: 100), columns: 32)[1]
+        let sections = bar.split(separator: "│", omittingEmptySubsequences: false)
+        #expect(sections.map { $0.count { $0 == "█" } } == cellCounts)
+    }
+
+    @Test func `Hidden values have no outcomes`() {
+        var snapshot = Scene.busy()
+        snapshot.hasHiddenValues = true
+        let text = lines(snapshot).joined()
+        #expect(text.contains("Outcomes unknown") && !text.contains("useful"))
     }
 
     @Test func `The rate is that of the last second, in messages a second`() {

@@ -3,7 +3,8 @@ extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
         [
-            ofTime, coverageColumns, ofDeliveries, ofTraffic, ofKinds, ofReach, ofProtocols,
+            ofTime, coverageColumns, ofDeliveries, ofTraffic, ofOutcomes, ofKinds, ofReach,
+            ofProtocols,
             ofDetector, ofGraph, ofMoves,
         ].flatMap { (metrics: [Metric]) in metrics }
 
@@ -89,6 +90,13 @@ extension Metric {
             "operations", .count, "operations", "The broadcasts and reads of clients.",
             .statistics { Double($0.traffic.operationCount) }),
     ]
+
+    private static let ofOutcomes: [Metric] = MessageOutcome.allCases.map { outcome in
+        Metric(
+            "\(outcome.rawValue)/op", .number, "\(outcome.rawValue) messages per operation",
+            "The parts of `msgs/op`, by the outcome of each message.",
+            .statistics { $0.traffic.perOperation($0.traffic.outcomes[outcome]) })
+    }
 
     package static let messages = Metric(
         "messages", .count, "messages", path: ["net", "servers", "send-count"],

@@ -27,6 +27,7 @@ struct RecordedCluster: WatchedCluster {
     /// The nodes that have shown each value to a client.
     private var witnesses = ValueTable<NodeSet>()
     private var answers: NodeAnswers
+    private var hasHiddenValues = false
     private var services = ServiceTraffic()
 
     /// Creates the cluster at the start of `recording`.
@@ -91,6 +92,8 @@ struct RecordedCluster: WatchedCluster {
         default: break
         }
         measurements.fold(next.event, at: now)
+        if let outcome = next.outcome { measurements.setLatestOutcome(outcome) }
+        if next.hasHiddenValues { hasHiddenValues = true }
         watchLog.fold(next.event, at: now)
         switch next.event {
         case .sent(let message) where isBetweenNodes(message):
@@ -208,6 +211,7 @@ struct RecordedCluster: WatchedCluster {
         snapshot.services = services.used
         snapshot.serviceMessages = services.messages(at: now) { expected($0).due }
         if !recording.hasValues { snapshot.answers = answers }
+        snapshot.hasHiddenValues = hasHiddenValues
         return snapshot
     }
 

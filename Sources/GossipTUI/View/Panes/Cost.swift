@@ -5,8 +5,6 @@ import Text
 /// The messages per operation, once there are enough samples to show the number.
 struct Cost {
     let total: Double
-    /// The part of the total that anti-entropy accounts for; 0 if that is unknown.
-    let repair: Double
 
     /// The sample size that suffices: values that have spread as far as they can, or else
     /// operations.
@@ -24,38 +22,17 @@ struct Cost {
                 || traffic.operationCount >= Self.enough.operations
         else { return nil }
         self.total = total
-        // Traffic counts include messages of any other purpose among the repairs.
-        let isKnown = run.scenario.broadcastProtocol.traits.messages.verbs.allSatisfy {
-            $0.purpose == .dissemination || $0.purpose == .repair
-        }
-        repair = isKnown && !run.runsProtocolFile ? traffic.repairsPerOperation ?? 0 : 0
     }
 
-    /// Creates the cost since the start of a run, despite any changes, as lessons measure it. It
-    /// has no `parts`.
+    /// Creates the cost since the start of a run, despite any changes, as lessons measure it.
     init?(ofWhole run: ClusterSnapshot) {
         guard Cost(run) != nil else { return nil }
         let totals = run.statistics.totals
         total = Double(totals.messageCount) / Double(totals.operationCount)
-        repair = 0
     }
 
     /// The total: `27.8`, `1,944`.
-    var text: String { number(total) }
-
-    private var hasDecimal: Bool { total < 100 }
-
-    private func number(_ part: Double) -> String { hasDecimal ? part.withOneDecimal : part.whole }
-
-    /// The breakdown, `15.5 to spread + 0.4 to repair`; nil without anti-entropy traffic.
-    var parts: String? {
-        guard repair > 0 else { return nil }
-        // The parts are rounded first, so that they add up to the total as it is shown.
-        let scale: Double = hasDecimal ? 10 : 1
-        let repairs = (repair * scale).rounded()
-        let others = (total * scale).rounded() - repairs
-        return "\(number(others / scale)) to spread + \(number(repairs / scale)) to repair"
-    }
+    var text: String { total < 100 ? total.withOneDecimal : total.whole }
 }
 
 extension ClusterSnapshot {

@@ -37,17 +37,10 @@ struct PartitionMenu {
 
     /// Returns short entries, as many on a line as fit.
     private static func packed(_ bindings: [KeyBinding], within columns: Int) -> [StyledText] {
-        var lines: [StyledText] = []
-        for binding in bindings {
-            let entry = StyledText.key(
-                binding.label, String(binding.summary.prefix { $0 != ":" && $0 != " " }))
-            if let last = lines.last, last.columns + 1 + entry.columns <= columns {
-                lines[lines.count - 1] += .label(" ") + entry
-            } else {
-                lines.append(entry)
-            }
+        let entries = bindings.map { binding in
+            StyledText.key(binding.label, String(binding.summary.prefix { $0 != ":" && $0 != " " }))
         }
-        return lines
+        return StyledText.packing(entries, by: " ", within: columns)
     }
 
     func draw(on canvas: inout Canvas) {

@@ -126,39 +126,27 @@ struct PathPane: Pane {
         return (rows, .faint(axis))
     }
 
-    /// Returns the bar of a hop. Its parts share the cells by the largest remainder method, so that
-    /// a short part never takes the cell of a longer part.
+    /// Returns the bar of a hop, divided into its parts.
     private func bar(of times: HopTimes, cells: Int) -> StyledText {
-        let (parts, total) = (times.parts, max(1, times.total.microseconds))
-        let quotas = parts.map {
-            ($0.span.microseconds * Int64(cells)).quotientAndRemainder(dividingBy: total)
-        }
-        let spareCount = cells - quotas.reduce(0) { $0 + Int($1.quotient) }
-        let favored = quotas.indices.sorted { quotas[$0].remainder > quotas[$1].remainder }
-            .prefix(spareCount)
+        let parts = times.parts
+        let counts = parts.map { Int($0.span.microseconds) }.apportioning(cells)
         return parts.indices.reduce(StyledText.empty) { bar, index in
             let look = cell(of: parts[index].part)
-            let count = Int(quotas[index].quotient) + (favored.contains(index) ? 1 : 0)
+            let count = counts[index]
             return count == 0 ? bar : bar + .sign(look.glyph, look.style, count: count)
         }
     }
 
     /// Returns the lines with the symbol and the sum of each part that took any time.
     private func legend(of cause: PathCause, within columns: Int) -> [StyledText] {
-        var lines: [StyledText] = []
-        for (part, span) in cause.path.times.parts where cause.number(span) != cause.number(.zero) {
-            let (cell, isLargest) = (cell(of: part), part == cause.path.largestPart)
-            let entry =
-                StyledText.sign(cell.glyph, cell.style)
-                + StyledText(
-                    " \(part.rawValue) \(cause.number(span))", isLargest ? .metric : .label)
-            if let last = lines.last, last.columns + 2 + entry.columns <= columns {
-                lines[lines.count - 1] = .joining([last, entry])
-            } else {
-                lines.append(entry)
-            }
+        let parts = cause.path.times.parts.filter { cause.number($0.span) != cause.number(.zero) }
+        let entries = parts.map { part, span in
+            let cell = cell(of: part)
+            let style: Style = part == cause.path.largestPart ? .metric : .label
+            return .sign(cell.glyph, cell.style)
+                + StyledText(" \(part.rawValue) \(cause.number(span))", style)
         }
-        return lines
+        return StyledText.packing(entries, within: columns)
     }
 
     /// Returns the cell of a part. The parts differ in their glyphs, and so need no colour.

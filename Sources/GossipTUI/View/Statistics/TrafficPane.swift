@@ -2,12 +2,13 @@ import Drawing
 import Engine
 import Text
 
-/// The message traffic between nodes: cost per operation, useful share, payload, kinds and rate.
+/// The message traffic between nodes: cost per operation, outcomes, payload, kinds and rate.
 ///
 /// ```
 ///  27.8 messages per operation   1,015 lost
-///  ▕██████████████┃█████░░┃░░░░░░░▏ 20 and 30 allowed
-///  14.6 to spread + 13.2 to repair   43 % useful
+///  ███████████████▒▒▒▒▒▒▒▒▒▒│▒▒▒▒▒▒▒▒▒✗▁▁▁│
+///  █ 11.5 useful  ▒ 15.3 redundant
+///  ✗ 1.0 undelivered  │ 20 and 30 allowed
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 struct TrafficPane: Pane {
@@ -30,7 +31,7 @@ struct TrafficPane: Pane {
             return .joining([total, lost, rateText], within: columns)
         }
         guard let headline else { return .faint("after a few values") }
-        return .joining([headline] + costs + [rateText], within: columns)
+        return .joining([headline, usefulShare] + costs + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -41,13 +42,12 @@ struct TrafficPane: Pane {
         }
         var rest = area
         canvas.append([headline], to: &rest)
-        if ChallengeLimits.areMeant(for: snapshot.scenario), rest.rows > 2 {
-            drawGauge(on: &canvas, in: rest)
-            rest = rest.droppingRows(1)
+        canvas.append(outcomeLines(columns: area.columns), to: &rest)
+
+        // The details leave a row for the rate.
+        for parts in [costs, payload] where rest.rows > 1 && !parts.isEmpty {
+            canvas.append([.joining(parts, by: "   ", within: area.columns)], to: &rest)
         }
-        // The payload gets a line if two rows are left for the rate.
-        let lines = area.rows >= 6 ? [costs, payload] : [costs]
-        canvas.append(lines.map { .joining($0, by: "   ", within: area.columns) }, to: &rest)
         let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
         if kinds.kindCount > 1, rest.rows >= kinds.kindCount + 4 {
             canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
@@ -60,6 +60,7 @@ struct TrafficPane: Pane {
         let first = StyledText.joining([total, lost], within: area.columns)
         canvas.append([first], to: &rest)
         let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
+        canvas.append(outcomeLines(columns: area.columns), to: &rest)
         canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         drawRate(on: &canvas, in: rest)
     }
@@ -82,36 +83,38 @@ struct TrafficPane: Pane {
         statistics.traffic.cutCount + statistics.traffic.lostCount + statistics.traffic.downCount
     }
 
-    /// Draws the messages per operation as a bar, with marks at the challenges' limits.
-    private func drawGauge(on canvas: inout Canvas, in area: Rect) {
-        let limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
-        let words = limits.map { Int($0).grouped }.joined(separator: " and ") + " allowed"
-        let columns = min(60, area.columns - words.columns - 1)
-        guard let value = statistics.traffic.messagesPerOperation, let most = limits.last,
-            columns > 9
-        else { return }
-        let cellsPerMessage = Double(columns) / (most * 1.3)
-        // A value exactly at a limit ends at that limit's mark.
-        let filled = min(columns, Int(value * cellsPerMessage))
-        let style: Style = value < limits[0] ? .pass : value < most ? .bar : .fail
-        canvas.writeLine(.bar(filled, of: columns, style), in: area)
-        for limit in limits {
-            canvas[area.column + Int(limit * cellsPerMessage), area.row] = Cell(
-                glyph: "┃", style: .metric)
+    /// True unless the run has no values, so that every message would be a control message.
+    private var spreadsValues: Bool { snapshot.protocolState.hasValues && snapshot.answers == nil }
+
+    private func outcomeLines(columns: Int) -> [StyledText] {
+        guard spreadsValues else { return [] }
+        guard !snapshot.hasHiddenValues else {
+            return "Outcomes unknown: values travel in fields that --value-keys does not list."
+                .wrapped(to: columns, style: .label)
         }
-        canvas.write(words, column: area.column + columns + 1, row: area.row, style: .label)
+
+        var bar = TrafficBar(counts: statistics.traffic.outcomes)
+        if !measuresDeliveries {
+            bar.operationCount = statistics.traffic.operationCount
+            if ChallengeLimits.areMeant(for: snapshot.scenario) {
+                bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
+            }
+        }
+        return bar.lines(columns: columns)
+    }
+
+    /// The share of useful messages, which stands in for the bar in a single line.
+    private var usefulShare: StyledText {
+        let outcomes = statistics.traffic.outcomes
+        guard spreadsValues, !snapshot.hasHiddenValues, outcomes.total > 0 else { return .empty }
+        let percent = 100 * Double(outcomes[.useful]) / Double(outcomes.total)
+        return .metric("\(percent.whole) %") + .label(" useful")
     }
 
     private var costs: [StyledText] {
-        let traffic = statistics.traffic
         var parts: [StyledText] = []
-        if let split = cost?.parts {
-            parts.append(.label(split))
-        } else if let perValue = snapshot.settled(.messagesPerValue) {
+        if let perValue = snapshot.settled(.messagesPerValue) {
             parts.append(.metric(perValue.withOneDecimal) + .label(" per value"))
-        }
-        if let share = traffic.usefulShare {
-            parts.append(.metric("\(Int((share * 100).rounded())) %") + .label(" useful"))
         }
         if snapshot[.duplicatesPerNode] != nil { parts.append(snapshot.duplicatesText) }
         return parts

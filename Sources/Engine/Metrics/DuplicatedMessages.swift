@@ -1,0 +1,32 @@
+/// The messages that the network has duplicated, while any of their copies is in flight.
+///
+/// Such a message was sent once, so it has one outcome, however many of its copies arrive.
+struct DuplicatedMessages: Sendable {
+    private struct Copies: Sendable {
+        var inFlightCount = 1
+        var outcome = MessageOutcome.undelivered
+    }
+
+    /// The copies by the number of their message.
+    private var copies: [Int: Copies] = [:]
+
+    var isEmpty: Bool { copies.isEmpty }
+
+    mutating func addCopy(of number: Int) { copies[number, default: Copies()].inFlightCount += 1 }
+
+    /// Records that a copy has arrived or was dropped. Returns the outcome of its message so far.
+    @discardableResult
+    @inline(never)
+    mutating func removeCopy(of number: Int) -> MessageOutcome {
+        guard var remaining = copies[number] else { return .undelivered }
+        remaining.inFlightCount -= 1
+        copies[number] = remaining.inFlightCount > 0 ? remaining : nil
+        return remaining.outcome
+    }
+
+    /// Keeps the outcome of a message for its later copies, if it has any.
+    @inline(never)
+    mutating func record(_ outcome: MessageOutcome, of number: Int) {
+        copies[number]?.outcome = outcome
+    }
+}

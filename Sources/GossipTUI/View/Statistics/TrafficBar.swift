@@ -1,0 +1,71 @@
+import Drawing
+import Engine
+import Text
+
+/// All messages as one bar that is divided by their outcomes, with a legend.
+///
+/// ```
+///  █████████▒▒▒▒░░░░░░░▁▁▁▁▁│▁▁▁▁▁▁▁▁▁▁▁│▁▁
+///  █ 7.1 useful  ▒ 2.8 redundant
+///  ░ 5.9 empty  │ 20 and 30 allowed
+/// ```
+struct TrafficBar {
+    let counts: OutcomeCounts
+    /// The divisor of the counts; nil to show numbers of messages.
+    var operationCount: Int?
+    /// The messages per operation to mark on the bar, ascending.
+    var limits: [Double] = []
+
+    /// Returns the bar and its legend; empty before the first message.
+    func lines(columns: Int) -> [StyledText] {
+        guard counts.total > 0, columns > 0 else { return [] }
+        return [bar(columns: min(60, columns))] + StyledText.packing(legend, within: columns)
+    }
+
+    private func amount(_ count: Int) -> Double { Double(count) / Double(operationCount ?? 1) }
+
+    private func bar(columns: Int) -> StyledText {
+        // Each mark has a column of its own, so that it cannot hide a small part.
+        let cellCount = max(0, columns - limits.count)
+        let end = limits.reduce(amount(counts.total), max)
+        let position = { (amount: Double) in Int((amount / end * Double(cellCount)).rounded()) }
+
+        let outcomes = counts.occurring
+        let lengths = outcomes.map { counts[$0] }.apportioning(position(amount(counts.total)))
+        var cells = zip(outcomes, lengths).flatMap { repeatElement($0.symbol, count: $1) }
+        cells += repeatElement(.faint("▁"), count: cellCount - cells.count)
+        for limit in limits.reversed() { cells.insert(Self.mark, at: position(limit)) }
+        return cells.reduce(.empty, +)
+    }
+
+    private static let mark = StyledText.metric("│")
+
+    /// The entries of the limits, and of the outcomes whose amounts do not round to zero.
+    private var legend: [StyledText] {
+        var entries = counts.occurring.filter { number(counts[$0]) != number(0) }.map {
+            $0.symbol + .metric(" \(number(counts[$0]))") + .label(" \($0.rawValue)")
+        }
+        if !limits.isEmpty {
+            let numbers = limits.map(\.whole).joined(separator: " and ")
+            entries.append(Self.mark + .label(" \(numbers) allowed"))
+        }
+        return entries
+    }
+
+    private func number(_ count: Int) -> String {
+        operationCount == nil ? count.grouped : amount(count).withOneDecimal
+    }
+}
+
+extension MessageOutcome {
+    /// One cell of the bar. The outcomes differ in their glyphs, and so need no colour.
+    fileprivate var symbol: StyledText {
+        switch self {
+        case .useful: .sign("█", .bar)
+        case .redundant: .sign("▒", .lagging)
+        case .empty: .sign("░", .label)
+        case .control: .sign("▓", .redundant)
+        case .undelivered: .sign("✗", .label)
+        }
+    }
+}
