@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Formats
 import JSON
 import TestSupport
 import Testing
@@ -52,7 +53,8 @@ import Testing
     {
         let run = try run("3e", under: Self.usual, BroadcastNodes.batches(every: .seconds(2)))
         let verdict = try #require(run.outcome.result?.verdict)
-        #expect(verdict == .notJudged([.doubtfulPass(try #require(run.record.lateness))]))
+        let lateness = try #require(run.record.lateness)
+        #expect(verdict == .notJudged([.doubtfulPass(lateness, [.stable(0.5), .stable(1)])]))
         #expect(run.rerun?.plan.isSecondAttempt == true)
         #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
 
@@ -62,6 +64,13 @@ import Testing
         var reader = try TestRecord.Reader(lines[0])
         for line in lines.dropFirst() { _ = try reader.read(line) }
         #expect(reader.record.judgement.ownResult?.verdict == .passed)
+    }
+
+    @Test(.longTier)
+    func `A failure names the limits that a busy machine has left open`() throws {
+        let run = try run("3e", under: Self.usual, topology: "line", BroadcastNodes.flood)
+        let text = try #require(run.outcome.result?.text)
+        #expect(text.contains(/not passed: max .*; not judged: median .* the machine was busy/))
     }
 
     @Test(.longTier, arguments: stutters, [("3d", 650), ("3e", 2_400)])
@@ -86,7 +95,7 @@ import Testing
         }
         let lateness = try #require(run.record.lateness)
         #expect(lateness.hidden.median == .zero && lateness.hidden.maximum == .zero)
-        #expect(run.outcome.gaps == [.doubtfulPass(lateness)], run.comment)
+        #expect(run.outcome.gaps == [.doubtfulPass(lateness, [.messagesPerOperation])], run.comment)
     }
 
     @Test(.longTier)

@@ -33,9 +33,12 @@ extension ChallengeVerdict {
 
         // Most other gaps are the reason why nothing was measured.
         let stated = gaps.enumerated().filter { $0 == 0 || $1 != .unmeasured }.map(\.element.text)
-        return kinds.map { clause(Failure.text(of: $0), $0.count) }
-            + stated.map { text in clause(text, runs.count { $0.gaps.contains { $0.text == text } })
-            }
+        var reasons = kinds.map { clause(Failure.text(of: $0), $0.count) }
+        reasons += stated.map { text in
+            clause(text, runs.count { $0.gaps.contains { $0.text == text } })
+        }
+        if case .notPassed(_, let doubt?) = self { reasons.append("not judged: \(doubt.text)") }
+        return reasons
     }
 
     /// The verdict with its reasons.
@@ -68,12 +71,8 @@ extension ChallengeVerdict.Failure {
             let low = values.reduce(excess.value, min).fixed(digits)
             let high = values.reduce(excess.value, max).fixed(digits)
             let range = low == high ? low : "\(low) to \(high)"
-            let value =
-                switch excess.metric {
-                case .messagesPerOperation: "\(range) msgs/op"
-                case .stable(1): "max \(range) ms"
-                default: "median \(range) ms"
-                }
+            let name = excess.metric.limitName
+            let value = excess.metric.isTime ? "\(name) \(range) ms" : "\(range) \(name)"
             return "\(value), limit \(excess.limit.fixed(0))"
         }
     }
@@ -96,16 +95,32 @@ extension ChallengeVerdict.Gap {
         case .noPartitions:
             "it needs random partitions that separate nodes for at least "
                 + ChallengeRules.minSeparation.spaced
-        case .busyMachine(let lateness): "\(lateness.text), which can explain a missed limit"
-        case .doubtfulPass(let lateness): "\(lateness.text), which can hide a missed limit"
+        case .busyMachine(let lateness, let excesses):
+            excesses.map { ChallengeVerdict.Failure.text(of: [.excess($0)]) }
+                .joined(separator: ", and ") + ", but \(lateness.text), which can explain a miss"
+        case .doubtfulPass(let lateness, let metrics):
+            metrics.map(\.limitName).joined(separator: " and ")
+                + " within the limit, but \(lateness.text), which can hide a miss"
         case .unmeasured: "no latency was measured"
         case .unfinished: "the run has no result"
         }
     }
 }
 
+extension Metric {
+    /// The name in a verdict, for one of the three metrics that challenges limit.
+    fileprivate var limitName: String {
+        switch self {
+        case .messagesPerOperation: "msgs/op"
+        case .stable(1): "max"
+        default: "median"
+        }
+    }
+}
+
 extension Lateness {
-    fileprivate var text: String {
+    /// The lost time as a clause.
+    package var text: String {
         "the machine was busy or suspended: the tester lost \(total.inSeconds.fixed(2)) s"
     }
 }

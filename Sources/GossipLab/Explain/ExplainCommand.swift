@@ -288,9 +288,8 @@ struct ExplainCommand: ParsableCommand {
             scenario: scenario, journey: journey, title: plan.summary,
             names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
             lastReads: reads)
-        if isValueAssumed {
-            explanation.remarks = remarks(onMissing: NotableValue.lost.value(in: log.record))
-        }
+        explanation.remarks = reads.findings(of: log.record)
+        explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
         return explanation
     }
 }

@@ -18,7 +18,7 @@ struct Explanation {
     var lastReads: LastReads?
     /// True if Ctrl-C ended the run, possibly before the end of its script.
     var isInterrupted = false
-    /// The remarks on other values, which follow the answer.
+    /// The remarks on other values and on the whole run, which follow the answer.
     var remarks: [Fact] = []
 
     /// True if the run was ended early, so that missing values may still have been in flight.

@@ -81,6 +81,26 @@ struct LastReads {
         return facts
     }
 
+    /// Returns what the test's own report adds to the explanation: its doubts and, if a last read
+    /// lacks the value, the cause that it has found.
+    func findings(of record: TestRecord) -> [Fact] {
+        var facts: [Fact] = []
+        if record.trafficFindings?.hasHiddenValues == true {
+            let text =
+                "the log does not list the values of all messages, so some that carried this "
+                + "value may be missing here. Name their fields with 'test --value-keys'"
+            facts.append(Fact("caution", text))
+        }
+        guard !nodes(whereShown: false).isEmpty else { return facts }
+
+        let judgement = record.judgement
+        if let caution = judgement.caution { facts.append(Fact("caution", caution)) }
+        if let cause = judgement.mistakes.first(where: \.kind.isDecisive) {
+            facts.append(Fact("cause", "\(cause.brief) \(cause.adviceLine)"))
+        }
+        return facts
+    }
+
     /// The nodes that showed the value, and those that did not.
     var summary: Fact {
         let groups = [
@@ -101,15 +121,13 @@ struct LastReads {
         return journey.learnings.last { $0.node == node }.map { $0.at >= read.askedAt } ?? false
     }
 
-    /// Returns the reason why nodes got the value so late, if its sender had waited for a message;
+    /// Returns the reason why nodes got the value so late, if it was sent after the last reads;
     /// empty otherwise.
     private func cause(of late: [NodeID]) -> String {
         let carrier = late.lazy.compactMap { carriers[$0] }.first { carrier in
             reads[carrier.source.index].map { $0.askedAt <= carrier.sentAt } ?? false
         }
         guard let carrier else { return "" }
-        return
-            ", because \(carrier.source) sent it only when it was read itself. Retry "
-            + "unacknowledged values on a timer, not only with the next message"
+        return ", because \(carrier.source) sent it only when it was read itself"
     }
 }

@@ -79,9 +79,6 @@ enum NotableValue: String, EnumerableFlag {
     /// Real nodes may hold values that no message shows, so only their reads prove a loss.
     func value(in record: TestRecord) -> ValueID? {
         guard record.measurements.ledger.valueCount > 0 else { return Self.placeholder }
-        guard self == .lost else { return record.measurements.ledger.slowestValue }
-        if let lost = record.verdict.findings.firstLost, lost >= 0 { return ValueID(lost) }
-        let isAnyMissing = record.observations.contains { $0.kind == .missingValues }
-        return isAnyMissing ? record.measurements.ledger.firstMissingValue : nil
+        return self == .lost ? record.firstMissingValue : record.measurements.ledger.slowestValue
     }
 }

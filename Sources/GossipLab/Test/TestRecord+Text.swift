@@ -39,11 +39,12 @@ private struct ResultText {
 
     var text: String {
         var facts = challengeFacts
-        facts += [messagesFact, latencyFact, operationsFact, faultsFact, outagesFact].compactMap(
+        facts += [messagesFact].compactMap(\.self) + outcomeFacts
+        facts += [latencyFact, operationsFact, faultsFact, outagesFact].compactMap(
             \.self)
         facts += untestedFaults.map { Fact("untested", $0) }
         facts += notes.map { Fact("note", $0) }
-        if let value = verdict.findings.firstLost {
+        if let value = run.firstMissingValue {
             let command = "gossip-lab explain \(value) --trace \(path.shellWord)"
             facts.append(Fact("explain", "\(command) shows where it got stuck"))
         }
@@ -68,9 +69,12 @@ private struct ResultText {
         let lines = facts.flatMap {
             ["note", "untested"].contains($0.name) ? $0.lines() : [$0.line]
         }
-        let diagnosis = headline + counterexample + observations + hypothesis
-        return (diagnosis + anomalies + otherMistakes + lines).joined(
-            separator: "\n")
+        let caution = judgement.caution.map { Fact("caution", $0).lines(columns: columns) } ?? []
+        let parts: [[String]] = [
+            headline, caution, counterexample, observations, hypothesis, anomalies, otherMistakes,
+            lines,
+        ]
+        return parts.joined().joined(separator: "\n")
     }
 
     /// The mistake that the verdict is about; nil if there is none.
@@ -194,6 +198,27 @@ private struct ResultText {
             run.forwardCount > 0 ? "\(run.forwardCount) forwarded for clients" : nil,
         ]
         return Fact("messages", ratios.compactMap(\.self).joined(separator: ", "))
+    }
+
+    /// The messages per operation by outcome, and the parts of those that were not useful.
+    private var outcomeFacts: [Fact] {
+        guard let findings = run.trafficFindings else { return [] }
+        let traffic = run.measurements.traffic
+        guard let outcomes = findings.outcomes else {
+            let text =
+                "unknown: the values could not be found in the messages. If they are plain "
+                + "numbers, name their fields with --value-keys"
+            return Fact(Fact.outcomesName, text).wrapped(to: columns)
+        }
+
+        let details = findings.details.compactMap { label, count in
+            traffic.perOperation(count).map { "\($0.fixedOrBound(2)) \(label)".unbroken }
+        }
+        let facts = [
+            Fact(outcomes, messagesPerOperation: traffic.messagesPerOperation),
+            details.isEmpty ? nil : Fact("of these", details.joined(separator: ", ")),
+        ]
+        return facts.flatMap { $0?.wrapped(to: columns) ?? [] }
     }
 
     private var latencyFact: Fact? {

@@ -6,8 +6,9 @@ extension Judgement {
     /// The verdict with its reason.
     var outcome: Outcome {
         let isKept = isValid == true && excesses.isEmpty && defect == nil
-        return Outcome(
-            word, reason + ".", isValid == false ? .broken : isKept ? .kept : .unmeasured)
+        let text = reason + (caution.map { ". But \($0)." } ?? ".")
+        guard isValid != false else { return Outcome(word, text, .broken) }
+        return Outcome(word, text, isKept ? .kept : .unmeasured)
     }
 
     /// The outcome of a valid run in its challenge, or in all that have limits for it.

@@ -37,10 +37,11 @@ package struct ChallengeRules: Sendable {
                 let possible = limits.excesses(measuring: { metric in
                     comparable(metric).map { $0 + lateness.hidden.amount(of: metric) }
                 })
+                let hidden = possible.map(\.metric).filter { !excesses.map(\.metric).contains($0) }
                 if proven != excesses {
-                    gaps.append(.busyMachine(lateness))
-                } else if !possible.isEmpty {
-                    gaps.append(.doubtfulPass(lateness))
+                    gaps.append(.busyMachine(lateness, excesses.filter { !proven.contains($0) }))
+                } else if !hidden.isEmpty {
+                    gaps.append(.doubtfulPass(lateness, hidden))
                 }
             }
             if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
@@ -48,7 +49,9 @@ package struct ChallengeRules: Sendable {
             }
         }
         gaps += run.gaps
-        if !failures.isEmpty { return .notPassed(failures) }
+        if !failures.isEmpty {
+            return .notPassed(failures, doubt: gaps.first(where: \.isBusyMachine))
+        }
         return gaps.isEmpty ? .passed : .notJudged(gaps)
     }
 

@@ -2,7 +2,8 @@
 package enum ChallengeVerdict: Hashable, Sendable {
     /// Every condition was checked, and met.
     case passed
-    case notPassed([Failure])
+    /// A condition was missed. `doubt` has the other limits that a busy machine left open.
+    case notPassed([Failure], doubt: Gap? = nil)
     /// Nothing failed, but the run could not check every condition.
     case notJudged([Gap])
 
@@ -32,10 +33,11 @@ package enum ChallengeVerdict: Hashable, Sendable {
         case faults
         /// The challenge has random partitions, and none has separated nodes for long enough.
         case noPartitions
-        /// A limit was missed, but the machine was late by enough to explain that.
-        case busyMachine(Lateness)
-        /// The limits were kept, but the machine was late by enough to hide a miss.
-        case doubtfulPass(Lateness)
+        /// These limits were missed, but the machine was late by enough to explain that.
+        case busyMachine(Lateness, [ChallengeLimits.Excess])
+        /// The limits of these metrics were kept, but the machine was late by enough to hide a
+        /// miss.
+        case doubtfulPass(Lateness, [Metric])
         case unmeasured
         case unfinished
 
@@ -47,7 +49,7 @@ package enum ChallengeVerdict: Hashable, Sendable {
         }
     }
 
-    package var failures: [Failure] { if case .notPassed(let all) = self { all } else { [] } }
+    package var failures: [Failure] { if case .notPassed(let all, _) = self { all } else { [] } }
 
     package var gaps: [Gap] { if case .notJudged(let all) = self { all } else { [] } }
 

@@ -1,13 +1,17 @@
 import Checkers
 import Engine
 import Maelstrom
+import Text
 import Workloads
 
 /// Rules about nodes that spread values.
 extension Diagnosis {
     /// The rules of set workloads. They look at the final reads, whatever the verdict is.
     var setRules: [() -> Mistake?] {
-        [lossByRestart, replacedSet, noRelay, noRetry, endlessRetransmission, forwardingLoop]
+        [
+            lossByRestart, replacedSet, noRelay, noRetry, noTimer, endlessRetransmission,
+            forwardingLoop,
+        ]
     }
 
     func noReplication() -> Mistake? {
@@ -193,6 +197,42 @@ extension Diagnosis {
                     + "\(loss.words(about: "the message", to: gap.node)): in the whole run, no value "
                     + "of a dropped message is sent again",
                 evidence: [message.line], advice: "Repeat a message until its reply comes.")
+        }
+        return nil
+    }
+
+    /// Nodes that are silent while no client asks, and send missing values at their final reads.
+    func noTimer() -> Mistake? {
+        guard !gaps.isEmpty, let flow = valueFlow, let start = trafficLog.timing.finalReadsStart,
+            let lastRequest = requestsByNode.values.joined().map(\.sentAt).filter({ $0 < start })
+                .max()
+        else { return nil }
+
+        // The last request may cause messages for a while, but only a timer goes on for long.
+        let quietTime = start - lastRequest
+        let silence = (lastRequest + quietTime / 4)..<start
+        let hasTimer = peerMessages.contains { silence.contains($0.sentAt) }
+        guard quietTime >= .seconds(1), !hasTimer else { return nil }
+
+        for carrier in flow.carriers where carrier.message.sentAt >= start {
+            let message = carrier.message
+            guard let gap = gaps.first(where: { $0.node == message.destination }),
+                let value = carrier.values.intersection(gap.missing).min(),
+                let read = requestsByNode[message.sender]?.last, read.sendOrder < message.sendOrder,
+                message.sentAt - read.time < .milliseconds(100)
+            else { continue }
+
+            let hadArrived = flow.carriers.contains {
+                $0.message.destination == gap.node && $0.values.contains(value)
+                    && $0.message.arrivedAt ?? start < start
+            }
+            guard !hadArrived else { return nil }
+            return Mistake(
+                .noTimer, of: message.sender, at: message.sentAt,
+                "still owed \(value) to \(gap.node) when the clients stopped, and sent it only "
+                    + "when it was read itself, \(quietTime.inSeconds.fixed(0)) s later",
+                evidence: Message.timeline([read, message]),
+                advice: "Retry unacknowledged values on a timer, not only when a request arrives.")
         }
         return nil
     }

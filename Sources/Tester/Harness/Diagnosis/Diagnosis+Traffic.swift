@@ -86,8 +86,10 @@ extension Diagnosis {
     /// Returns a breakdown of the messages and the latency per value.
     func observationOfCosts() -> Observation? {
         guard !peerMessages.isEmpty else { return nil }
-        let types = Dictionary(grouping: peerMessages, by: \.type).map { ($0.value.count, $0.key) }
-            .sorted(by: >).map { "\(100 * $0 / peerMessages.count) % \($1)" }
+        let types = Dictionary(grouping: peerMessages, by: \.type.typeName).map {
+            ($0.value.count, $0.key)
+        }
+        .sorted(by: >).map { "\(100 * $0 / peerMessages.count) % \($1)" }
         let linkCount = Set(peerMessages.map { Set([$0.source, $0.destination]) }).count
         var parts = [
             "the messages between nodes are \(types.listed(atMost: 3, separator: ", ")), over "

@@ -45,6 +45,8 @@ package struct Mistake: Hashable, Sendable {
         case noRelay = "no-relay"
         /// A node that never retransmits a message that the network has lost.
         case noRetry = "no-retry"
+        /// A node that sends what its peers lack only when a request prompts it.
+        case noTimer = "no-timer"
         /// A wrong count of the updates that a node receives from other nodes.
         case miscount
         /// A lost update: a write over a value that another node had changed.
@@ -153,7 +155,7 @@ extension Mistake.Kind {
         ended, threadEnded, notAMessage, unfinishedLine, mixedLines, misdirectedReply,
         notInitialized, deadlock, futileRequest, malformedReply, foreignReply, noReplication,
         forgetting,
-        noRelay, noRetry, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
+        noRelay, noRetry, noTimer, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
         divergentReplicas,
         mixedSteps, staleCopy, missingKey, wrongPoll, wrongOffset, refusedCommit,
         repeatedIdentifier,
@@ -164,7 +166,7 @@ extension Mistake.Kind {
     /// line.
     private static let hypotheses: Set = [
         deadlock, blocked, droppedRequests, futileRequest, noReplication, forgetting, noRelay,
-        noRetry,
+        noRetry, noTimer,
         miscount, overwriting, okAfterFailure, doubleChange, staleRead, divergentReplicas,
         mixedSteps, staleCopy,
         repeatedIdentifier, changedValue, ignoredComparison, missingKey, wrongPoll, wrongOffset,

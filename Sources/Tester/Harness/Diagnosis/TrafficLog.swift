@@ -22,6 +22,8 @@ struct TrafficLog: Sendable {
         /// messages.
         fileprivate(set) var listed: (values: ValueSet, byteCount: Int)?
         let sentAt: Instant
+        /// The number in the simulated network; nil if the message did not cross it.
+        var number: Int?
         /// The position of the send in the order of all sends and arrivals.
         let sendOrder: Int
         /// The position of its arrival in that order; nil if it has not arrived.
@@ -45,9 +47,7 @@ struct TrafficLog: Sendable {
         /// True for a reply, and for an acknowledgement that does not name its request.
         var isReply: Bool { repliesTo != nil || isOk || isBareAcknowledgement }
 
-        var isBareAcknowledgement: Bool {
-            type.lowercased().split { !$0.isLetter }.contains("ack") || type.hasSuffix("Ack")
-        }
+        var isBareAcknowledgement: Bool { type.namesAcknowledgement }
 
         /// The message as one line, such as `n0 → n1: {"type":"add","delta":3}`.
         var line: String { "\(source) → \(destination): \(text[...].excerpt(length: 120))" }
@@ -80,7 +80,7 @@ struct TrafficLog: Sendable {
 
     private(set) var messages: [Message] = []
     /// The positions at which nodes were killed.
-    private var kills: [(node: String, position: Int)] = []
+    private(set) var kills: [(node: String, position: Int)] = []
     /// False if the oldest messages have been discarded.
     private(set) var isComplete = true
     /// The names of the clients that have sent a request.
@@ -110,7 +110,7 @@ struct TrafficLog: Sendable {
         var message = Message(
             sender: sender, source: source ?? sender, destination: destination, type: body.type,
             id: body["msg_id"]?.integer, repliesTo: body["in_reply_to"]?.integer, text: text,
-            sentAt: instant, sendOrder: nextPosition())
+            sentAt: instant, number: number, sendOrder: nextPosition())
         let index = messages.count
         if let id = message.repliesTo { message.request = answer(id, with: message, at: index) }
         if let id = message.id, message.repliesTo == nil {

@@ -193,13 +193,17 @@ struct ValueFlow {
     }
 }
 
-extension TrafficLog.Message {
+extension JSONObject {
     /// The value that a client's request adds to the set; nil for other messages.
     var addedValue: ValueID? {
         guard type == "broadcast" || type == "add" else { return nil }
-        return body[type == "add" ? "element" : "message"]?.integer
+        return self[type == "add" ? "element" : "message"]?.integer
             .flatMap(ValueID.init(ofClient:))
     }
+}
+
+extension TrafficLog.Message {
+    var addedValue: ValueID? { body.addedValue }
 
     /// The values in the reply to a client's read.
     var shownValues: ValueSet {

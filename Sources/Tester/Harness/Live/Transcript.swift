@@ -17,22 +17,27 @@ package struct Transcript: Sendable {
     private var polledEnds: [[Int: Int]]
     /// The nodes that exited on their own and were not restarted.
     private var endedNodes = NodeSet()
+    private var audit: LiveAudit?
 
     /// Creates the transcript of a new run.
     package init(_ plan: TestPlan) {
         workload = plan.workload
         names = plan.names
+        audit = LiveAudit(plan)
         shownValues = Array(repeating: ValueSet(), count: plan.names.count)
         polledEnds = Array(repeating: [:], count: plan.names.count)
     }
 
     /// Returns the event to record; nil if the notification does not affect the recording.
     package mutating func event(_ news: ProcessRun.Notification) -> RecordedEvent? {
+        let outcome = audit?.record(news)
         switch news {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
             event?.words = words(for: entry.event, text, message)
             event?.body = MessageBody(entry.event, text: text, message)
+            event?.outcome = outcome
+            event?.hasHiddenValues = audit?.hasHiddenValues == true
             return event
         case .mistake(let mistake): return ending(mistake)
         case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil

@@ -23,6 +23,8 @@ package struct Judgement: Hashable, Sendable {
     package internal(set) var results: [ChallengeResult] = []
     /// A mistake that Maelstrom accepts in a valid run, as a clause; nil if there is none.
     package internal(set) var remark: String?
+    /// The warning that a busy machine may have added to a failure; nil if there is none.
+    package internal(set) var caution: String?
     /// The counterexample of the first anomaly; nil if there is none, or if a mistake explains
     /// more.
     package internal(set) var counterexample: Counterexample?
@@ -91,6 +93,9 @@ extension TestRecord {
             judgement.cause = causes.first
             judgement.mistakes += causes
         }
+        let hasFailed =
+            judgement.isValid != true || judgement.defect != nil || judgement.cause != nil
+        if hasFailed { judgement.caution = remarkOnBusyMachine }
         return judgement
     }
 

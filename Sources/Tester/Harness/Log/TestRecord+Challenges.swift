@@ -46,18 +46,39 @@ extension TestRecord {
     func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
         var causes: [Mistake] = []
         if excesses.contains(where: \.metric.isTime) { causes.append(causeOfLatency) }
-        if excesses.contains(where: { !$0.metric.isTime }),
-            let count = measurements.traffic.messagesPerBroadcast
-        {
-            causes.append(
-                Mistake(
-                    .tooCostly, of: Mistake.allNodes, at: end,
-                    "sent \(Int(count.rounded())) messages per value",
-                    advice:
-                        "Over a tree or a star, a value needs \(plan.names.count - 1) messages. "
-                        + "Batches need fewer, because values share a message."))
-        }
+        if excesses.contains(where: { !$0.metric.isTime }) { causes.append(causeOfCost) }
         return causes
+    }
+
+    private var causeOfCost: Mistake {
+        let valueCount = measurements.traffic.broadcastCount
+        var finding =
+            "sent \(measurements.traffic.serverSendCount.per(valueCount)) messages per value"
+        let advice: String
+        switch trafficFindings {
+        case nil:
+            advice = "This log is from an earlier version. Test again to see where the messages go."
+        case let findings? where findings.outcomes == nil:
+            advice = "There is no advice, because the values could not be found in the messages."
+        case let findings?:
+            finding += ": " + findings.division(per: valueCount)
+            advice =
+                findings.advice.isEmpty
+                ? "No single change was found that saves much within the latency limits."
+                : findings.advice.joined(separator: "\n")
+        }
+        return Mistake(.tooCostly, of: Mistake.allNodes, at: end, finding, advice: advice)
+    }
+
+    /// The sentences that qualify a failure, if the machine lost at least a second and a tenth
+    /// of the run; nil also if no delay can cause that failure.
+    var remarkOnBusyMachine: String? {
+        let duration = plan.scenario.workload.timeLimit ?? end.sinceStart
+        guard isJudged, let lateness, lateness.total >= max(.seconds(1), duration / 10),
+            !verdict.findings.anomalies.contains(where: { $0.isForbidden && $0.isCertain })
+        else { return nil }
+        return "\(lateness.text). That can delay messages and fire the time-outs of correct nodes, "
+            + "so repeat the test on an idle machine"
     }
 
     /// True if a node waited for a CPU for a quarter of the time in which clients worked.

@@ -168,6 +168,7 @@ extension TestRecord {
             "real-time": virtualTimeObstacle.map { .string($0) } ?? .null,
             "observations": .array(observations.map(\.json)),
             "slowest-path": slowestPathJSON, "lateness": latenessJSON,
+            "traffic": trafficFindings?.json ?? .null,
         ]
     }
 
@@ -196,6 +197,7 @@ extension TestRecord {
         skippedTime = .microseconds(Int64(line.value(at: "skipped-us")?.integer ?? 0))
         ends = line.value(at: "ends")?.list.compactMap(\.string) ?? []
         observations = line.value(at: "observations")?.list.compactMap { Observation($0) } ?? []
+        trafficFindings = TrafficFindings(line.value(at: "traffic"))
         let delays = ["total-us", "peak-us"].compactMap { line.value(at: "lateness", $0)?.integer }
         if delays.count == 2 {
             lateness = Lateness(
@@ -218,11 +220,13 @@ extension TestRecord {
 
     /// The results with Maelstrom's names.
     package var json: JSONValue {
+        let net = measurements.traffic.json(
+            forwardCount: forwardCount, outcomes: trafficFindings?.outcomes)
         var parts = Origin.current.members
         parts += [
             ("scenario", plan.scenario.json),
             ("workload-name", .string(plan.workload.name)),
-            ("net", measurements.traffic.json(forwardCount: forwardCount)),
+            ("net", net),
         ]
         parts += verdict.json.dropLast()
         parts.append(("mistakes", .array(mistakes.map { $0.json() })))

@@ -39,6 +39,9 @@ package struct TestRecord: Sendable {
     var cpuWait = TimeSpan.zero
     /// The delays of the machine; nil before the end, and if an old log does not have them.
     var lateness: Lateness?
+    /// The roles of the messages; nil before the end, in old logs, and without messages or values.
+    package internal(set) var trafficFindings: TrafficFindings?
+    private var finalReads = FinalReads()
     /// Entry i holds the nodes and services to which node i has sent a message.
     private(set) var receivers: [NodeSet]
 
@@ -67,6 +70,7 @@ package struct TestRecord: Sendable {
             for node in nodes { outageCounts[change, default: [:]][node, default: 0] += 1 }
         default: break
         }
+        if phase == .recovering { finalReads.record(entry.event, message, of: plan.workload) }
         measurements.fold(entry.event, at: entry.instant)
         let (operations, remark) = judge.record(entry.event, at: entry.instant, message)
         guard let remark, case .completed(let operation) = entry.event else {
@@ -127,6 +131,13 @@ package struct TestRecord: Sendable {
         isJudged
             && (measurements.traffic.timeOutCount == 0
                 || verdict.findings.anomalies.contains { $0.isForbidden && $0.isCertain })
+    }
+
+    /// The first value that was lost or, if none was, that a final read lacks; nil if there is
+    /// none.
+    package var firstMissingValue: ValueID? {
+        if let lost = verdict.findings.firstLost, lost >= 0 { return ValueID(lost) }
+        return finalReads.firstMissingValue(below: measurements.traffic.broadcastCount)
     }
 
     package var hasCutLinks: Bool { measurements.disturbances.hasCutLinks }

@@ -60,7 +60,9 @@ extension ProcessRun {
                 advice = "Nodes get replies to what they send: handle \(reply.type), or ignore it."
             }
         }
-        if state == .starting, log.lines.suffix(20).contains(where: Self.namesMissingFile) {
+        if state == .starting, let file = log.lines.suffix(20).compactMap(MissingFile.init).last,
+            file.mayBeRelative(among: plan.arguments)
+        {
             advice =
                 "As in Maelstrom, nodes run in \(LocalMachine.workingFolder), so that is the working "
                 + "directory in which relative paths are looked up."
@@ -80,14 +82,6 @@ extension ProcessRun {
         }
         // An error may also list the types that the program knows.
         return types.count == 1 ? arrivals.last { types.contains($0.type) } : nil
-    }
-
-    /// True if a line is a system's or a runtime's message about a missing file.
-    private static func namesMissingFile(_ line: Substring) -> Bool {
-        [
-            "o such file", "Cannot find module", "Could not find or load main class",
-            "Unable to access jarfile", "go.mod file not found", "could not find `Cargo.toml`",
-        ].contains { line.contains($0) } || line.contains(" ./") && line.hasSuffix("not found")
     }
 
     // MARK: Load

@@ -1,0 +1,66 @@
+import Checkers
+package import Engine
+import Maelstrom
+import Text
+
+/// The result of a `TrafficAudit`, as reports show it and the log stores it.
+package struct TrafficFindings: Hashable, Sendable {
+    /// The number of messages with each role; empty if the values could not be found.
+    var counts: [MessageRole: Int] = [:]
+    /// True if nodes got values that the log's events do not list in any message to them.
+    package internal(set) var hasHiddenValues = false
+    /// The ways to send fewer messages, the best first; empty unless the run is too costly.
+    var advice: [String] = []
+
+    /// The messages by outcome; nil if the values could not be found.
+    package var outcomes: OutcomeCounts? {
+        guard !counts.isEmpty else { return nil }
+        return counts.reduce(into: OutcomeCounts()) { $0.add($1.value, to: $1.key.outcome) }
+    }
+
+    /// The parts of the redundant messages, and the acknowledgements.
+    package var details: [(label: String, count: Int)] {
+        MessageRole.allCases.filter { $0.outcome == .redundant || $0 == .acknowledgement }
+            .compactMap { role in counts[role].map { (role.label, $0) } }
+    }
+
+    /// Returns the roles that matter as a list, such as `24 useful, 24 acknowledgements`.
+    func division(per valueCount: Int) -> String {
+        MessageRole.allCases.compactMap { role in
+            let amount = counts[role, default: 0].per(valueCount)
+            return amount == "0" ? nil : "\(amount) \(role.label)"
+        }.joined(separator: ", ")
+    }
+}
+
+extension TrafficFindings {
+    var json: JSONValue {
+        let roles = MessageRole.allCases.compactMap { role in
+            counts[role].map { (role.rawValue, JSONValue($0)) }
+        }
+        return [
+            "counts": JSONValue(members: roles), "hidden-values": .bool(hasHiddenValues),
+            "advice": .array(advice.map { .string($0) }),
+        ]
+    }
+
+    /// Reads the findings; nil if the log has none.
+    init?(_ json: JSONValue?) {
+        guard let json, json.object != nil else { return nil }
+        for role in MessageRole.allCases {
+            guard let count = json.value(at: "counts", role.rawValue)?.integer,
+                (1..<1 << 40).contains(count)
+            else { continue }
+            counts[role] = count
+        }
+        hasHiddenValues = json.value(at: "hidden-values") == true
+        advice = json.value(at: "advice")?.list.compactMap(\.string) ?? []
+    }
+}
+
+extension Int {
+    /// Returns this number of messages per value, with at most one decimal: `24`, `7.5`.
+    func per(_ valueCount: Int) -> String {
+        ((10 * Double(self) / Double(Swift.max(1, valueCount))).rounded() / 10).plain
+    }
+}

@@ -1,0 +1,58 @@
+import Engine
+import Maelstrom
+import Testing
+
+@testable import Harness
+
+/// The outcomes and roles of the messages of real nodes.
+struct TrafficAuditTests {
+    private func run(_ node: CostlyNode) throws -> ScriptedRun {
+        try node.run(
+            "-w", "broadcast", "--node-count", "6", "--latency", "100", "--time-limit", "3")
+    }
+
+    @Test(arguments: ["messages", "payload"])
+    func `Redundant messages are divided, under any key`(key: String) throws {
+        let run = try run(CostlyNode(sendsBack: true, timeout: .milliseconds(120), key: key))
+        let findings = try #require(run.record.trafficFindings)
+        #expect(
+            findings.division(per: run.record.measurements.traffic.broadcastCount)
+                == "5 useful, 5 sent back, 10 retries, 20 acknowledgements")
+        #expect(try run.part(until: .distantFuture).trafficFindings == findings)
+    }
+
+    @Test func `Disguised values have no outcomes`() throws {
+        let record = try run(CostlyNode(offset: 5_000)).record
+        #expect(record.trafficFindings == TrafficFindings(hasHiddenValues: true))
+        #expect(record.json.value(at: "net", "servers", "by-outcome") == .none)
+    }
+
+    @Test func `Without acknowledgements, the count is the simulator's, also with faults`() throws {
+        let node = CostlyNode(
+            topology: "grid", batchInterval: .milliseconds(100), sendsEmptyBatches: true,
+            repairInterval: .seconds(1))
+        let record = try node.run(
+            "-w", "broadcast", "--node-count", "6", "--latency", "50", "--time-limit", "6",
+            "--fault", "duplicate 0.3 at 0s", "--fault", "loss 0.1 at 0s", "--fault",
+            "kill n2 from 2s to 3s"
+        ).record
+        let traffic = record.measurements.traffic
+        #expect(traffic.duplicateCount > 0 && traffic.outcomes.occurring.count == 4)
+        #expect(record.trafficFindings?.outcomes == traffic.outcomes)
+    }
+
+    @Test func `The dashboard has the outcomes of the report`() throws {
+        let run = try run(CostlyNode(sendsBack: true, timeout: .seconds(1)))
+        let lines = try run.log.split(separator: "\n").map {
+            try JSONValue(parsing: Array($0.utf8)[...])
+        }
+        var reader = try TestRecord.Reader(lines[0])
+        var transcript = Transcript(run.record.plan)
+        var counts = OutcomeCounts()
+        for line in lines.dropFirst() {
+            guard let news = try reader.read(line) else { continue }
+            if let outcome = transcript.event(news)?.outcome { counts.add(1, to: outcome) }
+        }
+        #expect(counts == run.record.trafficFindings?.outcomes)
+    }
+}
