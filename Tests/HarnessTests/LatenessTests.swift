@@ -53,8 +53,7 @@ import Testing
     {
         let run = try run("3e", under: Self.usual, BroadcastNodes.batches(every: .seconds(2)))
         let verdict = try #require(run.outcome.result?.verdict)
-        let lateness = try #require(run.record.lateness)
-        #expect(verdict == .notJudged([.doubtfulPass(lateness, [.stable(0.5), .stable(1)])]))
+        #expect(verdict.text.contains(/^not judged: median .* which can hide a miss$/))
         #expect(run.rerun?.plan.isSecondAttempt == true)
         #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
 

@@ -126,7 +126,7 @@ struct PeriodLog: Sendable {
     /// A list of values belongs to the period of its newest value, and any other message to the
     /// period in which it was sent.
     @inline(__always)
-    func endedIndex(ofMessage number: Int, with content: Message.Content) -> Int? {
+    mutating func endedIndex(ofMessage number: Int, with content: Message.Content) -> Int? {
         guard let lastIndex = ended.indices.last else { return nil }
         let newest: ValueID? =
             switch content.payload {
@@ -140,9 +140,11 @@ struct PeriodLog: Sendable {
     }
 
     /// Returns the index of the ended period of `value`; nil for the current period.
+    ///
+    /// Both lookups are mutating only so that the compiler does not copy the log for each message.
     @inline(__always)
-    func endedIndex(of value: ValueID) -> Int? {
-        value.index < firstValue ? searchEndedPeriods(for: value) : nil
+    mutating func endedIndex(of value: ValueID) -> Int? {
+        value.index < firstValue ? ended.index(of: value) : nil
     }
 
     /// Moves what `count` adds from the current period into an ended period.
@@ -166,9 +168,11 @@ struct PeriodLog: Sendable {
     private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
         if isWatched { _recovery.update(update) }
     }
+}
 
+extension [PeriodLog.Ended] {
     @inline(never)
-    private func searchEndedPeriods(for value: ValueID) -> Int? {
-        ended.lastIndex { $0.period.values.contains(value.index) }
+    fileprivate func index(of value: ValueID) -> Int? {
+        lastIndex { $0.period.values.contains(value.index) }
     }
 }

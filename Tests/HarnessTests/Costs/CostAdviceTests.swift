@@ -68,7 +68,8 @@ struct CostAdviceTests {
             let predicted = try #require(number)
             let next = try node(example.node, following: line).run("--challenge", example.challenge)
             let measured = try #require(next.record.measurements.traffic.messagesPerOperation)
-            #expect(abs(measured - predicted) <= predicted / 10, "\(line)")
+            #expect(measured <= predicted * 1.1, "\(line)")
+            #expect(measured >= predicted * 0.9 || line.hasSuffix("or fewer."), "\(line)")
             #expect(next.record.judgement.excesses.allSatisfy { !$0.metric.isTime }, "\(line)")
             predictions.append(predicted)
         }

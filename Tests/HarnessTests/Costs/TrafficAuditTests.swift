@@ -33,8 +33,8 @@ struct TrafficAuditTests {
             repairInterval: .seconds(1))
         let record = try node.run(
             "-w", "broadcast", "--node-count", "6", "--latency", "50", "--time-limit", "6",
-            "--fault", "duplicate 0.3 at 0s", "--fault", "loss 0.1 at 0s", "--fault",
-            "kill n2 from 2s to 3s"
+            "--fault", "duplicate 0.3 *|* at 0s", "--fault", "loss 0.1 *|* at 0s", "--fault",
+            "kill n2 at 2s for 1s"
         ).record
         let traffic = record.measurements.traffic
         #expect(traffic.duplicateCount > 0 && traffic.outcomes.occurring.count == 4)

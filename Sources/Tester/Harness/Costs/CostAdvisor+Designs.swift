@@ -10,12 +10,16 @@ extension CostAdvisor {
         TimeSpan.milliseconds($0)
     }
 
+    /// The number of pairs of nodes that push to each other, now and in a tree.
+    private var linkCount: Int {
+        Set(pushLinks.keys.map { Set([$0.source, $0.destination]) }).count
+    }
+    private var treeLinkCount: Int { scenario.nodeCount - 1 }
+
     // MARK: Savings
 
     /// A star in place of links that are not a tree.
     var star: Saving? {
-        let linkCount = Set(pushLinks.keys.map { Set([$0.source, $0.destination]) }).count
-        let treeLinkCount = scenario.nodeCount - 1
         guard linkCount > treeLinkCount else { return nil }
 
         let interval = isBatched ? intervalOfStar : nil
@@ -42,7 +46,9 @@ extension CostAdvisor {
                 ? "Batches are sent more often than the latency limits of \(limits.shortName) require"
                 : "Each value travels in a message of its own",
             fix: "\(verb) every \(interval.spaced)",
-            remainingCount: remainingCount(with: loads, every: interval))
+            remainingCount: remainingCount(with: loads, every: interval),
+            // Where values have several paths, timers may keep favouring one, and idle the others.
+            isUpperBound: linkCount > treeLinkCount)
     }
 
     /// Pushes over a star, in place of all that the nodes send now.

@@ -12,6 +12,8 @@ struct CostAdvisor {
         let fix: String
         /// The number of messages that the run would have needed.
         let remainingCount: Int
+        /// True if the change may well save more.
+        var isUpperBound = false
     }
 
     /// The interval of the anti-entropy that replaces acknowledgements. Two rounds fit into the
@@ -40,7 +42,7 @@ struct CostAdvisor {
             .sorted { $0.remainingCount < $1.remainingCount }.prefix(3).map { saving in
                 let cost = traffic.perOperation(saving.remainingCount) ?? 0
                 return "\(saving.finding). \(saving.fix). That alone would leave about "
-                    + "\(cost.fixed(1)) msgs/op."
+                    + "\(cost.fixed(1)) msgs/op\(saving.isUpperBound ? ", or fewer" : "")."
             }
     }
 
@@ -163,7 +165,9 @@ struct CostAdvisor {
 
     private var acknowledgements: Saving? {
         // A time-out that is too short is a bug, which should be fixed before the design changes.
-        guard matters(acknowledgementCount), earlyRetryDelay == nil else { return nil }
+        let hasShortTimeout = earlyRetryDelay != nil && audit.fullCount(of: .retrying) * 3 > total
+        guard matters(acknowledgementCount), !hasShortTimeout else { return nil }
+
         let repair = replacementForRetries
         let savedCount = acknowledgementCount + audit.ownCount(of: .retrying)
         return Saving(

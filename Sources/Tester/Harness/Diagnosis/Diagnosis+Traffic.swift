@@ -99,16 +99,16 @@ extension Diagnosis {
         return Observation(.traffic, at: trafficLog.timing.end, parts.joined(separator: "; "))
     }
 
-    /// Returns the redundancy, the batch size, the hops and the waits of values, as a clause.
+    /// Returns the batch size, the hops and the waits of values, as a clause.
     private func spread(in flow: ValueFlow) -> String {
         let arrived = flow.carriers.filter { $0.message.arrival != nil }
         let copyCount = arrived.reduce(0) { $0 + $1.values.count }
         let deliveries = flow.deliveries
         let waits = deliveries.map(\.lastWait)
         let maxHops = deliveries.map(\.path.hopCount).max() ?? 0
-        let ratio = { (count: Int) in (Double(copyCount) / Double(max(1, count))).fixed(1) }
-        return "a message with values has \(ratio(arrived.count)) of them, and each node gets a "
-            + "value \(ratio(waits.count)) times; a value takes up to \(maxHops.of("hop")), and "
+        let batchSize = Double(copyCount) / Double(max(1, arrived.count))
+        return "a message with values has \(batchSize.fixed(1)) of them; "
+            + "a value takes up to \(maxHops.of("hop")), and "
             + "waits a median of \((waits.median ?? .zero).text) before each"
     }
 
