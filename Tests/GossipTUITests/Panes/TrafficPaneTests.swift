@@ -22,7 +22,7 @@ import Testing
 
     @Test func `The messages per operation are beside what the challenges allow`() {
         let lines = lines(Scene.busy(), columns: 60)
-        #expect(lines[0] == "27.8 messages per operation   1,015 lost")
+        #expect(lines[0] == "27.8 messages per operation  1,015 lost")
         let cellCounts = "█▒✗▁│".map { glyph in lines[1].count { $0 == glyph } }
         #expect(cellCounts == [22, 30, 2, 4, 2])
         #expect(lines[2] == "█ 11.5 useful  ▒ 15.3 redundant  ✗ 1.0 undelivered")

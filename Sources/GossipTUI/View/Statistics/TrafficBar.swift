@@ -64,7 +64,7 @@ extension MessageOutcome {
         case .useful: .sign("█", .bar)
         case .redundant: .sign("▒", .lagging)
         case .empty: .sign("░", .label)
-        case .control: .sign("▓", .redundant)
+        case .control: .sign("▓", .label)
         case .undelivered: .sign("✗", .label)
         }
     }

@@ -5,7 +5,7 @@ import Text
 /// The message traffic between nodes: cost per operation, outcomes, payload, kinds and rate.
 ///
 /// ```
-///  27.8 messages per operation   1,015 lost
+///  27.8 messages per operation  1,015 lost
 ///  ███████████████▒▒▒▒▒▒▒▒▒▒│▒▒▒▒▒▒▒▒▒✗▁▁▁│
 ///  █ 11.5 useful  ▒ 15.3 redundant
 ///  ✗ 1.0 undelivered  │ 20 and 30 allowed
@@ -67,10 +67,10 @@ struct TrafficPane: Pane {
 
     private var cost: Cost? { Cost(snapshot) }
 
-    /// `27.8 messages per operation   1,015 lost`; nil before there are enough values.
+    /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
         cost.map {
-            .joining([.metric($0.text) + .label(" messages per operation"), lost], by: "   ")
+            .joining([.metric($0.text) + .label(" messages per operation"), lost])
         }
     }
 
