@@ -288,6 +288,7 @@ struct ExplainCommand: ParsableCommand {
             scenario: scenario, journey: journey, title: plan.summary,
             names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
             lastReads: reads)
+        explanation.hasHiddenValues = log.record.trafficFindings?.hasHiddenValues == true
         explanation.remarks = reads.findings(of: log.record)
         explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
         return explanation

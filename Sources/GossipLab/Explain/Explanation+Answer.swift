@@ -10,7 +10,8 @@ extension Explanation {
         let failures = lastReads?.failures(beside: journey) ?? []
         guard absences.isEmpty else {
             let answer = [missingFact(for: absences)] + adviceFacts
-            return failures + answer + reasonFacts(for: absences)
+            let reasons: [Fact] = hasHiddenValues ? [] : reasonFacts(for: absences)
+            return failures + answer + reasons
         }
         return failures.isEmpty ? arrivalFacts : failures
     }

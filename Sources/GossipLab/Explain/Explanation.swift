@@ -16,6 +16,9 @@ struct Explanation {
     var names: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
+    /// True if messages carried values that the log does not list, so that it cannot prove which
+    /// messages carried this value.
+    var hasHiddenValues = false
     /// True if Ctrl-C ended the run, possibly before the end of its script.
     var isInterrupted = false
     /// The remarks on other values and on the whole run, which follow the answer.
@@ -71,7 +74,8 @@ struct Explanation {
         guard journey.acceptedAt != nil else { return remarks + reads }
 
         let parts: [[Fact]] = [
-            remarks, requestFacts, hopFacts, pathFacts, messageFacts, forgettingFacts, downFacts,
+            remarks, requestFacts, hopFacts, pathFacts, hasHiddenValues ? [] : messageFacts,
+            forgettingFacts, downFacts,
             [Fact("propagation", propagationText)], reads,
         ]
         return Array(parts.joined())

@@ -87,8 +87,8 @@ struct LastReads {
         var facts: [Fact] = []
         if record.trafficFindings?.hasHiddenValues == true {
             let text =
-                "the log does not list the values of all messages, so some that carried this "
-                + "value may be missing here. Name their fields with 'test --value-keys'"
+                "the log does not list the values of all messages, so this value cannot be "
+                + "followed. For plain numbers, name their fields with 'test --value-keys'"
             facts.append(Fact("caution", text))
         }
         guard !nodes(whereShown: false).isEmpty else { return facts }

@@ -1,6 +1,7 @@
 import Engine
 import Maelstrom
 import Testing
+import Workloads
 
 @testable import Harness
 
@@ -19,6 +20,21 @@ struct TrafficAuditTests {
             findings.division(per: run.record.measurements.traffic.broadcastCount)
                 == "5 useful, 5 sent back, 10 retries, 20 acknowledgements")
         #expect(try run.part(until: .distantFuture).trafficFindings == findings)
+    }
+
+    @Test(arguments: [false, true])
+    func `An acknowledgement may have the type of the gossip`(listsValues: Bool) throws {
+        let run = try ScriptedRun(.short(BroadcastWorkload(), nodeCount: 3)) { node in
+            let values = BroadcastNodes.sendsToAll(node)
+            node.on("new") { message in
+                guard message["ack"] == .null else { return }
+                values.learn(message["value"].number, from: message.source)
+                let listed: JSONValue = listsValues ? message["value"] : .array([])
+                node.send(["type": "new", "value": listed, "ack": true], to: message.source)
+            }
+        }
+        let count = run.record.measurements.traffic.broadcastCount
+        #expect(run.record.trafficFindings?.division(per: count) == "2 useful, 2 acknowledgements")
     }
 
     @Test func `Disguised values have no outcomes`() throws {

@@ -116,7 +116,9 @@ struct TrafficPane: Pane {
         if let perValue = snapshot.settled(.messagesPerValue) {
             parts.append(.metric(perValue.withOneDecimal) + .label(" per value"))
         }
-        if snapshot[.duplicatesPerNode] != nil { parts.append(snapshot.duplicatesText) }
+        if snapshot[.duplicatesPerNode] != nil, !snapshot.hasHiddenValues {
+            parts.append(snapshot.duplicatesText)
+        }
         return parts
     }
 
@@ -125,7 +127,7 @@ struct TrafficPane: Pane {
         let traffic = statistics.traffic
         let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]
             .compactMap { count, unit in count.map { StyledText.metric($0.whole) + .label(unit) } }
-        let values = traffic.valuesPerMessage.map {
+        let values = (snapshot.hasHiddenValues ? nil : traffic.valuesPerMessage).map {
             StyledText.label("values ") + .metric($0.withTwoDecimals) + .label("/msg")
         }
         return [.label("bytes ") + .joining(bytes, by: ", "), values ?? .empty]

@@ -55,10 +55,11 @@ extension CostAdvisor {
     var pushing: Saving? {
         guard let interval = intervalOfStar else { return nil }
         let loads = loadsOfStar(sendsBack: false)
+        let isStar = audit.links.count == loads.count && audit.deliveries.maxHops == 2
+        let route = isStar ? "over your star" : "through one central node"
         return Saving(
-            finding: "Most values arrive in a whole set or in a reply, which cost messages even "
-                + "if nothing is new",
-            fix: "Instead, push new values through one central node, in unacknowledged batches "
+            finding: "Most values arrive in a whole set or in a reply",
+            fix: "Instead, push new values \(route), in unacknowledged batches "
                 + "every \(interval.spaced), and send whole sets over those links every "
                 + Self.repairInterval.spaced,
             remainingCount: batchCount(of: loads, every: interval) + repairCount(on: loads.count))

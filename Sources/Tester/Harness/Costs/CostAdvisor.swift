@@ -142,10 +142,10 @@ struct CostAdvisor {
                 fix: "Retry a value only if it is still unacknowledged after \(timeout)")
         }
 
-        let roughDelay = Int((delay.inMilliseconds / 5).rounded()) * 5
+        let milliseconds = max(1, Int((delay.inMilliseconds / 5).rounded()) * 5)
         return saving(
             from: .retrying,
-            "are retries: values are sent again after \(roughDelay) ms, before a reply can arrive "
+            "are retries: values are sent again after \(milliseconds) ms, before a reply can arrive "
                 + "(\(audit.roundTrip.spaced))",
             fix: "Wait \(timeout) before a retry")
     }

@@ -33,7 +33,7 @@ struct KindHistory: Sendable {
     /// Returns true if a message without values looks like those with values. Some JSON libraries
     /// leave an empty list out.
     func isBatch(_ heading: MessageHeading) -> Bool {
-        guard !isReply, !heading.isRepair else { return false }
+        guard !isReply, !heading.isRepair, !heading.kind.hasAcknowledgementKey else { return false }
         return heading.hasValueList || (spreadsValues && spreadingKeys.isSuperset(of: heading.keys))
     }
 }

@@ -7,6 +7,8 @@ struct MessageHeading: Sendable {
     struct Kind: Hashable, Sendable {
         let name: String
         let hasReplyID: Bool
+        /// True for a member such as `"ack": true` or `"acks": [7]`.
+        let hasAcknowledgementKey: Bool
     }
 
     let kind: Kind
@@ -27,8 +29,14 @@ struct MessageHeading: Sendable {
 
         id = body["msg_id"]?.integer
         repliesTo = body["in_reply_to"]?.integer
+        let hasAcknowledgementKey = body.members.contains {
+            ["ack", "acks", "acked", "is_ack"].contains($0.key) && $0.value != .bool(false)
+                && $0.value != .null
+        }
         // All messages of our own node have one type, and differ in their verbs.
-        kind = Kind(name: body["says"]?.string ?? body.type.typeName, hasReplyID: repliesTo != nil)
+        kind = Kind(
+            name: body["says"]?.string ?? body.type.typeName, hasReplyID: repliesTo != nil,
+            hasAcknowledgementKey: hasAcknowledgementKey)
         isRepair = body["repair"] == true
         keys = body.members.map(\.key)
         hasValueList = body.members.contains {
