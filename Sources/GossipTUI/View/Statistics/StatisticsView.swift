@@ -51,7 +51,7 @@ enum StatisticsView: DashboardView {
         let latency = PaneClaim(
             .latency, rows: content.answerRows.map { min(max(2, $0), 12) } ?? 8,
             weight: hasValues ? 3 : 0)
-        let traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 5, weight: 1)
+        let traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
         let table = PaneClaim(
             .topologies, rows: min(content.topologyRows, max(4, layout.body.rows / 4)))
         let verdict = PaneClaim(.challenge, rows: content.outcomeRows > 0 ? content.verdictRows : 0)
