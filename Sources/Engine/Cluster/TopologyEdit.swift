@@ -36,7 +36,7 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     /// True if the edit changes the size of the cluster.
     package var changesNodes: Bool { numbers.count < 2 }
 
-    fileprivate var addsLink: Bool { if case .link = self { true } else { false } }
+    package var addsLink: Bool { if case .link = self { true } else { false } }
 
     package var isOneWay: Bool {
         switch self {
@@ -89,8 +89,8 @@ extension Overlay {
         return Overlay(source: source, edits: edits + new, baseNodeCount: count, seed: seed)
     }
 
-    /// Returns the topology after `edit`, which must have an effect. An edit that undoes an earlier
-    /// one cancels it, so that the name stays short.
+    /// Returns the topology after `edit`. An edit that undoes an earlier one cancels it, so that
+    /// the name stays short.
     package func editing(_ edit: TopologyEdit, nodeCount: Int) -> Overlay {
         guard isUndirected, let index = edits.lastIndex(where: { $0 == edit.inverse }) else {
             return appending([edit], nodeCount: nodeCount)

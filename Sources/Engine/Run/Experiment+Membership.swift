@@ -37,7 +37,7 @@ extension Scenario {
         scenario.workload = Workload()
         scenario.workload.rate = 0
         scenario.workload.hasFinalReads = false
-        scenario.script = script?.compactMap { command in
+        scenario.script = script(transformedBy: { command in
             switch command {
             case .change(.network(var model)):
                 model.delivery = .ideal
@@ -45,16 +45,16 @@ extension Scenario {
             case .change(.rate): return nil
             default: return command
             }
-        }
+        })
 
         let lastFault = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
-        let last = max(lastFault, script?.commands.last?.instant.sinceStart ?? .zero)
+        let last = max(lastFault, script?.steps.last?.instant.sinceStart ?? .zero)
         // After a fault other than a crash, convergence may take a push/pull exchange or two
         // rejoins: at the first rejoin, a node may only learn that it must refute its death.
         let areCrashes =
             faults.allSatisfy { fault in
                 if case .kill = fault.fault { fault.end == nil } else { false }
-            } && (script?.liveCommands ?? []).allSatisfy(\.needsNoRepair)
+            } && scriptedCommands.allSatisfy(\.command.needsNoRepair)
         let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
         let repair = areCrashes ? .zero : exchange + (membership.rejoinInterval ?? .zero) * 2
         let timeout =

@@ -91,8 +91,7 @@ extension Scenario {
     /// script broadcasts.
     package var hasClients: Bool {
         workload.rate > 0 || endsAtConvergence
-            || script?.commands.contains { if case .broadcast = $0.command { true } else { false } }
-                == true
+            || script?.steps.contains(where: \.command.isBroadcast) == true
     }
 
     /// Returns the share of the run's simulated time that is over at `now`, 0...1; 0 for a run

@@ -38,11 +38,12 @@ public enum Fault: Hashable, Sendable {
 
 extension Fault: CustomStringConvertible {
     /// The fault as users write it: `cut n3|*`, `loss 0.3 n0>n1`, `clog 500ms *|*`, `kill one`.
-    public var description: String { text(place: nil) }
+    public var description: String { text(with: nil) }
 
-    /// Returns the fault as text, with `place` for its nodes or links unless that is nil.
-    fileprivate func text(place: String?) -> String {
-        switch self {
+    /// Returns the fault as text, with `share` in place of its nodes unless that is nil.
+    package func text(with share: FaultShare?) -> String {
+        let place = share?.place(in: links)
+        return switch self {
         case .partition(let kind): "partition \(kind.rawValue)"
         case .cut(let links): "cut \(place ?? links.description)"
         case .loss(let links, let share): "loss \(share) \(place ?? links.description)"
@@ -81,7 +82,7 @@ public struct ScheduledFault: Hashable, Sendable {
 extension ScheduledFault: CustomStringConvertible {
     /// The fault as users write it: `cut n3|* at 2s for 4s`.
     public var description: String {
-        "\(fault.text(place: share?.place(in: fault))) at \(start)"
+        "\(fault.text(with: share)) at \(start)"
             + (end.map { " for \($0 - start)" } ?? "")
     }
 }

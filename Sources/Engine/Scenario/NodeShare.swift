@@ -25,7 +25,7 @@ package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
 
 /// A share as a part of a fault: its nodes, or one end of its links.
 package struct FaultShare: Hashable, Sendable {
-    fileprivate(set) var share: NodeShare
+    private let share: NodeShare
     /// True if the share is the second group of the fault's links.
     let isDestination: Bool
 
@@ -33,32 +33,44 @@ package struct FaultShare: Hashable, Sendable {
         (self.share, self.isDestination) = (share, isDestination)
     }
 
-    /// True if the share has no node.
-    package var isEmpty: Bool { share.nodes.isEmpty }
+    /// The nodes that the seed has chosen.
+    var nodes: NodeGroup { share.nodes }
 
-    /// Returns the nodes or links of `fault` as text, with the share in place of its nodes.
-    func place(in fault: Fault) -> String {
-        guard let links = fault.links else { return "\(share)" }
+    /// True if the share has no node.
+    package var isEmpty: Bool { nodes.isEmpty }
+
+    /// Returns the same share of another cluster, or with another seed.
+    func drawn(of nodeCount: Int, seed: UInt64) -> FaultShare {
+        FaultShare(
+            NodeShare(percent: share.percent, of: nodeCount, seed: seed),
+            isDestination: isDestination)
+    }
+
+    /// Returns `links` as text, with the share in place of its nodes; the share alone for nil.
+    package func place(in links: LinkGroup?) -> String {
+        guard let links else { return "\(share)" }
         let sign = links.isMutual ? "|" : ">"
         return isDestination
             ? "\(links.sources)\(sign)\(share)" : "\(share)\(sign)\(links.destinations)"
     }
 
+    /// Returns `links` with the nodes of the share at one end.
+    func applied(to links: LinkGroup) -> LinkGroup {
+        LinkGroup(
+            from: isDestination ? links.sources : nodes,
+            to: isDestination ? nodes : links.destinations, isMutual: links.isMutual)
+    }
+
     /// Returns `fault` with the nodes of the share.
-    fileprivate func applied(to fault: Fault) -> Fault {
-        let moved = { (links: LinkGroup) in
-            LinkGroup(
-                from: isDestination ? links.sources : share.nodes,
-                to: isDestination ? share.nodes : links.destinations, isMutual: links.isMutual)
-        }
-        return switch fault {
+    func applied(to fault: Fault) -> Fault {
+        switch fault {
         case .partition: fault
-        case .cut(let links): .cut(moved(links))
-        case .loss(let links, let share): .loss(moved(links), share: share)
-        case .duplication(let links, let share): .duplication(moved(links), share: share)
-        case .clog(let links, let delay): .clog(moved(links), by: delay)
-        case .kill: .kill(.nodes(share.nodes))
-        case .pause: .pause(.nodes(share.nodes))
+        case .cut(let links): .cut(applied(to: links))
+        case .loss(let links, let share): .loss(applied(to: links), share: share)
+        case .duplication(let links, let share): .duplication(applied(to: links), share: share)
+        case .clog(let links, let delay): .clog(applied(to: links), by: delay)
+        case .kill: .kill(.nodes(nodes))
+        case .pause: .pause(.nodes(nodes))
         }
     }
 }
@@ -66,8 +78,7 @@ package struct FaultShare: Hashable, Sendable {
 extension ScheduledFault {
     /// Chooses the nodes of the fault's share, if it has one, for another cluster or seed.
     mutating func drawShare(of nodeCount: Int, seed: UInt64) {
-        guard var drawn = share else { return }
-        drawn.share = NodeShare(percent: drawn.share.percent, of: nodeCount, seed: seed)
+        guard let drawn = share?.drawn(of: nodeCount, seed: seed) else { return }
         fault = drawn.applied(to: fault)
         share = drawn
     }

@@ -1,47 +1,74 @@
 /// The commands of a session as a part of its scenario, so that any runner can follow them.
+///
+/// A script keeps the commands as they were typed, and is the same for every seed. Each run
+/// resolves them for itself; see `Scenario.scriptedCommands`.
 package struct Script: Hashable, Sendable {
-    /// The commands as a file stores them.
+    /// A command with its time. It follows the events of that instant.
+    package struct Step: Sendable {
+        package let instant: Instant
+        package let command: ScriptCommand
+
+        package init(_ command: ScriptCommand, at instant: Instant) {
+            self.instant = instant
+            self.command = command
+        }
+    }
+
+    /// The commands as a file stores them. Scripts with the same text are equal.
     package let text: String
     /// The commands and the end, each with its time, as `--do` takes them.
     package let lines: [String]
-    /// The commands in order. Each follows the events of its instant.
-    package let commands: [(instant: Instant, command: LiveCommand)]
+    /// The commands in order.
+    package var steps: [Step]
     /// The time at which the run stops, unless it is over by then; nil if it has its usual end.
-    package let end: Instant?
+    package var end: Instant?
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
 
-    package init(
-        _ text: String, lines: [String] = [], commands: [(Instant, LiveCommand)], end: Instant?
-    ) {
+    package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
         self.text = text
         self.lines = lines
-        self.commands = commands
+        self.steps = steps
         self.end = end
     }
 
-    /// Returns the time up to which all events run before the next command, or before the end; nil
-    /// if neither follows.
-    func instant(afterCommands count: Int) -> Instant? {
-        guard count >= commands.count else { return commands[count].instant }
-        return lastEventCount == nil ? end : end.map { $0 - .microseconds(1) }
-    }
-
-    /// The commands without their times.
-    package var liveCommands: [LiveCommand] { commands.map(\.command) }
-
-    /// Returns the script for a variant of the run, whose `text` stays that of the original.
-    func compactMap(_ transform: (LiveCommand) -> LiveCommand?) -> Script {
-        let changed = commands.compactMap { instant, command in
-            transform(command).map { (instant, $0) }
-        }
-        return Script(text, lines: lines, commands: changed, end: end)
+    /// The time up to which all events run before the `end`; nil if there is no end.
+    var lastWholeInstant: Instant? {
+        lastEventCount == nil ? end : end.map { $0 - .microseconds(1) }
     }
 
     package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(text) }
+}
+
+/// A command for the cluster of one run, with its time.
+package typealias ScriptedCommand = (instant: Instant, command: LiveCommand)
+
+extension Scenario {
+    /// The commands of the script, with the nodes and links that they have in this run. O(nodes)
+    /// for each percentage, and for each command that restarts or resumes all nodes.
+    package var scriptedCommands: [ScriptedCommand] {
+        guard let script else { return [] }
+        var current = self
+        return script.steps.flatMap { step in
+            let commands = step.command.resolved(in: current)
+            for case .change(let change) in commands { change.apply(to: &current) }
+            return commands.map { (step.instant, $0) }
+        }
+    }
+
+    /// Returns the script for a variant of this run with the same seed. Its `text` stays that of
+    /// the original.
+    func script(transformedBy transform: (LiveCommand) -> LiveCommand?) -> Script? {
+        var variant = script
+        variant?.steps = scriptedCommands.compactMap { instant, command in
+            transform(command).map { Script.Step(.fixed($0), at: instant) }
+        }
+        variant?.lastEventCount = nil
+        return variant
+    }
 }
 
 /// The course of a script in one run. It is empty if the scenario has no script.

@@ -3,6 +3,7 @@
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
+    private let scriptedCommands: [ScriptedCommand]
     private var followed = ScriptResult()
     /// The time of the script's next command, or of its end.
     private var nextCommand = Instant.distantFuture
@@ -13,8 +14,9 @@ struct SimulatedCluster: Sendable {
     init(_ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false) {
         simulation = Simulation(scenario, isMeasured: isMeasured, isObserved: isObserved)
         nodes = SimulatedNodes(scenario)
+        scriptedCommands = scenario.scriptedCommands
         simulation.start(&nodes)
-        nextCommand = scenario.script?.instant(afterCommands: 0) ?? .distantFuture
+        scheduleNextCommand()
     }
 
     /// Starts the record of late deliveries. The cluster must be observed, and at its start.
@@ -117,15 +119,20 @@ struct SimulatedCluster: Sendable {
         )
     }
 
+    private mutating func scheduleNextCommand() {
+        let next = scriptedCommands.dropFirst(followed.eventCounts.count).first?.instant
+        nextCommand = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
+    }
+
     /// Gives the script's next command, or stops the run at its end.
     private mutating func followScript() {
         guard let script = simulation.scenario.script else { return }
         moveClock(to: nextCommand)
         let count = followed.eventCounts.count
-        if count < script.commands.count {
+        if count < scriptedCommands.count {
             followed.eventCounts.append(eventCount)
-            apply(script.commands[count].command)
-            nextCommand = script.instant(afterCommands: count + 1) ?? .distantFuture
+            apply(scriptedCommands[count].command)
+            scheduleNextCommand()
             return
         }
 

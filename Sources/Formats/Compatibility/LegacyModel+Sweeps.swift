@@ -42,6 +42,12 @@ extension [LegacyModel] {
         }
         return (scenario, isDifferent)
     }
+
+    /// Returns the seed that resolves `--do` for all runs; nil if each run has its own.
+    fileprivate func seedOfCommands(firstSeed: UInt64) -> UInt64? {
+        for case .commandsOfOneSeed(let seed) in map(\.effect) { return seed ?? firstSeed }
+        return nil
+    }
 }
 
 extension GivenSettings {
@@ -53,13 +59,15 @@ extension GivenSettings {
     ) throws -> Scenario {
         var run = try scenario(
             base: commands == nil ? Scenario() : .opening, skipsInactive: skipsInactive)
-        let keepsDefaultSeed = models.contains {
-            if case .sharesOfDefaultSeed = $0.effect { true } else { false }
-        }
-        if !keepsDefaultSeed { run.seed = seed }
+        let commonSeed = models.seedOfCommands(firstSeed: seed)
+        run.seed = commonSeed ?? seed
         if let commands { run = try session(doing: commands, in: run).scripted() }
 
         let planned = PlannedRun(run)
-        return try run.adopting(models.filter { $0.affects(planned) }).seeded(seed)
+        run = try run.adopting(models.filter { $0.affects(planned) })
+        if commonSeed != nil, let script = run.script {
+            run = try run.session(following: script.text).spelledOut()
+        }
+        return run.seeded(seed)
     }
 }

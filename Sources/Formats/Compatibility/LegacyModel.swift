@@ -12,8 +12,9 @@ package struct LegacyModel: Sendable, Equatable {
         case firstBroadcastInTheMiddle
         /// In a sweep over several protocols, one with its own repair has no anti-entropy.
         case noAntiEntropy
-        /// In a sweep, the default seed chooses the nodes for a percentage in a command.
-        case sharesOfDefaultSeed
+        /// In a sweep, all runs get the commands that `--do` has with one seed: with this seed or,
+        /// if it is nil, with the first. So a percentage names the same nodes in every run.
+        case commandsOfOneSeed(UInt64?)
     }
 
     /// The part of the simulation that differs, as a noun phrase.
@@ -71,8 +72,13 @@ package struct LegacyModel: Sendable, Equatable {
             lastRelease: ReleaseNumber(0, 10),
             affects: { $0.scenario.broadcastProtocol.traits.recovery.isBuiltIn }),
         LegacyModel(
-            subject: "the same nodes for a percentage", effect: .sharesOfDefaultSeed,
+            subject: "the commands of seed 42 in every run", effect: .commandsOfOneSeed(42),
             lastRelease: ReleaseNumber(0, 10), affects: { $0.scenario.script != nil }),
+        // The runs that later releases add to such a sweep have its commands, too.
+        LegacyModel(
+            subject: "the commands of its first seed in every run", effect: .commandsOfOneSeed(nil),
+            lastRelease: ReleaseNumber(0, 11), lastImplyingRelease: .current,
+            affects: { $0.scenario.script != nil }),
     ]
 
     package static func == (left: Self, right: Self) -> Bool { left.subject == right.subject }
@@ -111,7 +117,7 @@ package struct LegacyModel: Sendable, Equatable {
         case .firstBroadcastInTheMiddle:
             affects(run) && run.allCommands.first == run.start.broadcastInTheMiddle
         case .noAntiEntropy: affects(run) && run.scenario.broadcastProtocol.antiEntropy == nil
-        case .sharesOfDefaultSeed: affects(run)
+        case .commandsOfOneSeed: run.scenario.hasSpelledOutScript
         }
     }
 
@@ -120,7 +126,7 @@ package struct LegacyModel: Sendable, Equatable {
         switch effect {
         case .flag(let setting, let isSet): setting.given(.flag(isSet))?.apply(&scenario)
         case .noAntiEntropy: scenario.broadcastProtocol.antiEntropy = nil
-        case .firstBroadcastInTheMiddle, .sharesOfDefaultSeed: break
+        case .firstBroadcastInTheMiddle, .commandsOfOneSeed: break
         }
     }
 }
@@ -135,12 +141,20 @@ extension [LegacyModel] {
         return .change(.broadcastProtocol(stage.broadcastProtocol))
     }
 
-    /// Returns the broadcast with which a `--do` line begins under these models; nil for none.
-    func firstBroadcast(of scenario: Scenario) -> LiveCommand? {
+    /// Returns the settings that a command must name under these models: those in `typed`, and the
+    /// flags that the models set.
+    func settings(typedAs typed: [String]) -> [String] {
+        let flags = compactMap(\.flag)
+        let others = typed.filter { name in !flags.contains { $0.setting.name == name } }
+        return others + flags.filter(\.isSet).map(\.setting.name)
+    }
+
+    /// Returns the node at which a `--do` line begins under these models; nil for the usual node.
+    func origin(in scenario: Scenario) -> NodeID? {
         for case .firstBroadcastInTheMiddle in map(\.effect) {
-            return scenario.broadcastInTheMiddle
+            if case .broadcast(let node)? = scenario.broadcastInTheMiddle { return node }
         }
-        return scenario.firstBroadcast
+        return nil
     }
 }
 
@@ -152,6 +166,12 @@ extension PlannedRun {
 }
 
 extension Scenario {
+    /// True if the scenario has a script in the form of `Session.spelledOut`.
+    fileprivate var hasSpelledOutScript: Bool {
+        guard let script else { return false }
+        return (try? session(following: script.text).spelledOut())?.script == script
+    }
+
     /// A phrase that names the oldest flawed model that the settings select; nil if there is none.
     package var legacyPhrase: String? {
         let run = PlannedRun(self)

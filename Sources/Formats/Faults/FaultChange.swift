@@ -6,23 +6,26 @@ enum FaultChange: Hashable {
     case begin(Fault)
     case end(FaultEnd)
 
-    /// Returns the commands that make the change at once in a cluster of `nodeCount` nodes.
+    /// Returns the command that makes the change at once. `share` is the percentage that has
+    /// chosen its nodes; nil if they were named.
     ///
     /// Throws a `ValidationError` if nodes would be restarted or resumed at random.
-    func commands(nodeCount: Int) throws -> [LiveCommand] {
-        func nodes(of target: NodeTarget?) throws -> [NodeID] {
+    func command(share: FaultShare?) throws -> ScriptCommand {
+        func nodes(of target: NodeTarget?) throws -> NodeGroup {
             switch target {
-            case nil, .nodes(.everyone): (0..<nodeCount).map(NodeID.init)
-            case .nodes(.nodes(let nodes)): Array(nodes)
+            case nil: .everyone
+            case .nodes(let nodes): nodes
             default: throw ValidationError("name the nodes, such as n3 or n0-n4, or leave them out")
             }
         }
-        return switch self {
-        case .begin(.partition(let kind)): [.partition(kind)]
-        case .begin(let fault): [.strike(fault)]
-        case .end(.heal(let links)): [links.map(LiveCommand.healLinks) ?? .heal]
-        case .end(.restart(let target)): try nodes(of: target).map(LiveCommand.restart)
-        case .end(.resume(let target)): try nodes(of: target).map(LiveCommand.resume)
+        return switch (self, share) {
+        case (.begin(.partition(let kind)), _): .fixed(.partition(kind))
+        case (.begin(let fault), let share?): .strike(fault, share: share)
+        case (.begin(let fault), nil): .fixed(.strike(fault))
+        case (.end(.heal(let links?)), let share?): .heal(links, share: share)
+        case (.end(.heal(let links)), _): .fixed(links.map(LiveCommand.healLinks) ?? .heal)
+        case (.end(.restart(let target)), _): .restart(try nodes(of: target), share: share)
+        case (.end(.resume(let target)), _): .resume(try nodes(of: target), share: share)
         }
     }
 }
@@ -36,16 +39,33 @@ extension FaultCommand {
         }
     }
 
-    /// Returns the share among the nodes that the command strikes; nil if it has none.
+    /// Returns the share among the nodes of the command; nil if it has none.
     func share(_ nodes: NodeResolver) throws -> FaultShare? {
         switch self {
-        case .kill(let target), .pause(let target):
+        case .kill(let target), .pause(let target), .restart(let target?), .resume(let target?):
             try nodes.share(target).map { FaultShare($0, isDestination: false) }
-        case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _):
+        case .cut(let links), .loss(let links, _), .duplicate(let links, _), .clog(let links, _),
+            .heal(let links?):
             try nodes.share(links.sources).map { FaultShare($0, isDestination: false) }
                 ?? nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
-        case .partition, .heal, .restart, .resume: nil
+        case .partition, .heal(nil), .restart(nil), .resume(nil): nil
         }
+    }
+
+    /// Returns the command for a cluster of `nodeCount`, given as `line`.
+    ///
+    /// Throws a `ValidationError` if it does not fit the cluster.
+    func checked(as line: String, _ nodes: NodeResolver, nodeCount: Int) throws -> ScriptCommand {
+        let change = try change(nodes)
+        let share = try share(nodes)
+        guard isEnd || share?.isEmpty != true else {
+            throw ValidationError("\(line) affects no node: give a share above 0%")
+        }
+
+        var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, names: nodes.nodeNames)
+        bounds.allowsEqualEnds = share != nil
+        try bounds.check(change, of: line)
+        return try change.command(share: share)
     }
 
     /// Looks up the command's `nodes`. `FaultBounds` checks that they are in the cluster.

@@ -58,6 +58,8 @@ struct FaultBounds {
     let timeLimit: TimeSpan?
     /// The names of the nodes in errors.
     var names = NodeNames()
+    /// True if both ends of a link may be the same node, as some seeds choose for `4%|n3`.
+    var allowsEqualEnds = false
 
     /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
     /// the limits.
@@ -77,7 +79,9 @@ struct FaultBounds {
         do {
             switch statement.meaning {
             case .fault(let fault):
-                try check(fault.fault)
+                var bounds = self
+                bounds.allowsEqualEnds = fault.share != nil
+                try bounds.check(fault.fault)
                 try check(fault.start, "begins", advice: "let it begin earlier")
                 if let end = fault.end, end != timeLimit {
                     try check(end, "ends", advice: "leave out its end")
@@ -131,7 +135,7 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
-        if case .nodes(let nodes) = links.sources, nodes.count == 1,
+        if case .nodes(let nodes) = links.sources, nodes.count == 1, !allowsEqualEnds,
             links.sources == links.destinations
         {
             throw ValidationError(

@@ -13,8 +13,7 @@ extension Scenario {
     package var settingWarnings: [String] {
         let isolations = faults.filter { $0.share == nil }.map { $0.fault.isolationNote(in: self) }
         let adjustment = broadcastProtocol.traits.wording.adjustment?(broadcastProtocol.rule)
-        let ofScript = script?.liveCommands.isolationNote(in: self)
-        return ([adjustment, ofScript] + isolations).compactMap(\.self)
+        return ([adjustment] + isolations).compactMap(\.self) + (script?.notes(in: self) ?? [])
     }
 
     /// The warnings about the topology's file, its edits, and a graph that is not connected.
@@ -103,5 +102,22 @@ extension Scenario {
             }
         }
         return count
+    }
+}
+
+extension Script {
+    /// Returns the notes on commands that may not do what was meant in a run of `scenario`.
+    func notes(in scenario: Scenario) -> [String] {
+        var named: [LiveCommand] = []
+        var editNote: String?
+        for step in steps {
+            if case .fixed(let command) = step.command { named.append(command) }
+            if case .edit(let edit) = step.command, editNote == nil {
+                editNote =
+                    "the topology is random, so '\(scenario.line(of: edit))' has no effect with "
+                    + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
+            }
+        }
+        return [named.isolationNote(in: scenario), editNote].compactMap(\.self)
     }
 }

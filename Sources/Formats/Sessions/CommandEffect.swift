@@ -18,13 +18,8 @@ package enum CommandEffect: Hashable, Sendable {
         let nodes = nodes ?? NodeResolver(scenario)
         switch try Command(line) {
         case .fault(let command):
-            let change = try command.change(nodes)
-            guard try command.share(nodes)?.isEmpty != true else {
-                throw ValidationError("\(line) affects no node: give a share above 0%")
-            }
-            try FaultBounds(nodeCount: scenario.nodeCount, timeLimit: nil, names: nodes.nodeNames)
-                .check(change, of: line)
-            self = .commands(try change.commands(nodeCount: scenario.nodeCount))
+            let checked = try command.checked(as: line, nodes, nodeCount: scenario.nodeCount)
+            self = .commands(checked.resolved(in: scenario))
         case .message(let effect, .number(let number)):
             self = .commands([.message(MessageCommand(effect, .number(number)))])
         case .message(let effect, .next(let source, let destination)):
@@ -51,6 +46,35 @@ package enum CommandEffect: Hashable, Sendable {
             self = .edit(try scenario.addingNode(linkedTo: neighbors.map(nodes.node)))
         case .removeNode(let node): self = .edit(try scenario.removingNode(nodes.node(node)))
         case .settings(let arguments): self = .settings(arguments)
+        }
+    }
+
+    /// The settings that the command names.
+    var namedSettings: [Setting] {
+        guard case .settings(let arguments) = self else { return [] }
+        return zip(arguments, arguments.dropFirst() + [""]).compactMap { option, value in
+            let isBuiltInProtocol = option == "--protocol" && Setting.isBuiltInProtocol(value)
+            return Setting(option: isBuiltInProtocol ? "--dissemination" : option)
+        }
+    }
+}
+
+extension ScriptCommand {
+    /// Parses `line` if its effect may depend on the seed or on the size of the cluster; nil for
+    /// any other line, whose `CommandEffect` is the same in all runs.
+    ///
+    /// Throws a `ValidationError` if `line` is malformed, or does not fit the cluster.
+    init?(varying line: String, in scenario: Scenario) throws {
+        let nodes = NodeResolver(scenario)
+        switch try Command(line) {
+        case .fault(let command):
+            self = try command.checked(as: line, nodes, nodeCount: scenario.nodeCount)
+        case .link(let references, let isPresent, let isOneWay) where scenario.overlay.isRandom:
+            let ends = try nodes.ends(ofLink: references)
+            guard ends.count == 2, ends[0] != ends[1] else { return nil }
+            self = .edit(
+                try scenario.edit(of: (ends[0], ends[1]), isPresent: isPresent, isOneWay: isOneWay))
+        default: return nil
         }
     }
 }

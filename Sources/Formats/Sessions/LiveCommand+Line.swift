@@ -3,19 +3,22 @@ package import Engine
 
 /// Commands as text in a session, in the grammar of `Command`.
 extension LiveCommand {
-    /// Returns the command as text, such as `heap`, `loss 0.3 *|*` or `broadcast n4`. A change
-    /// names only the settings that differ from `scenario`, the current scenario.
-    package func line(over scenario: Scenario) -> String {
-        let line = numberedLine(over: scenario)
+    /// Returns the command as text, such as `heap`, `loss 0.3 *|*` or `broadcast n4`.
+    ///
+    /// A change names the `typedSettings` if they are enough, and otherwise the settings that
+    /// differ from `scenario`, the current scenario.
+    package func line(over scenario: Scenario, naming typedSettings: [String] = []) -> String {
+        let line = numberedLine(over: scenario, naming: typedSettings)
         if case .change = self { return line }
         return scenario.unambiguous(line)
     }
 
-    private func numberedLine(over scenario: Scenario) -> String {
+    private func numberedLine(over scenario: Scenario, naming typedSettings: [String]) -> String {
         switch self {
         case .broadcast(let node): "broadcast \(node)"
         case .change(let change):
-            change.overlay.map(scenario.line(changingTo:)) ?? Self.line(of: change, over: scenario)
+            change.overlay.map(scenario.line(changingTo:))
+                ?? Self.line(of: change, over: scenario, naming: typedSettings)
         case .partition(let kind): "partition \(kind.rawValue)"
         case .strike(let fault): "\(fault)"
         case .heal: "heal"
@@ -26,22 +29,25 @@ extension LiveCommand {
         }
     }
 
-    private static func line(of change: LiveChange, over scenario: Scenario) -> String {
+    private static func line(
+        of change: LiveChange, over scenario: Scenario, naming typedSettings: [String]
+    ) -> String {
         let text = { (settings: [(setting: Setting, value: SettingValue)]) in
             settings.flatMap { setting, value in
                 value.arguments(of: setting.name).map { String($0.trimmingPrefix("--")) }
             }.joined(separator: " ")
         }
         let differing = change.settings.filter { $0.value != $0.setting.value(scenario) }
-        // Switching anti-entropy on gives its other settings their defaults.
-        if differing.first?.setting.name == "gossip-mode" {
-            let mode = text([differing[0]])
-            if (try? LiveCommand(line: mode, over: scenario)) == .change(change) { return mode }
+        let candidates = [
+            change.settings.filter { typedSettings.contains($0.setting.name) },
+            // Switching anti-entropy on gives its other settings their defaults.
+            differing.prefix(1).filter { $0.setting.name == "gossip-mode" }, differing,
+        ]
+        for line in candidates.map(text) where !line.isEmpty {
+            if (try? LiveCommand(line: line, over: scenario)) == .change(change) { return line }
         }
-        let changed = text(differing)
+
         // Some settings reset others, which must then be named as well.
-        let isEnough = (try? LiveCommand(line: changed, over: scenario)) == .change(change)
-        guard !isEnough else { return changed }
         // Sessions from before the batch clock are compared with this line.
         let clock = Setting.batchClock
         return text(
@@ -81,12 +87,7 @@ extension LiveCommand {
             try checkSize(of: edited, after: line, over: scenario)
             return [.change(.overlay(edited.overlay.unseeded))]
         case .settings(let arguments):
-            let settings = zip(arguments, arguments.dropFirst() + [""]).compactMap {
-                option, value in
-                Setting(
-                    option: option == "--protocol" && Setting.isBuiltInProtocol(value)
-                        ? "--dissemination" : option)
-            }
+            let settings = effect.namedSettings
             if let fixed = settings.first(where: { !$0.isLive }) {
                 throw ValidationError(
                     "'\(fixed.name)' cannot change while the cluster runs: give it as the option "

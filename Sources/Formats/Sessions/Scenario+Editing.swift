@@ -10,15 +10,23 @@ extension Scenario {
     /// The verbs of edits.
     package static let editVerbs = ["link", "unlink", "add-node", "remove-node"]
 
+    /// Returns the edit that adds or removes the link. Throws if the topology cannot have it.
+    func edit(of link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool) throws -> TopologyEdit {
+        guard link.0 != link.1 || !isPresent else {
+            throw ValidationError("a link needs two different nodes")
+        }
+        try checkEditable()
+        return TopologyEdit(
+            adding: isPresent, overlay.editNumber(of: link.0), overlay.editNumber(of: link.1),
+            isOneWay: isOneWay)
+    }
+
     /// Returns the scenario with the link added or removed. Throws if that changes nothing.
     package func setting(
         link: (NodeID, NodeID), isPresent: Bool, isOneWay: Bool = false
     ) throws -> Scenario {
         let (one, other) = link
-        guard one != other || !isPresent else {
-            throw ValidationError("a link needs two different nodes")
-        }
-        try checkEditable()
+        let edit = try edit(of: link, isPresent: isPresent, isOneWay: isOneWay)
         let neighbors = overlay.neighbors(nodeCount: nodeCount)
         let arcs = isOneWay ? [(one, other)] : [(one, other), (other, one)]
         guard arcs.contains(where: { neighbors[$0.0.index].contains($0.1) != isPresent }) else {
@@ -26,9 +34,6 @@ extension Scenario {
                 "\(one) has \(isPresent ? "a" : "no") link to \(other)\(isPresent ? " already" : "")"
             )
         }
-        let edit = TopologyEdit(
-            adding: isPresent, overlay.editNumber(of: one), overlay.editNumber(of: other),
-            isOneWay: isOneWay)
         var changed = self
         changed.overlay = overlay.editing(edit, nodeCount: nodeCount)
         return changed
@@ -75,13 +80,17 @@ extension Scenario {
         for edit in next.edits.suffix(1) + undone.prefix(1) where !edit.changesNodes {
             let nodes = edit.numbers.map(overlay.node(withEditNumber:))
             guard nodes.allSatisfy({ $0.index < nodeCount }) else { continue }
-            let isPresent = if case .link = edit { true } else { false }
             let edited = try? setting(
-                link: (nodes[0], nodes[1]), isPresent: isPresent, isOneWay: edit.isOneWay)
-            guard edited?.overlay == next.seeded(seed) else { continue }
-            let ends = "\(nodes[0])\(edit.isOneWay ? ">" : " ")\(nodes[1])"
-            return unambiguous("\(isPresent ? "link" : "unlink") \(ends)")
+                link: (nodes[0], nodes[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
+            if edited?.overlay == next.seeded(seed) { return line(of: edit) }
         }
         return next.text
+    }
+
+    /// Returns the command for the `edit` of a link.
+    func line(of edit: TopologyEdit) -> String {
+        let ends = edit.numbers.map { "\(overlay.node(withEditNumber: $0))" }
+            .joined(separator: edit.isOneWay ? ">" : " ")
+        return unambiguous("\(edit.addsLink ? "link" : "unlink") \(ends)")
     }
 }

@@ -45,21 +45,8 @@ extension Scenario {
 
     /// The broadcast that starts an endless run, so that there is something to see at once. Nil for
     /// a run with a warm-up, or with a time limit, whose statistics must match `gossip-lab`'s.
-    ///
-    /// Gossip in rounds does not start at a node that a fault names for a crash at time zero.
     package var firstBroadcast: LiveCommand? {
-        guard broadcastInTheMiddle != nil, broadcastProtocol.roundInterval != nil else {
-            return broadcastInTheMiddle
-        }
-        let crashing = faults.reduce(NodeSet()) { nodes, scheduled in
-            guard scheduled.start == .zero, case .kill(.nodes(let group)) = scheduled.fault else {
-                return nodes
-            }
-            return nodes.union(group.nodes(nodeCount: nodeCount))
-        }
-        let origin = (0..<nodeCount).lazy.map { NodeID((nodeCount / 2 + $0) % nodeCount) }
-            .first { !crashing.contains($0) }
-        return origin.map { .broadcast(at: $0) } ?? broadcastInTheMiddle
+        broadcastInTheMiddle == nil ? nil : .broadcast(at: usualOrigin)
     }
 
     /// The broadcast that starts a new run on the dashboard. If values follow the links of a grid,

@@ -1,4 +1,3 @@
-import ArgumentParser
 package import Engine
 
 /// Sessions as arguments of a command line: options of a scenario, and `--do` with the commands and
@@ -40,77 +39,7 @@ extension Session {
 
     /// The commands and the end with their times. Of the first broadcast of an endless run, only an
     /// unusual origin is given. Nil if that broadcast is missing.
-    package var timedLines: [String]? {
-        var commands = zip(entries, lines).map { "\($1)@\($0.moment.instant.inSeconds)" }
-        if let first = scenario.firstBroadcast {
-            // The scenes of a lesson begin in another way.
-            guard let entry = entries.first, case .broadcast(let origin) = entry.liveCommand,
-                entry.moment.instant == .zero
-            else { return nil }
-            commands.removeFirst()
-            if entry.liveCommand != first {
-                commands.insert("\(SessionLine.originPrefix)\(origin)", at: 0)
-            }
-        }
-        return commands + (end.map { ["end@\($0.instant.inSeconds)"] } ?? [])
-    }
-
-    /// Throws a `ValidationError` if the session would run for ever.
-    private func checkEnd() throws {
-        guard end == nil, scenario.length == nil else { return }
-        let last = Int(entries.last?.moment.instant.sinceStart.inSeconds ?? 0)
-        let seconds = last < 20 ? 20 : last + 20
-        let start = planned.lineStart(hasEnd: true, isEndless: false).first
-        throw ValidationError(
-            "the session has no end: add one, such as end@\(seconds) after the commands"
-                + (start.map { " with \($0) before them" } ?? "")
-                + ", or '--time-limit \(seconds)'.")
-    }
-
-    /// Returns the scenario with the session's commands as its script, which files and commands can
-    /// express. Throws a `ValidationError`.
-    package func scripted() throws -> Scenario {
-        try checkEnd()
-        guard isRecorded else { return scenario }
-        guard let lines = timedLines, scenario.script == nil else {
-            throw ValidationError(
-                "only 'gossip-lab run' and the dashboard can repeat this session.")
-        }
-        let start =
-            ["\(SessionLine.enginePrefix)\(EngineVersion.current.number)"]
-            + (scenario.workload.timeLimit == nil ? [SessionLine.endless] : [])
-        var scripted = scenario
-        scripted.script = Script(
-            (start + lines).joined(separator: " "), lines: lines, commands: timedCommands,
-            end: end?.instant)
-        return scripted
-    }
-
-    /// Returns the scenario that repeats a stored session up to its last event. Unlike the result
-    /// of `scripted`, it may have no text. Throws a `ValidationError`.
-    package func replayed() throws -> Scenario {
-        try checkEnd()
-        guard isRecorded else { return scenario }
-        // The dashboard may have added commands to a scenario that had a script.
-        let commands = (scenario.script?.commands ?? []) + timedCommands
-        var replayed = scenario
-        replayed.script =
-            (try? scripted())?.script
-            ?? Script("", commands: commands.sorted { $0.instant < $1.instant }, end: end?.instant)
-        replayed.script?.lastEventCount = end?.eventCount
-        return replayed
-    }
-
-    private var timedCommands: [(instant: Instant, command: LiveCommand)] {
-        entries.map { ($0.moment.instant, $0.liveCommand) }
-    }
-}
-
-extension Scenario {
-    /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
-    func following(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
-        try SessionLine(text).session(in: PlannedRun(self).start, with: models).scripted()
-    }
+    package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
 extension PlannedRun {

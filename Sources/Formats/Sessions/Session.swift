@@ -15,6 +15,11 @@ package struct Session: Equatable {
     package let digest: UInt64?
     /// The engine of the run. Another engine may differ in details.
     package let engine: EngineVersion
+    /// The commands as they were typed in `--do`, where `entries` has the nodes that this run chose
+    /// for them; nil for a session of the dashboard.
+    package var typed: Script?
+    /// True if the run was over at `end`, and nobody stopped it there.
+    private(set) var isFinished = false
     /// The oldest model that a line got because it looks printed; nil if there is none.
     var assumedModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
@@ -40,7 +45,9 @@ package struct Session: Equatable {
 
     /// The `remark`, and notes on commands that may not do what was meant.
     package var notes: [String] {
-        [remark, entries.map(\.liveCommand).isolationNote(in: scenario)].compactMap(\.self)
+        let isolation = entries.map(\.liveCommand).isolationNote(in: scenario)
+        let ofCommands = typed?.notes(in: scenario) ?? [isolation].compactMap(\.self)
+        return [remark].compactMap(\.self) + ofCommands
     }
 
     /// A warning that the run may differ from the one that was saved or meant; otherwise nil.
@@ -77,7 +84,7 @@ package struct Session: Equatable {
 
     private var correctionRemark: String? {
         guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
-        return release.predatesCorrection(of: planned) ? release.correctionRemark : nil
+        return release.correction(of: planned)
     }
 
     private var versionRemark: String? {
@@ -121,7 +128,7 @@ extension Session {
 
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
         return JSONValue.object(object).with("commands", .array(commands))
-            .with("end", end.map(Self.json))
+            .with("end", end.map(Self.json)).with("do", typed.map { .string($0.text) })
     }
 
     /// Returns the session with the moments and the digest that its run had in `report`.
@@ -141,6 +148,7 @@ extension Session {
         // The counts would include the commands of the scenario's own script.
         let known = scenario.script == nil ? given : entries.filter { $0.moment <= end }
         var session = Session(scenario: scenario, entries: known, end: end, digest: report.digest)
+        session.typed = report.isInterrupted ? nil : typed
         session.challenge = challenge
         return session
     }
@@ -213,6 +221,21 @@ extension Session {
         else { throw ValidationError("'digest' must be sixteen hexadecimal digits") }
         self.digest = isChanged ? nil : digest
         self.scenario = try self.scenario.asMeant(by: json, with: entries.map(\.liveCommand))
+        isFinished = json.value(at: "partial") == nil && stored.workload.timeLimit != nil
+        typed = typedScript(in: json, until: end.instant)
+    }
+
+    /// Returns the script in `json`; nil if it has none, or if that does not lead to the `entries`.
+    private func typedScript(in json: JSONValue, until end: Instant) -> Script? {
+        guard case .string(let text)? = json.value(at: "do"),
+            let session = try? scenario.session(following: text)
+        else { return nil }
+
+        // The commands after the end of a finished run are stored at its end.
+        let isSame = session.entries.elementsEqual(entries) {
+            $0.liveCommand == $1.liveCommand && min($0.moment.instant, end) == $1.moment.instant
+        }
+        return isSame ? session.typed : nil
     }
 
     /// True if the run has advanced, or the user has given commands.

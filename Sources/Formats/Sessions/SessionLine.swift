@@ -76,8 +76,8 @@ struct SessionLine {
         var session = models.isEmpty ? today : try session(in: scenario, with: models)
         if named == nil {
             session.assumedModel = models.first
-        } else if release.predatesCorrection(of: today.planned) {
-            session.protocolRemark = release.correctionRemark
+        } else {
+            session.protocolRemark = release.correction(of: today.planned)
         }
         return session
     }
@@ -90,14 +90,17 @@ struct SessionLine {
         if isEndless { scenario.workload.timeLimit = nil }
         for model in models { model.apply(to: &scenario) }
         let origin = try originNode(in: scenario)
+        let begin = { (scenario: Scenario) in
+            let named = origin.flatMap { $0.index < scenario.nodeCount ? $0 : nil }
+            return ScriptWriter(scenario, origin: named ?? models.origin(in: scenario))
+        }
 
-        var entries = Self.opening(of: scenario, at: origin, with: models)
+        var writer = begin(scenario)
         var end: WatchedRun.Moment?
-        var live = scenario
         var last = Instant.zero
         for timed in series {
             let line = timed.command
-            let instant = try Self.instant(of: timed, in: live)
+            let instant = try Self.instant(of: timed, in: writer.current)
             guard end == nil else {
                 throw ValidationError("'\(line)' comes after the end: nothing can follow that")
             }
@@ -107,31 +110,18 @@ struct SessionLine {
                         + "of their times")
             }
             last = instant
-            let moment = WatchedRun.Moment(instant: instant, eventCount: .max)
-            if line == "end" {
-                end = moment
-                continue
-            }
 
-            // Before anything has happened, the run can still begin with other nodes.
-            let isUntouched = entries.dropFirst(scenario.firstBroadcast == nil ? 0 : 1)
-                .allSatisfy(\.liveCommand.changesTopology)
-            let effect = try CommandEffect(of: line, in: live)
-            if instant == .zero, isUntouched, case .edit(let resized) = effect,
-                resized.nodeCount != live.nodeCount
-            {
-                scenario = resized
-                live = resized
-                entries = Self.opening(of: scenario, at: origin, with: models)
-                continue
-            }
-            for typed in try LiveCommand.commands(with: effect, of: line, over: live) {
-                let command = models.meaning(of: typed, in: live)
-                if case .change(let change) = command { change.apply(to: &live) }
-                entries.append(RunHistory.Entry(moment: moment, command: command))
+            if line == "end" {
+                end = WatchedRun.Moment(instant: instant, eventCount: .max)
+            } else if let resized = try writer.add(line, at: instant, with: models) {
+                writer = begin(resized)
             }
         }
-        return Session(scenario: scenario, entries: entries, end: end, engine: engine ?? .current)
+
+        var session = Session(
+            scenario: writer.start, entries: writer.entries, end: end, engine: engine ?? .current)
+        session.typed = writer.script(endingAt: end?.instant)
+        return session
     }
 
     /// Returns the node that `origin` names; nil if there is no such word.
@@ -153,16 +143,6 @@ struct SessionLine {
         return NodeID(index)
     }
 
-    /// Returns the broadcast that starts an endless run at `origin` or, if that is nil, at the
-    /// usual node.
-    private static func opening(
-        of scenario: Scenario, at origin: NodeID?, with models: [LegacyModel]
-    ) -> [RunHistory.Entry] {
-        guard var command = models.firstBroadcast(of: scenario) else { return [] }
-        if let origin, origin.index < scenario.nodeCount { command = .broadcast(at: origin) }
-        return [RunHistory.Entry(moment: .start, command: command)]
-    }
-
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
     private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
         let line = timed.command
@@ -180,10 +160,41 @@ struct SessionLine {
         {
             var undo = FaultEnd(of: fault)
             // Nodes that were chosen at random cannot be named.
-            if (try? FaultChange.end(undo).commands(nodeCount: 1)) == nil { undo = undo.everywhere }
+            if (try? FaultChange.end(undo).command(share: nil)) == nil { undo = undo.everywhere }
             advice += " and '\(scenario.unambiguous("\(undo)"))@\((Instant.zero + end).inSeconds)s'"
         }
         throw ValidationError("only '--fault' takes 'for' and 'until': \(advice)")
+    }
+}
+
+extension ScriptWriter {
+    /// Adds the command in `line`, with its meaning under `models`. If it adds or removes a node
+    /// before anything has happened, returns the scenario with which the run begins instead.
+    ///
+    /// Throws a `ValidationError` that says what is wrong.
+    fileprivate mutating func add(
+        _ line: String, at instant: Instant, with models: [LegacyModel]
+    ) throws -> Scenario? {
+        if let command = try ScriptCommand(varying: line, in: current) {
+            add(command, at: instant)
+            return nil
+        }
+
+        let effect = try CommandEffect(of: line, in: current)
+        let isUntouched = entries.dropFirst(start.firstBroadcast == nil ? 0 : 1)
+            .allSatisfy(\.liveCommand.changesTopology)
+        if instant == .zero, isUntouched, case .edit(let resized) = effect,
+            resized.nodeCount != current.nodeCount
+        {
+            return resized
+        }
+
+        for command in try LiveCommand.commands(with: effect, of: line, over: current) {
+            add(
+                .fixed(models.meaning(of: command, in: current)), at: instant,
+                typedSettings: models.settings(typedAs: effect.namedSettings.map(\.name)))
+        }
+        return nil
     }
 }
 

@@ -79,8 +79,11 @@ package struct SessionOptions: ParsableArguments {
     /// Returns the session that the options describe, together with those of a scenario; nil if
     /// none of them is given.
     ///
-    /// Throws a `ValidationError` that says what is wrong.
-    package func session(with options: ScenarioOptions) throws -> Session? {
+    /// Throws a `ValidationError` that says what is wrong. That includes the number of a message
+    /// that the run does not have in flight, unless `checksMessages` is false.
+    package func session(
+        with options: ScenarioOptions, checksMessages: Bool = true
+    ) throws -> Session? {
         if let scenario {
             let session = try Session(fileAt: scenario, loading: options.given)
             guard !options.presetWasGiven, commands.isEmpty,
@@ -94,7 +97,7 @@ package struct SessionOptions: ParsableArguments {
         guard !commands.isEmpty else { return nil }
         return try options.given.session(
             doing: commands.joined(separator: " "), in: options.scenario(base: .opening),
-            mayBePrinted: !options.hasBareWords)
+            mayBePrinted: !options.hasBareWords, checksMessages: checksMessages)
     }
 }
 
@@ -104,12 +107,13 @@ extension GivenSettings {
     ///
     /// Throws a `ValidationError`.
     func session(
-        doing commands: String, in scenario: Scenario, mayBePrinted: Bool = false
+        doing commands: String, in scenario: Scenario, mayBePrinted: Bool = false,
+        checksMessages: Bool = true
     ) throws -> Session {
         do {
             let session = try SessionLine(commands).session(
                 in: scenario, given: self, mayBePrinted: mayBePrinted)
-            try session.checkMessageCommands()
+            if checksMessages { try session.checkMessageCommands() }
             return session
         } catch {
             throw ValidationError("'--do': \(error)")

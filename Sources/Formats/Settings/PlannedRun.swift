@@ -4,10 +4,13 @@ package import Engine
 package struct PlannedRun {
     let scenario: Scenario
     private let commands: [LiveCommand]
+    /// The commands of the scenario's script and of the session.
+    let allCommands: [LiveCommand]
 
     package init(_ scenario: Scenario, commands: [LiveCommand] = []) {
         self.scenario = scenario
         self.commands = commands
+        allCommands = scenario.scriptedCommands.map(\.command) + commands
     }
 
     /// The scenario without its script.
@@ -19,9 +22,6 @@ package struct PlannedRun {
 
     /// The run with only the commands of the session.
     var withoutScript: PlannedRun { PlannedRun(start, commands: commands) }
-
-    /// The commands of the scenario's script and of the session.
-    var allCommands: [LiveCommand] { (scenario.script?.liveCommands ?? []) + commands }
 
     /// The scenario with each of the protocols that nodes run at some time.
     var stages: [Scenario] {

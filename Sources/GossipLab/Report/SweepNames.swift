@@ -316,7 +316,9 @@ extension Scenario {
         if let file = inputFiles.first(where: { $0.column == name }) {
             return .text(String(file.hash().prefix(8)))
         }
-        if name == SweepNames.commands { return script.map { .text($0.text) } }
+        if name == SweepNames.commands {
+            return script.map { .text($0.lines.joined(separator: " ")) }
+        }
         return protocolFile?.settings.first { $0.optionName == name }
             .map { Double($0.value).map(SettingValue.number) ?? .text($0.value) }
     }

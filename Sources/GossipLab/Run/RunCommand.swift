@@ -74,7 +74,7 @@ struct RunCommand: ParsableCommand {
                 "'--job' prints the line of one run: give '--format ndjson', and no '--runs'.")
         }
         let isExact = seeds == nil && !asSweep && job == nil
-        request = try RunRequest(repetition, options, isExact: isExact)
+        request = try RunRequest(repetition, options, isExact: isExact, isJob: job != nil)
         if let seeds { _ = try request.scenario.seed.seeds(seeds) }
     }
 

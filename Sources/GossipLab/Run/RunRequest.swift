@@ -17,13 +17,17 @@ struct RunRequest {
     init(_ scenario: Scenario = Scenario()) { self.scenario = scenario }
 
     /// Reads the options. If `isExact` is true, a stored session runs up to its last event, even if
-    /// no text of `--do` can express that.
+    /// no text of `--do` can express that. If `isJob` is true, the run belongs to a sweep, which has
+    /// checked the numbers of messages with its first seed.
     ///
     /// Throws a `ValidationError` about the first mistake.
-    init(_ repetition: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false) throws {
+    init(
+        _ repetition: SessionOptions, _ options: ScenarioOptions, isExact: Bool = false,
+        isJob: Bool = false
+    ) throws {
         var repetition = repetition
         let options = try repetition.movingWords(to: options)
-        let session = try repetition.session(with: options)
+        let session = try repetition.session(with: options, checksMessages: !isJob)
         let isStored = session?.digest != nil
         scenario =
             try (isExact && isStored ? session?.replayed() : session?.scripted())

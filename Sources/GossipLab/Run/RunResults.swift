@@ -54,9 +54,8 @@ extension Scenario {
     /// Returns the scenario in which to follow failure detection. That takes as long as it needs,
     /// unless the script has ended the run early.
     func forDetection(endsEarly: Bool) -> Scenario {
-        guard !endsEarly, let script else { return self }
         var scenario = self
-        scenario.script = Script(script.text, commands: script.commands, end: nil)
+        if !endsEarly { scenario.script?.end = nil }
         return scenario
     }
 }

@@ -33,7 +33,7 @@ extension SweepCommand {
         var work = try SweepWork(self, plan: plan)
         work.sweep.quantities = comparison.operands
         work.sweep.workerCount = workerCount
-        work.announce(output: output)
+        work.announce()
         if !printsSummary, work.plan.models.isEmpty {
             LegacyNotice(on: plan.combinations).announce()
         }

@@ -96,6 +96,22 @@ struct SweepPlan {
         return plan.models == models ? nil : plan
     }
 
+    /// Returns the plan with the earlier models under which `collection` has runs of this very
+    /// sweep, such as the shards of an earlier release; otherwise the plan itself.
+    func continuing(sweepIn collection: RunCollection) -> SweepPlan {
+        let ids = collection.namedSweeps.map(\.outline.id)
+        guard !ids.isEmpty, !ids.contains(SweepOutline.id(of: combinations)) else { return self }
+
+        for sweep in collection.namedSweeps {
+            guard let index = sweep.combinations.min(),
+                let older = continuing(collection.combinations[index], of: .current),
+                SweepOutline.id(of: older.combinations) == sweep.outline.id
+            else { continue }
+            return older
+        }
+        return self
+    }
+
     /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
     /// difference.
     private func adding(_ model: LegacyModel) -> SweepPlan? {

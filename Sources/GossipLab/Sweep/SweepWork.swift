@@ -15,6 +15,8 @@ struct SweepWork {
     private let origins: [Origin]
     /// True if `report` will give the answer, and some runs were stored with other goals or axes.
     private let hasOtherGoals: Bool
+    /// The file that has given the plan its models; nil if those of `--skip` have.
+    private let pathWithModels: String?
 
     /// Opens the files that `command` names, and finds their runs of `plan`.
     init(_ command: SweepCommand, plan: SweepPlan) throws {
@@ -26,8 +28,10 @@ struct SweepWork {
         let output = path.map(FileIdentity.init(path:))
         let others = try RunCollection(
             reading: command.skip.filter { FileIdentity(path: $0) != output })
-        let file = try path.map { try SweepFile(path: $0, plan: plan, for: use) }
-        let plan = file?.plan ?? plan
+        let begun = plan.continuing(sweepIn: others)
+        let file = try path.map { try SweepFile(path: $0, plan: begun, for: use) }
+        let plan = file?.plan ?? begun
+        pathWithModels = begun.models.isEmpty ? path : nil
 
         let indices = plan.indices(in: command.shard)
         let runs = indices.map { plan[$0] }
@@ -52,11 +56,11 @@ struct SweepWork {
         self.file = file
     }
 
-    /// Prints the warnings about the file at `path`, and about the missing runs.
-    func announce(output path: String?) {
-        Scenario.announce([file?.notice, path.flatMap(remarkOnModels)].compactMap(\.self))
-        if !sweep.missing.isEmpty, let release = correctedRelease {
-            Scenario.announce(["\(release.correctionRemark) in the new runs"])
+    /// Prints the warnings about the files, and about the missing runs.
+    func announce() {
+        Scenario.announce([file?.notice, remarkOnModels].compactMap(\.self))
+        if !sweep.missing.isEmpty, let correction {
+            Scenario.announce(["\(correction) in the new runs"])
         }
         if hasOtherGoals {
             Scenario.announce([
@@ -66,23 +70,25 @@ struct SweepWork {
         Scenario.announceCost(of: sweep.missing.lazy.map { sweep.runs[$0] })
     }
 
-    /// The release of a stored run whose protocol has been corrected since; nil if there is none.
-    private var correctedRelease: ReleaseNumber? {
-        zip(origins, sweep.runs).first { origin, run in
-            origin != .current && origin.release.predatesCorrection(of: PlannedRun(run))
-        }?.0.release
+    /// The notice on a stored run that would be different today; nil if there is none.
+    private var correction: String? {
+        for (origin, run) in zip(origins, sweep.runs) where origin != .current {
+            if let notice = origin.release.correction(of: PlannedRun(run)) { return notice }
+        }
+        return nil
     }
 
-    /// Returns a warning if the file at `path` makes the sweep continue with earlier models.
-    private func remarkOnModels(in path: String) -> String? {
+    /// A warning if a file makes the sweep continue with earlier models.
+    private var remarkOnModels: String? {
         guard !plan.models.isEmpty else { return nil }
         let selections = plan.models.map(\.selection).joined(separator: " and ")
         let mixture = plan.deviatingVersion.map {
             "; its runs from \($0) lack that, and only 'report' keeps them apart"
         }
-        return
-            "'\(path)' was begun with an earlier model, so the sweep continues with \(selections)"
-            + "\(mixture ?? ""); for today's, name another file"
+        let subject = pathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
+        let advice = pathWithModels == nil ? "leave them out" : "name another file"
+        return "\(subject) begun with an earlier model, so the sweep continues with \(selections)"
+            + "\(mixture ?? ""); for today's, \(advice)"
     }
 
     /// Prints a shell command for each missing run.

@@ -13,7 +13,7 @@ extension Scenario {
     /// A warning if the run's cost is quadratic; otherwise nil.
     var costRemark: String? {
         var injected: [Fault] = []
-        for command in script?.liveCommands ?? [] {
+        for (_, command) in scriptedCommands {
             if case .strike(let fault) = command { injected.append(fault) }
             if case .partition(let kind) = command { injected.append(.partition(kind)) }
         }

@@ -45,8 +45,8 @@ extension Origin {
         in scenario: Scenario, commands: [LiveCommand] = []
     ) -> (cause: String, advice: String)? {
         if let difference { return difference }
-        if release.predatesCorrection(of: PlannedRun(scenario, commands: commands)) {
-            return (release.correctionRemark, "version \(version) repeats it exactly")
+        if let cause = release.correction(of: PlannedRun(scenario, commands: commands)) {
+            return (cause, "version \(version) repeats it exactly")
         }
 
         guard scenario.protocolFile != nil else { return nil }

@@ -126,8 +126,9 @@ extension Session {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
         let run = history.run
-        let again = Session(
+        var again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
+        again.typed = typed
         var results = RunResults(run.finalReport)
         if let replayed = try? replayed() {
             results.addDetails(

@@ -27,7 +27,7 @@ struct TraceFile: ~Copyable {
     /// in a pass of its own, unless it comes from a pipe.
     var canBeRepeated: Bool {
         guard origin.difference == nil, scenario.protocolFile == nil else { return false }
-        guard origin.release.predatesCorrection(of: PlannedRun(scenario)) else { return true }
+        guard origin.release.correction(of: PlannedRun(scenario)) != nil else { return true }
 
         let path = lines.path
         guard path != "-", !TextFile.mayBlock(path: path) else { return false }

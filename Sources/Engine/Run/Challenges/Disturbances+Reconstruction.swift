@@ -8,11 +8,11 @@ extension Disturbances {
         var idle = scenario
         idle.workload.rate = 0
         idle.broadcastProtocol = BroadcastProtocol(.gossipOnly)
-        idle.script = scenario.script?.compactMap { command in
+        idle.script = scenario.script(transformedBy: { command in
             if case .change = command { .change(.rate(0)) } else { command }
-        }
+        })
         self = Experiment(idle).run().disturbances
 
-        for case .message in scenario.script?.liveCommands ?? [] { hasFaults = true }
+        for case (_, .message) in scenario.scriptedCommands { hasFaults = true }
     }
 }

@@ -1,0 +1,69 @@
+/// A command as it was typed, before a run has chosen its nodes.
+///
+/// For example, `kill 30%` crashes other nodes with each seed, and `restart` stands for as many
+/// `LiveCommand`s as the cluster has nodes. A share replaces the nodes beside it, which belong to
+/// the seed with which the command was parsed.
+package enum ScriptCommand: Hashable, Sendable {
+    /// A command that is the same in every run.
+    case fixed(LiveCommand)
+    /// The broadcast at the scenario's `usualOrigin`, with which an endless run begins.
+    case firstBroadcast
+    /// Adds or removes a link of a random topology, which has that link only with some seeds.
+    case edit(TopologyEdit)
+    case strike(Fault, share: FaultShare)
+    case heal(LinkGroup, share: FaultShare)
+    case restart(NodeGroup, share: FaultShare?)
+    case resume(NodeGroup, share: FaultShare?)
+
+    /// Returns the commands for a cluster that currently runs `scenario`.
+    package func resolved(in scenario: Scenario) -> [LiveCommand] {
+        let nodeCount = scenario.nodeCount
+        func drawn(_ share: FaultShare) -> FaultShare {
+            share.drawn(of: nodeCount, seed: scenario.seed)
+        }
+        func nodes(_ named: NodeGroup, or share: FaultShare?) -> NodeSet {
+            (share.map(drawn)?.nodes ?? named).nodes(nodeCount: nodeCount)
+        }
+
+        return switch self {
+        case .fixed(let command): [command]
+        case .firstBroadcast: [.broadcast(at: scenario.usualOrigin)]
+        case .edit(let edit):
+            [.change(.overlay(scenario.overlay.editing(edit, nodeCount: nodeCount).unseeded))]
+        case .strike(let fault, let share): [.strike(drawn(share).applied(to: fault))]
+        case .heal(let links, let share): [.healLinks(drawn(share).applied(to: links))]
+        case .restart(let named, let share): nodes(named, or: share).map(LiveCommand.restart)
+        case .resume(let named, let share): nodes(named, or: share).map(LiveCommand.resume)
+        }
+    }
+
+    /// True if the command gives a node a new value.
+    var isBroadcast: Bool {
+        switch self {
+        case .firstBroadcast, .fixed(.broadcast): true
+        default: false
+        }
+    }
+}
+
+extension Scenario {
+    /// The node at which an endless run gets its first value: the middle node. Gossip in rounds
+    /// starts at the next node that no fault names for a crash at time zero.
+    package var usualOrigin: NodeID {
+        let crashing = crashesBeforeFirstRound.reduce(NodeSet()) { nodes, scheduled in
+            guard case .kill(.nodes(let group)) = scheduled.fault else { return nodes }
+            return nodes.union(group.nodes(nodeCount: nodeCount))
+        }
+        let middle = nodeCount / 2
+        let candidates = (0..<nodeCount).lazy.map { NodeID((middle + $0) % nodeCount) }
+        return candidates.first { !crashing.contains($0) } ?? NodeID(middle)
+    }
+
+    /// True if the `usualOrigin` depends on the seed, because a percentage of the nodes crashes.
+    package var hasRandomOrigin: Bool { crashesBeforeFirstRound.contains { $0.share != nil } }
+
+    private var crashesBeforeFirstRound: [ScheduledFault] {
+        guard broadcastProtocol.roundInterval != nil else { return [] }
+        return faults.filter { if case .kill = $0.fault { $0.start == .zero } else { false } }
+    }
+}

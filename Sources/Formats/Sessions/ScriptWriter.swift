@@ -1,0 +1,72 @@
+import Engine
+
+/// Builds a script, and gives each of its commands one spelling.
+///
+/// The text identifies a run in reports, so `kill n3 at 2000ms` and `kill n3@2` get the same text.
+/// That text depends neither on the seed nor on the size of the cluster.
+struct ScriptWriter {
+    /// The scenario before the first command.
+    let start: Scenario
+    /// The scenario after the commands so far.
+    private(set) var current: Scenario
+    /// The commands so far, as a run of `start` gets them.
+    private(set) var entries: [RunHistory.Entry] = []
+    private var steps: [Script.Step] = []
+    private var lines: [String] = []
+
+    /// Begins a script for `scenario`. If that is endless, its first value goes to `origin` or, if
+    /// that is nil, to the usual node.
+    init(_ scenario: Scenario, origin: NodeID?) {
+        start = scenario
+        current = scenario
+        guard scenario.firstBroadcast != nil else { return }
+
+        if let origin, origin != scenario.usualOrigin || scenario.hasRandomOrigin {
+            lines.append("\(SessionLine.originPrefix)\(origin)")
+            append(.fixed(.broadcast(at: origin)), at: .start)
+        } else {
+            append(.firstBroadcast, at: .start)
+        }
+    }
+
+    /// Adds `command` after the events of `instant`. If it changes settings, `typedSettings` are
+    /// the names of those that the user gave.
+    mutating func add(_ command: ScriptCommand, at instant: Instant, typedSettings: [String] = []) {
+        let line = line(of: command, typedSettings: typedSettings)
+        lines.append("\(line)@\(instant.inSeconds)")
+        append(command, at: WatchedRun.Moment(instant: instant, eventCount: .max))
+    }
+
+    /// Returns the script, which stops the run at `end` unless that is nil.
+    func script(endingAt end: Instant?) -> Script {
+        let lines = lines + (end.map { ["end@\($0.inSeconds)"] } ?? [])
+        var words = ["\(SessionLine.enginePrefix)\(EngineVersion.current.number)"]
+        if start.workload.timeLimit == nil { words.append(SessionLine.endless) }
+        return Script((words + lines).joined(separator: " "), lines: lines, steps: steps, end: end)
+    }
+
+    private mutating func append(_ command: ScriptCommand, at moment: WatchedRun.Moment) {
+        steps.append(Script.Step(command, at: moment.instant))
+        for resolved in command.resolved(in: current) {
+            if case .change(let change) = resolved { change.apply(to: &current) }
+            entries.append(RunHistory.Entry(moment: moment, command: resolved))
+        }
+    }
+
+    private func line(of command: ScriptCommand, typedSettings: [String]) -> String {
+        switch command {
+        case .fixed(let command): command.line(over: current, naming: typedSettings)
+        case .firstBroadcast: LiveCommand.broadcast(at: current.usualOrigin).line(over: current)
+        case .edit(let edit): current.line(of: edit)
+        case .strike(let fault, let share): current.unambiguous(fault.text(with: share))
+        case .heal(let links, let share): current.unambiguous("heal \(share.place(in: links))")
+        case .restart(let nodes, let share): line("restart", nodes, or: share)
+        case .resume(let nodes, let share): line("resume", nodes, or: share)
+        }
+    }
+
+    private func line(_ verb: String, _ nodes: NodeGroup, or share: FaultShare?) -> String {
+        if let share { return "\(verb) \(share.place(in: nil))" }
+        return nodes == .everyone ? verb : current.unambiguous("\(verb) \(nodes)")
+    }
+}
