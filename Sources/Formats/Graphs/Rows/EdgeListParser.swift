@@ -98,8 +98,7 @@ struct EdgeListParser {
     private func missingNode(in row: TableRow) -> GraphFileError {
         let between = separator.map { String($0) } ?? " "
         return GraphFileError(
-            "a link needs two nodes, as in 'a\(between)b', but the line is "
-                + row.fields.joined(separator: between).excerpt, line: row.line)
+            "a link needs two nodes, as in 'a\(between)b'", line: row.line)
     }
 
     /// Reads lines such as `a -> b -> c`, with an optional weight at the end.
@@ -108,8 +107,11 @@ struct EdgeListParser {
             builder.line = row.line
             var names = [[String]](repeating: [], count: 1)
             var signs: [(forward: Bool, backward: Bool)] = []
+            var hasEnded = false
             for field in row.fields {
+                defer { hasEnded = hasEnded || field.hasSuffix(";") }
                 if let sign = Self.arrows[field] {
+                    guard !hasEnded else { throw Self.severalArrows(in: row) }
                     signs.append(sign)
                     names.append([])
                 } else if field.hasPrefix("[") {
@@ -142,8 +144,7 @@ struct EdgeListParser {
                     name.removeLast()
                 }
                 guard !name.hasSuffix(":"), words.count == 1 || !name.contains(",") else {
-                    throw GraphFileError(
-                        "write one link per line, such as 'a -> b'", line: row.line)
+                    throw Self.severalArrows(in: row)
                 }
                 nodes.append(try builder.node(name))
             }
@@ -153,6 +154,10 @@ struct EdgeListParser {
                 for (name, text) in attributes { builder.setLinkAttribute(name, to: text) }
             }
         }
+    }
+
+    private static func severalArrows(in row: TableRow) -> GraphFileError {
+        GraphFileError("write one link per line, such as 'a -> b'", line: row.line)
     }
 
     /// Returns the weight in the `words` after an arrow's target, and pairs such as `[delay=5]`.
@@ -243,7 +248,7 @@ struct EdgeListParser {
         }
         if rows.count <= 2 && rows.allSatisfy(isWide) {
             throw GraphFileError(
-                "the line seems to have several links: write one per line, or give "
+                "the line seems to have several links: write one per line, as in 'a b', or give "
                     + "'--topology-format edge-list' to read only its first two fields",
                 line: first.line)
         }
@@ -308,9 +313,9 @@ struct EdgeListParser {
             return
         }
         throw GraphFileError(
-            "expected two nodes and perhaps a weight, found "
-                + "\(row.fields.joined(separator: " ").excerpt): write one link per line, and put "
-                + "names with spaces in quotes, or give '--topology-format neighbor-list'",
+            "expected two nodes and perhaps a weight: write one link per line, as in "
+                + "'a b', and put names with spaces in quotes, or give "
+                + "'--topology-format neighbor-list'",
             line: row.line)
     }
 

@@ -18,8 +18,14 @@ struct RowFileParser {
         _ bytes: [UInt8], as format: GraphFormat?
     ) throws(GraphFileError) -> (builder: GraphBuilder, format: GraphFormat) {
         var parser = RowFileParser(bytes: bytes.withPlainTypography, given: format)
-        let format = try parser.read()
-        return (parser.builder, format)
+        let text = PastedText(parser.bytes)
+        do {
+            let found = try parser.read()
+            if format == nil { try text.check(names: parser.builder.names) }
+            return (parser.builder, found)
+        } catch {
+            throw text.showingLine(of: error)
+        }
     }
 
     /// Returns true if `bytes`, which begin like JSON, are lists in the notation of a programming
@@ -207,6 +213,9 @@ struct RowFileParser {
             guard let lists, mayBeLists, lists.firstNumber == nil else { throw error }
             warn(readAs: .neighborList, not: .edgeList)
             return try add(lists, direction: direction)
+        }
+        if given == nil, builder.names.count <= 2, EdgeListColumns(of: rows).header == nil {
+            try PastedText.check(singleLinkIn: rows)
         }
         if mayBeLists {
             warn(readAs: .edgeList, not: .neighborList)

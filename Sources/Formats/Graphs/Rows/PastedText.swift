@@ -1,0 +1,126 @@
+import Text
+
+/// The checks that tell a file of rows from other text, such as a log or the output of a program.
+///
+/// Almost any line can be split into two fields, and would then be a link: `EdgeView([(0, 1), …`
+/// between the nodes `EdgeView([(0` and `1)`. These checks refuse the traces of such a split. They
+/// do not apply if the user names the format.
+struct PastedText {
+    private static let openingBrackets = Array("([{".utf8)
+    private static let closingBrackets = Array(")]}".utf8)
+    /// The number of names and rows that are examined where that is slow.
+    private static let sampleSize = 100
+
+    private let bytes: [UInt8]
+
+    init(_ bytes: [UInt8]) { self.bytes = bytes }
+
+    private var lines: [String] {
+        bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+            .map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// Returns `error` with the text of its line.
+    func showingLine(of error: GraphFileError) -> GraphFileError {
+        guard error.line > 0, let line = lines.dropFirst(error.line - 1).first else { return error }
+        let excerpt = line.withSingleSpaces.excerpt
+        return GraphFileError("\(error.problem); the line is \(excerpt)", line: error.line)
+    }
+
+    private static func refusal(_ cause: String, line: Int) -> GraphFileError {
+        GraphFileError(
+            "\(cause): keep only the graph, with one link per line, as in 'a b', or as a list, as "
+                + "in '[(0, 1), (1, 2)]'", line: line)
+    }
+
+    // MARK: Names
+
+    /// Throws if the name of a node ends inside brackets, or has the time of a log's entry.
+    func check(names: [String]) throws(GraphFileError) {
+        if let name = names.first(where: { Self.depth(after: $0) > 0 }),
+            let line = unquotedLine(with: name), Self.closesBracket(of: name, in: line.text)
+        {
+            throw Self.refusal(
+                "\(name.excerpt) ends inside brackets, so it is no node", line: line.number)
+        }
+
+        // In a timetable, all nodes may be times.
+        let sample = names.prefix(Self.sampleSize)
+        let time = /(?:^|[^\d:])\d\d:\d\d:\d\d(?![\d:])/
+        let timed = sample.filter { $0.contains(":") && $0.contains(time) }
+        if timed.count < sample.count, let name = timed.first, let line = unquotedLine(with: name) {
+            throw Self.refusal(
+                "\(name.excerpt) has a time, as in a log, so it is no node", line: line.number)
+        }
+    }
+
+    /// Returns the first line with `name`; nil if the name is in quotes there, and thus intended.
+    private func unquotedLine(with name: String) -> (text: String, number: Int)? {
+        let name = name.withSingleSpaces
+        let lines = lines.lazy.map(\.withSingleSpaces)
+        guard let index = lines.firstIndex(where: { $0.contains(name) }) else { return nil }
+        let isQuoted = ["\"", "'"].contains { lines[index].contains($0 + name + $0) }
+        return isQuoted ? nil : (lines[index], index + 1)
+    }
+
+    /// Returns the number of brackets that `text` leaves open.
+    private static func depth(after text: String) -> Int {
+        text.utf8.count(where: openingBrackets.contains)
+            - text.utf8.count(where: closingBrackets.contains)
+    }
+
+    /// Returns true if the rest of `line` closes a bracket that `name` has opened. Otherwise, the
+    /// name may merely be cut short, as in `Frankfurt (Od`.
+    private static func closesBracket(of name: String, in line: String) -> Bool {
+        guard let range = line.firstRange(of: name.withSingleSpaces) else { return false }
+        var depth = 0
+        for byte in line[range.upperBound...].utf8 {
+            if openingBrackets.contains(byte) { depth += 1 }
+            if closingBrackets.contains(byte) { depth -= 1 }
+            if depth < 0 { return true }
+        }
+        return false
+    }
+
+    // MARK: A single link
+
+    /// Throws unless each of `rows`, which have given only two nodes, is plainly one link.
+    ///
+    /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
+    /// the line must be understood.
+    static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError) {
+        for row in rows.prefix(sampleSize) {
+            let fields = row.filled.map { row[$0] }
+            let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
+            guard fields.count > 1, !hasArrow else { continue }
+
+            let hasOnlyAttributes = areAttributes(Array(fields.dropFirst(2)), row.dictionary)
+            if areLinks(fields[0], fields[1]) || !hasOnlyAttributes {
+                throw refusal("there is more than one link here, or other text", line: row.line)
+            }
+        }
+    }
+
+    /// Returns true if the two names are links themselves: `a->b c->d`, or the path `a-b b-c`.
+    private static func areLinks(_ first: String, _ second: String) -> Bool {
+        if first.contains("->"), second.contains("->") { return true }
+        let ends = [first, second].map { $0.split { !$0.isLetter && !$0.isNumber } }
+        return ends.allSatisfy { $0.count == 2 && $0[0] != $0[1] } && ends[0][1] == ends[1][0]
+    }
+
+    /// Returns true for numbers with their units, at most one plain word, and a dictionary that is
+    /// no graph itself.
+    private static func areAttributes(_ fields: [String], _ dictionary: String) -> Bool {
+        let columns = fields.prefix { !$0.hasPrefix("{") }
+        let members = fields.dropFirst(columns.count).joined() + dictionary
+        let words = columns.filter { field in
+            let isNumber = field.wholeMatch(of: /[+-]?[\d.,]+(e[+-]?\d+)? ?[\p{L}%\/]*/) != nil
+            return !isNumber && !LinkLatencyReader.isUnit(field)
+        }
+        let arePlain = words.joined().allSatisfy {
+            $0.isLetter || $0.isNumber || "_=.".contains($0)
+        }
+        return words.count <= 1 && arePlain
+            && members.utf8.count(where: openingBrackets.contains) <= 2
+    }
+}

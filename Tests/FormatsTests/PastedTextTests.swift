@@ -1,0 +1,50 @@
+import Engine
+import Formats
+import Testing
+
+/// Text that could be split into links, but is no list of links.
+@Suite struct PastedTextTests {
+    @Test(
+        "a line that is no link is refused, with its text and an accepted form",
+        arguments: [
+            "EdgeView([(0, 1), (1, 2), (2, 3), (3, 0)])", "G.add_edge(0, 1)\nG.add_edge(1, 2)",
+            "List((0,1), (1,2), (2,0))", "dict_items([(0, [1, 2]), (1, [0]), (2, [0])])",
+            "2026/12/31 14:00:00 map[n0:[n1 n2] n1:[n0] n2:[n0]]",
+            "2026/12/31 14:00:00 0 1\n2026/12/31 14:00:01 1 2\n2026/12/31 14:00:02 2 0",
+            "2026/12/31 14:00:00 n0 -> n1\n2026/12/31 14:00:00 n1 -> n2",
+            #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
+            "(0, 1), (1, 2), (2, 0)", "a-b, b-c", "a->b c->d", "a b; b c; c a", "a,b;b,c;c,a",
+            "a -> b; b -> c; c -> a", "Graph with 4 nodes and 4 edges", "0 1 1 2 2 0",
+        ])
+    func refusal(text: String) throws {
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error.line == 1)
+        #expect(error.problem.contains("the line is '\(text.prefix(8))"))
+        #expect(error.problem.contains("'a b'") || error.problem.contains("'a -> b'"))
+    }
+
+    @Test("such a line is also found among links")
+    func amongLinks() {
+        let text = "0,1\n1,2\nEdgeView([(2, 3), (3, 4)])"
+        let error = #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error?.line == 3)
+    }
+
+    @Test(
+        "a single link is a graph, with unusual names and with attributes",
+        arguments: [
+            "a b", "a b 5 ms", "a,b,1.5,7", "a,b,fast", "a b {'pos': [1, 2]}", "a -> b [delay=5]",
+            "New York,Los Angeles,40ms", "us-east,us-west", "(0, 0) (0, 1) {}", "[::1]:80 [::2]:80",
+            "00:11:22:33:44:55 gateway", "Frankfurt (Oder),Berlin", "Frankfurt (Od,Halle (Saale)",
+            #""a (" "b )""#, "08:00:00,08:15:00", "source,target,kind,note\na,b,fast,built in 1990",
+        ])
+    func singleLink(text: String) throws {
+        #expect(try TopologyGraph(parsing: text).nodeCount == 2)
+    }
+
+    @Test("a named format overrules the checks")
+    func namedFormat() throws {
+        let graph = try TopologyGraph.read("f(a, b), c d", called: nil, format: .edgeList).graph
+        #expect(graph.names == ["f(a", "b)"])
+    }
+}
