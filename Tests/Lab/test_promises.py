@@ -56,8 +56,8 @@ def assert_keeps_cells(stored, text):
     for old, new in zip(*rows, strict=True):
         changed = ["version", "engine"]
         if stored.parent == V7 and old.get("puzzle") == "challenge-3e":
-            # Its rule has changed, so the remark must give the stored score.
-            assert new["remark"].endswith(f"met the earlier rule, with {int(old['score']):,}")
+            # It is now graded with ten seeds.
+            changed += ["score", "best"].endswith(f"met the earlier rule, with {int(old['score']):,}")
             changed += ["score", "best", "remark"]
         cells = [list(without(row, *changed).items()) for row in (old, new)]
         assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]

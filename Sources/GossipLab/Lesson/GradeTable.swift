@@ -118,13 +118,12 @@ struct GradeTable {
         }
     }
 
-    /// Tells of a solution's result under an earlier rule, if that was better.
+    /// Adds a remark if a solution that fails today met an earlier rule.
     private static func addRemark(
         on solution: Submission.Solution, under rule: (chapter: Chapter, change: String),
         to row: inout Row
     ) throws {
-        // A solution with a remark is as good as any known.
-        guard row.verdict == .unsolved || row.remark.isEmpty else { return }
+        guard row.verdict == .unsolved else { return }
         var earlier = row
         try grade(solution, at: rule.chapter, beside: nil, into: &earlier)
         guard earlier.verdict == .solved, earlier.scores?.own != row.scores?.own else { return }
