@@ -17,6 +17,8 @@ struct InvalidLine: Error, Equatable {
         case otherEngine(Origin)
         /// The file ends within the line.
         case cutOff
+        /// The line begins with zero bytes.
+        case zeros
     }
 
     /// The line's number, counted from 1.
@@ -42,6 +44,7 @@ struct InvalidLine: Error, Equatable {
                 + "\(EngineVersion.current.number) may "
                 + "give other results, which would be mixed with them"
         case .cutOff: "it is cut off, without a line break at its end"
+        case .zeros: "it is filled with zeros, as after the crash of a machine"
         }
     }
 
@@ -65,6 +68,8 @@ struct InvalidLine: Error, Equatable {
         case .unusable(let failure) where number == 1 || failure.isSyntactic:
             // If no line is a run, or the first is other JSON, the file is of another kind.
             "name a file of lines that a sweep or 'gossip-lab run --format ndjson' wrote"
+        case .zeros:
+            "if it belongs to a sweep, delete the file and make its runs again"
         case .cutOff:
             "make the run again"
         case .unusable:

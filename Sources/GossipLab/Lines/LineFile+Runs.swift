@@ -8,7 +8,7 @@ struct SkippedLines {
     private(set) var count = 0
     /// The error about the first such line; nil if there is none.
     private(set) var first: InvalidLine?
-    /// The last line of the file if it has only the start of a run. It is not counted.
+    /// The last line of the file if it has only the start of a run, or zeros. It is not counted.
     fileprivate(set) var unfinished: LineReader.Line?
 
     fileprivate mutating func add(_ line: InvalidLine) {
@@ -18,7 +18,8 @@ struct SkippedLines {
 
     /// Counts the `unfinished` line, which has this `number`, like any other.
     mutating func addUnfinished(number: Int) {
-        if unfinished.take() != nil { add(InvalidLine(number: number, flaw: .cutOff)) }
+        guard let line = unfinished.take() else { return }
+        add(InvalidLine(number: number, flaw: line.bytes.first == 0 ? .zeros : .cutOff))
     }
 
     /// Returns the notice that `count` lines were skipped, the `first` of them in the file at
@@ -61,9 +62,11 @@ extension LineFile {
                 hasRuns = hasRuns || !runs.isEmpty
 
                 guard let failure else { continue }
-                let invalid = InvalidLine(number: number, flaw: .unusable(failure))
+                let hasZeros = line.bytes.first == 0 && failure.isSyntactic
+                let invalid = InvalidLine(
+                    number: number, flaw: hasZeros ? .zeros : .unusable(failure))
                 if line.end == .endOfFile, runs.isEmpty, failure.isSyntactic,
-                    RunLine.isStart(line.bytes)
+                    RunLine.isStart(line.withoutTrailingZeros)
                 {
                     skipped.unfinished = line
                 } else if case .notJSON = failure {

@@ -34,7 +34,7 @@ struct TestLog: ~Copyable {
         // A pipe can be read only once, so leave it to the readers of other formats.
         guard path != "-", !TextFile.mayBlock(path: path),
             var lines = try? NumberedLines(path: RunStore.log(in: path)),
-            let first = try lines.next(longest: 1 << 20),
+            let first = try? lines.next(longest: 1 << 20),
             let json = try? JSONValue(parsing: first.bytes[...]), TestRecord.Reader.canRead(json)
         else { return nil }
         return try TestLog(json, followedBy: lines, judgedBy: change)

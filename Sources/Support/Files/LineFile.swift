@@ -23,14 +23,17 @@ package struct LineFile: ~Copyable, Sendable {
     /// Opens the file at `path`; `-` is standard input. Throws if that is impossible or another
     /// program is using it.
     package init(path: String, for use: Use) throws(SystemFailure) {
-        guard path != "-", use != .observing else {
-            reader = try LineReader(path: path)
-            return
-        }
+        reader = try Self.reader(of: path, for: use)
+        // If a machine crashes, the blocks that it had not written yet may be read as zeros.
+        reader.contents.allowsZeros = true
+    }
+
+    private static func reader(of path: String, for use: Use) throws(SystemFailure) -> LineReader {
+        guard path != "-", use != .observing else { return try LineReader(path: path) }
         if let status = Stat(path: path), use == .appending || status.type == .directory {
             try status.checkIsRegular()
         }
-        reader = LineReader(
+        return LineReader(
             use == .reading
                 ? try LockedFile(path: path, .readOnly) : try LockedFile(appendingTo: path),
             isExact: use == .appending)
@@ -44,7 +47,7 @@ package struct LineFile: ~Copyable, Sendable {
     /// Returns the next line that is not blank; nil at the end.
     package mutating func next() throws(SystemFailure) -> LineReader.Line? {
         let line = try reader.next()
-        guard line?.end != .tooLong else {
+        guard line?.end != .tooLong || line?.bytes.last == 0 else {
             throw SystemFailure("it has a line of more than \(LineReader.maxLineLength >> 20) MiB")
         }
         return line

@@ -27,6 +27,11 @@ package struct LineReader: ~Copyable, Sendable {
         /// The line as text.
         package var text: String { String(decoding: bytes, as: UTF8.self) }
 
+        /// The line without the zeros that a crash of the machine may have left at its end.
+        package var withoutTrailingZeros: [UInt8] {
+            bytes.lastIndex { $0 != 0 }.map { Array(bytes[...$0]) } ?? []
+        }
+
         /// True if there are only spaces and tabs.
         var isBlank: Bool {
             bytes.allSatisfy { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
@@ -44,7 +49,7 @@ package struct LineReader: ~Copyable, Sendable {
     /// The end of the last line that was read, which may be blank.
     var lastEnd = Line.End.lineBreak
     var file: LockedFile
-    private var contents: UnicodeFile
+    var contents: UnicodeFile
     private var block: [UInt8] = []
     /// The index in `block` at which the next line begins.
     private var position = 0

@@ -14,6 +14,8 @@ struct UnicodeFile: ~Copyable {
 
     /// True if the bytes must not be transcoded, because the file will be modified.
     private let isExact: Bool
+    /// True if a file that begins with zeros counts as UTF-8, and is not refused.
+    var allowsZeros = false
     /// The encoding; nil before the first block.
     private var encoding: Encoding?
     /// The start of a character, whose end is in the next block.
@@ -77,6 +79,7 @@ struct UnicodeFile: ~Copyable {
                 "it is a workbook or a zip archive: save the sheet as CSV, or unpack it")
         }
         guard rest.count > 1, rest[..<2].contains(0) else { return .utf8 }
+        if allowsZeros, rest.starts(with: [0, 0]) { return .utf8 }
         // The other byte is a letter or a blank.
         guard max(rest[0], rest[1]) >= UInt8(ascii: "\t") else {
             throw SystemFailure("it is not text")
