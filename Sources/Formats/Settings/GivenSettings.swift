@@ -321,7 +321,7 @@ extension Scenario {
 
     /// Returns the value of a setting that refers to a file: with the contents in place of a file
     /// that cannot be read again, such as a pipe. Nil for other settings.
-    func fileArgument(of name: String) -> String? {
+    package func fileArgument(of name: String) -> String? {
         switch name {
         case Setting.topology.name: overlay.argument
         case Setting.linkLatency.name:

@@ -19,8 +19,31 @@ struct SweepOutline: Hashable {
 
     var runCount: Int { combinationCount * seeds.count }
 
-    /// The words of the shell command for the sweep.
-    var command: [String] { ["gossip-lab", "sweep"] + arguments + comparison.arguments }
+    /// Returns the words of the shell command for the sweep, which has these `combinations`.
+    func command(for combinations: [Scenario]) -> [String] {
+        ["gossip-lab", "sweep"] + arguments.withInlineInputs(of: combinations)
+            + comparison.arguments
+    }
+
+    /// Returns true if this sweep has the options of `other`, but with longer lists of values.
+    func extends(_ other: SweepOutline) -> Bool {
+        guard combinationCount > other.combinationCount, commands == other.commands,
+            let axes, let otherAxes = other.axes
+        else { return false }
+        return axes.elementsEqual(otherAxes) {
+            $0.option == $1.option && Set($0.choices).isSuperset(of: $1.choices)
+        }
+    }
+
+    /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
+    private var commands: ArraySlice<String> { arguments.drop { $0 != "--do" } }
+
+    /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
+    private var axes: [SweepAxis]? {
+        try? SweepAxis.axes(of: arguments.dropLast(commands.count))
+            .filter { !["--seed", "--runs"].contains($0.option) }
+            .sorted { $0.option < $1.option }
+    }
 
     /// Returns the `id` of a sweep with these `combinations`, in any order and with any seeds.
     static func id(of combinations: [Scenario]) -> String {

@@ -1,3 +1,4 @@
+import Engine
 import Files
 import Formats
 import Text
@@ -8,6 +9,7 @@ struct MissingRuns {
     private static let maxListedFiles = 4
 
     private let sources: [RunCollection.Source]
+    private let combinations: [Scenario]
     /// The sweeps that lack runs.
     private let partial: [StoredSweep]
     /// The outlines of all sweeps.
@@ -20,6 +22,7 @@ struct MissingRuns {
     /// Creates the notices on `collection`, whose `sweeps` are known.
     init(in collection: RunCollection, of sweeps: [StoredSweep]) {
         sources = collection.sources
+        combinations = collection.combinations
         partial = sweeps.filter { $0.missingCount > 0 }
         outlines = sweeps.map(\.outline)
         let knownCount = sweeps.reduce(0) { $0 + $1.outline.runCount }
@@ -32,9 +35,10 @@ struct MissingRuns {
         guard !partial.isEmpty else { return nil }
         let missingCount = partial.reduce(0) { $0 + $1.missingCount }
         let runCount = partial.reduce(0) { $0 + $1.outline.runCount }
+        let limit = partial.allSatisfy(\.isCountExact) ? "" : "up to "
         return Fact(
             "PARTIAL",
-            "\(missingCount.grouped) of \(runCount.grouped("run")) "
+            "\(limit)\(missingCount.grouped) of \(runCount.grouped("run")) "
                 + "\(missingCount == 1 ? "is" : "are") missing"
                 + (partial.count > 1 ? " from \(partial.count) sweeps" : "")
                 + ", so the results may change")
@@ -97,14 +101,16 @@ struct MissingRuns {
                 + "changed: restore it, or leave out the lines with the id \(outline.id)"
             return Fact("caution", text).lines(columns: columns)
         }
+
+        let start = outline.command(for: sweep.combinations.sorted().map { combinations[$0] })
         if hasOneSweep, shards.isEmpty, paths.count == 1, paths[0].hasSuffix(".ndjson") {
-            let command = outline.command + ["--output", paths[0]]
+            let command = start + ["--output", paths[0]]
             return [Fact("to finish", command.shellCommand).line]
         }
 
         let output = output(for: sweep)
         let command =
-            (outline.command + ["--output", output, "--skip"]).shellCommand + " "
+            (start + ["--output", output, "--skip"]).shellCommand + " "
             + (isPiped ? "-" : pattern ?? paths.shellCommand)
         let next =
             (isPiped ? "pipe the same lines into that command, and " : "")

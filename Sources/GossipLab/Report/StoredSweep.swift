@@ -17,6 +17,8 @@ struct StoredSweep {
     private(set) var combinations: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
+    /// False if further runs in the collection may belong to it, so that fewer may be missing.
+    private(set) var isCountExact = true
 
     init(_ outline: SweepOutline) { self.outline = outline }
 
@@ -57,9 +59,26 @@ struct StoredSweep {
                     && SweepOutline.id(of: indices.map { collection.combinations[$0] })
                         == outline.id
             }
-            combinations = whole ?? combinations
+            combinations = whole ?? withCombinationsOfSmallerSweeps(in: collection)
         }
         storedCount = collection.keys.count(where: includes)
+        isCountExact =
+            combinations.count >= outline.combinationCount
+            || storedCount == collection.keys.count { outline.seeds.contains($0.seed) }
+    }
+
+    /// Returns the known combinations, and those of the sweeps whose files this sweep has continued
+    /// with longer lists. It has written no line for the runs that were there.
+    private func withCombinationsOfSmallerSweeps(in collection: RunCollection) -> Set<Int> {
+        let smaller = collection.namedSweeps.filter {
+            !$0.sources.isDisjoint(with: sources) && outline.extends($0.outline)
+        }
+        let all = combinations.union(smaller.flatMap(\.combinations))
+        // If all were its own, the id would have matched.
+        let isPlausible =
+            all.count < outline.combinationCount
+            && all.map { collection.combinations[$0] }.changedFiles.isEmpty
+        return isPlausible ? all : combinations
     }
 
     /// Returns true if the sweep has taken over the runs of `other`, and not made them all again.

@@ -145,7 +145,7 @@ struct SweepPlan {
             id: SweepOutline.id(of: combinations),
             // A report cannot tell which runs such a file lacks.
             combinationCount: hasEarlierForms ? 0 : combinations.count, seeds: RangeList(seeds),
-            arguments: arguments
+            arguments: arguments.withInlineInputs(of: combinations)
                 + options.flatMap { name, value in value.map { [name, $0] } ?? [] },
             comparison: comparison)
         return { index in
