@@ -5,6 +5,10 @@
 /// different digest. Every stored run identifies its engine, so that a later engine does not
 /// mistake the differences for errors. A correction of a single protocol keeps the number, because
 /// all other runs stay the same.
+///
+/// Engines 1 to 3 are those of versions 0.4.0 to 0.6.0. A file from an engine with other events is
+/// replayed with a notice, and without comparing its digest. Its sweep cannot be resumed, because
+/// the means would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int

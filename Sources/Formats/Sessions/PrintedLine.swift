@@ -4,6 +4,8 @@ import Engine
 ///
 /// The lines that those releases composed have one form of each option and command, and no bare
 /// name. A line that a report merely echoed counts as typed. The order of options is not compared.
+/// For example, `kill n3@2 end@9` may have been printed, but not `kill n3@2s end@9s`, nor a line
+/// without an `end`. The line of a sweep or a race is always typed.
 struct PrintedLine {
     let line: SessionLine
     let given: GivenSettings

@@ -73,6 +73,13 @@ package struct ProtocolFile: Hashable, Sendable {
     /// The settings that the user has given, in the order of the file.
     package var settings: [Setting] = []
     /// True if fields and the arguments of timers are copied after each event, as in version 0.8.0.
+    ///
+    /// That takes time in proportion to the size of the fields, and selects these rules, too:
+    /// - With `--rate 0`, a `--do` line begins with a value, even if the file has no `on_value`.
+    /// - A dict in `numbers=` arrives as the list of its keys.
+    /// - A field or a timer that refers to the node holds a copy of it, which gets a warning.
+    /// - The file's hash leaves out files that it imports through `sys.path`.
+    /// - A handler that is not repeatable gets only a warning.
     package var hasLegacyCopying = false
 
     package init(

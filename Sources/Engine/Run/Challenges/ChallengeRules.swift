@@ -5,7 +5,8 @@
 package struct ChallengeRules: Sendable {
     package typealias Gap = ChallengeVerdict.Gap
 
-    /// The shortest time for which a partition must separate nodes to test them.
+    /// The shortest time for which a partition must separate nodes to test them. A stored test
+    /// without such a partition stays valid, but is not judged in the challenge.
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
