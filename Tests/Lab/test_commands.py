@@ -22,6 +22,10 @@ COMMANDS = [
     "kill n0", "kill n3", "kill 30%", "restart", "pause n2", "resume", "cut n0-n2|*", "cut n1 n4",
     "partition majority", "heal", "heap", "latency 30", "loss 0.2", "broadcast n5", "rate 8",
     "drop next n6>n2"]
+# Commands whose nodes or links depend on the seed.
+RANDOM_COMMANDS = [
+    "kill 30%", "kill 60%", "restart 30%", "pause 40%", "resume 20%", "cut 30%|*", "heal 30%|*",
+    "loss 0.5 *>50%", "clog 300ms 40%|*", "duplicate 0.5 15%|n3", "kill minority"]
 # The name of each notice, and words that only it has.
 NOTICES = {
     "early end": r"before (the final reads|convergence)", "old model": r"as in 0\.\d+\.0",
@@ -44,12 +48,12 @@ def notices(text):
     return {name for name, pattern in NOTICES.items() if re.search(pattern, text)}
 
 
-def random_options(seed):
+def random_options(seed, commands=COMMANDS):
     """Returns the options of a small run with a random `--do` line."""
     chance = random.Random(seed)
     load = chance.choice(LOADS)
     times = sorted(round(chance.uniform(0, 2), 2) for _ in range(chance.randint(1, 4)))
-    line = [f"{chance.choice(COMMANDS)}@{time}s" for time in times]
+    line = [f"{chance.choice(commands)}@{time}s" for time in times]
     if "--time-limit" not in load or chance.random() < 0.7:
         line.append(f"end@{chance.choice([2, 2.5, 3.5, 9])}s")
     return shlex.split(f"{chance.choice(DESIGNS)} {load} --node-count 7 --seed {seed}") + [
@@ -115,6 +119,76 @@ def check_agreement(options):
 def test_all_commands_agree_on_random_lines():
     seen = set().union(*(check_agreement(random_options(seed)) for seed in range(1, 61)))
     assert seen == {"valid", "INVALID", "PARTIAL", *NOTICES}
+
+
+def check_seeds(options, shell):
+    """Checks that each run of a series, a sweep, its jobs and a race is the run of its seed."""
+    place = options.index("--seed") + 1
+    singles = [
+        run("run", *options[:place], seed, *options[place + 1:], "--format", "ndjson").stdout
+        for seed in map(str, range(int(options[place]), int(options[place]) + 4))]
+    expected = [json.loads(line)["digest"] for line in singles]
+
+    many = [*options, "--runs", "4"]
+    sweep = run("sweep", *many).stdout
+    series = run("run", *many, "--format", "json").stdout
+    race = run("race", "--latency 100", "--latency 7", *many, "--format", "json").stdout
+    pathlib.Path("first.json").write_text(singles[0])
+    reopened = run("run", "first.json", "--runs", "4", "--format", "json").stdout
+    assert [json.loads(line)["digest"] for line in sweep.splitlines()] == expected, options
+    assert json.loads(series)["digests"] == expected, options
+    assert json.loads(race)["digests"]["a"] == expected, options
+    assert json.loads(reopened)["digests"] == expected, options
+    assert shell("sh -e", input=run("sweep", *many, "--list-jobs").stdout).stdout == sweep, options
+
+    backwards = "".join(reversed(sweep.splitlines(keepends=True)))
+    assert "all as in the file" in output("replay", "-", input=backwards), options
+    joined = output("report", "-", input=sweep + "".join(singles))
+    repetitions = "4 lines repeat a run and are not counted\n"
+    assert joined == output("report", "-", input=sweep) + repetitions, options
+
+
+def test_each_of_many_runs_is_the_single_run_with_its_seed(shell):
+    for seed in range(1, 61):
+        check_seeds(random_options(seed, COMMANDS + 2 * RANDOM_COMMANDS), shell)
+
+
+@pytest.mark.parametrize("line", [
+    "--preset epidemic --node-count 36 --do 'kill 30%@0'",
+    "--preset epidemic --node-count 16 --do 'kill n3@0.5 restart@19'",
+    "--topology small-world:4:0.8 --do 'unlink n0 n1@0.5s link n0 n1@1s end@3s'",
+    "--protocol rumor --fault 'kill 60% at 0s' --do end@3s",
+    "--protocol rumor --fault 'kill 60% at 0s' --do 'origin=n12 end@3s'"])
+def test_whatever_else_a_seed_decides_is_decided_in_each_run(line, shell):
+    check_seeds(shlex.split(f"{line} --seed 1"), shell)
+
+
+def test_a_job_accepts_a_message_that_only_the_first_seed_has(shell):
+    line = "--time-limit 0.5 --rate 4 --gossip-mode none --do 'drop message 3@0s'"
+    assert any(lab(f"run {line} --seed {seed}").returncode == 2 for seed in range(42, 62))
+    jobs = lab(f"sweep {line} --runs 20 --list-jobs").stdout
+    assert len(shell("sh -e", input=jobs).stdout.splitlines()) == 20
+
+
+def test_commands_stay_as_they_were_typed():
+    typed = "kill 20%@1 loss 0.1@1 restart@1.5 resume@1.5"
+    options = f"--time-limit 2 --do '{typed}'"
+    single = lab(f"run {options}")
+    assert fact("commands", single).replace(",", "") == typed
+    assert fact("repeat", single).endswith(f"'{typed}'")
+
+    sweep = f"sweep --node-count 25,100 --loss 0,0.1 --runs 1 {options}"
+    table = text_of(lab(f"{sweep} --format text"))
+    assert table.count(f"--do {typed}") == 1 and "engine=" not in table
+    assert lab(f"{sweep} --list-jobs").stdout.count(f"'{typed}'") == 4
+
+
+def test_finished_runs_without_their_typed_line_are_one_experiment():
+    line = "run epidemic --node-count 16 --do 'kill n3@0.5' --format ndjson --seed"
+    new = "".join(lab(f"{line} {seed}").stdout for seed in (1, 2, 3))
+    old, count = re.subn(r',"do":"engine[^"]*"', "", new)
+    assert count == 3 and "end@" not in output("report", "-", input=new)
+    assert output("report", "-", input=old) == output("report", "-", input=new)
 
 
 def test_a_kill_is_reported_alike_from_both_options():

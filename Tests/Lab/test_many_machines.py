@@ -16,7 +16,7 @@ from programs import PATIENCE, ROOT
 SHORT = ["--node-count", "9", "--time-limit", "2"]
 SWEEP = ["sweep", "--topology", "grid,heap,tree4", "--runs", "4", *SHORT]
 SCRIPT = ROOT / "docs/examples/sweep.sbatch"
-GUIDE = (ROOT / "docs/guides/experiments.md").read_text(encoding="utf-8")
+GUIDE = (ROOT / "docs/guides/long-sweeps.md").read_text(encoding="utf-8")
 DETECTION = ["--protocol", "swim", "--fault", "kill n3 at 1s", "--loss", "0,10%"]
 
 
@@ -248,6 +248,52 @@ def test_the_guides_line_for_gnu_parallel_makes_the_whole_sweep(shell):
 
 
 # Shards.
+
+
+def zeros(path, start, end):
+    """Fills a part of a file with zeros, as the crash of a machine can."""
+    text = read(path)
+    write(path, [text[:start], "\0" * len(text[start:end]), text[end:]])
+
+
+@pytest.mark.parametrize("start, end, lost", [(0, 10**6, 6), (0, 512, 1), (512, 10**6, 6)])
+def test_a_shard_with_zeros_loses_only_its_own_runs(start, end, lost):
+    for number in (1, 2):
+        output(*SWEEP, "--shard", f"{number}/2", "--output", f"{number}.ndjson")
+    zeros("1.ndjson", start, end)
+    report = output("report", "1.ndjson", "2.ndjson")
+    assert report.startswith(f"PARTIAL      {lost} of 12 runs") and "1 of 2 is incomplete" in report
+
+    assert run(*SWEEP, "--shard", "1/2", "--output", "1.ndjson").returncode == 0
+    assert run("report", "1.ndjson", "2.ndjson").stdout == summary(SWEEP)
+
+
+@pytest.mark.parametrize("more, verdict", [([], "19 of 40"), (["--loss", "0"], "up to 39 of 40")])
+def test_a_sweep_that_died_soon_counts_the_runs_that_it_took_over(more, verdict, shell):
+    words = ["sweep", "--preset", "epidemic", "--output", "a.ndjson", "--node-count"]
+    output(*words, "8,16")
+    output(*words, "8,16,32,64", *more)
+    whole = output("report", "a.ndjson")
+    write("a.ndjson", read("a.ndjson").splitlines(keepends=True)[:21])
+
+    report = output("report", "a.ndjson")
+    assert report.startswith(f"PARTIAL      {verdict} runs")
+    assert shell(advice(report)).returncode == 0
+    assert shell("gossip-lab report *.ndjson").stdout.startswith(whole)
+
+
+@pytest.mark.parametrize("options", [
+    "--topology <(cat square)", "--topology=ring,<(cat square) --node-count 4",
+    "--topology <(cat square) --link-latency 3", "--topology - < square",
+    "--topology <(cat square) --topology-format edge-list",
+    f"--latency-map <(cat {ROOT}/docs/examples/three-data-centres.map)"])
+def test_the_command_to_finish_has_the_inputs_from_pipes(options, shell):
+    write("square", ["a b 10\n", "b c 20\n", "c d 30\n", "d a 40\n"])
+    line = f"gossip-lab sweep {options} --time-limit 1 --runs 2 --shard 1/4 --output p-1.ndjson"
+    assert shell(line).returncode == 0
+    ended = shell(advice(output("report", "p-1.ndjson")))
+    assert ended.returncode == 0, ended.stderr
+    assert "PARTIAL" not in output("report", "p-1.ndjson", "p-missing.ndjson")
 
 
 def task(shell, number):

@@ -113,6 +113,22 @@ def test_a_sweep_of_0_10_0_with_an_end_continues_as_it_began(name):
     assert (ended.returncode, ended.stderr) == (0, "")
 
 
+def test_a_sweep_of_0_11_0_keeps_the_nodes_of_its_first_seed():
+    path = STORED / "0.11.0/sweep-early-end.ndjson"
+    stored = path.read_text().splitlines(keepends=True)
+    command = path.with_suffix(".txt").read_text().removeprefix("gossip-lab").split("--output")[0]
+    for name in ("own.ndjson", "first.ndjson"):
+        pathlib.Path(name).write_text(stored[0])
+
+    for files in ("--output own.ndjson", "--output rest.ndjson --skip first.ndjson"):
+        assert "the commands of its first seed" in lab(f"{command} {files}").stderr
+    for files in ("own.ndjson", "rest.ndjson first.ndjson"):
+        assert lab(f"report {files}").stdout == run("report", path).stdout
+
+    today = digests(lab(command).stdout.splitlines())
+    assert today[:2] == digests(stored[:2]) and today[2:] != digests(stored[2:])
+
+
 RESTARTS = "broadcast n1@0.1s kill n1@1s restart n1@1.5s kill n1@4s restart n1@4.5s"
 DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --recovery 3s"
 

@@ -57,8 +57,7 @@ def assert_keeps_cells(stored, text):
         changed = ["version", "engine"]
         if stored.parent == V7 and old.get("puzzle") == "challenge-3e":
             # It is now graded with ten seeds.
-            changed += ["score", "best"].endswith(f"met the earlier rule, with {int(old['score']):,}")
-            changed += ["score", "best", "remark"]
+            changed += ["score", "best"]
         cells = [list(without(row, *changed).items()) for row in (old, new)]
         assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]
 

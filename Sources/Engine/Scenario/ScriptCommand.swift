@@ -25,15 +25,20 @@ package enum ScriptCommand: Hashable, Sendable {
             (share.map(drawn)?.nodes ?? named).nodes(nodeCount: nodeCount)
         }
 
-        return switch self {
-        case .fixed(let command): [command]
-        case .firstBroadcast: [.broadcast(at: scenario.usualOrigin)]
+        switch self {
+        case .fixed(let command): return [command]
+        case .firstBroadcast: return [.broadcast(at: scenario.usualOrigin)]
         case .edit(let edit):
-            [.change(.overlay(scenario.overlay.editing(edit, nodeCount: nodeCount).unseeded))]
-        case .strike(let fault, let share): [.strike(drawn(share).applied(to: fault))]
-        case .heal(let links, let share): [.healLinks(drawn(share).applied(to: links))]
-        case .restart(let named, let share): nodes(named, or: share).map(LiveCommand.restart)
-        case .resume(let named, let share): nodes(named, or: share).map(LiveCommand.resume)
+            let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
+            return [.change(.overlay(edited.unseeded))]
+        case .strike(let fault, let share):
+            let own = drawn(share).applied(to: fault)
+            return own.links?.isSelfLoop == true ? [] : [.strike(own)]
+        case .heal(let links, let share):
+            let own = drawn(share).applied(to: links)
+            return own.isSelfLoop ? [] : [.healLinks(own)]
+        case .restart(let named, let share): return nodes(named, or: share).map(LiveCommand.restart)
+        case .resume(let named, let share): return nodes(named, or: share).map(LiveCommand.resume)
         }
     }
 
@@ -43,6 +48,14 @@ package enum ScriptCommand: Hashable, Sendable {
         case .firstBroadcast, .fixed(.broadcast): true
         default: false
         }
+    }
+}
+
+extension LinkGroup {
+    /// True if both ends are the same single node, as some seeds choose for `4%|n3`.
+    package var isSelfLoop: Bool {
+        guard case .nodes(let nodes) = sources else { return false }
+        return nodes.count == 1 && sources == destinations
     }
 }
 

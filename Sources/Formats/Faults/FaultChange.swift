@@ -63,7 +63,7 @@ extension FaultCommand {
         }
 
         var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, names: nodes.nodeNames)
-        bounds.allowsEqualEnds = share != nil
+        bounds.allowsSelfLoop = share != nil
         try bounds.check(change, of: line)
         return try change.command(share: share)
     }

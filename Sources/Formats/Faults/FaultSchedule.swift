@@ -58,8 +58,8 @@ struct FaultBounds {
     let timeLimit: TimeSpan?
     /// The names of the nodes in errors.
     var names = NodeNames()
-    /// True if both ends of a link may be the same node, as some seeds choose for `4%|n3`.
-    var allowsEqualEnds = false
+    /// True if both ends of a link may be the same node, because the seed chooses one end.
+    var allowsSelfLoop = false
 
     /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
     /// the limits.
@@ -80,7 +80,7 @@ struct FaultBounds {
             switch statement.meaning {
             case .fault(let fault):
                 var bounds = self
-                bounds.allowsEqualEnds = fault.share != nil
+                bounds.allowsSelfLoop = fault.share != nil
                 try bounds.check(fault.fault)
                 try check(fault.start, "begins", advice: "let it begin earlier")
                 if let end = fault.end, end != timeLimit {
@@ -135,9 +135,7 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
-        if case .nodes(let nodes) = links.sources, nodes.count == 1, !allowsEqualEnds,
-            links.sources == links.destinations
-        {
+        if links.isSelfLoop, !allowsSelfLoop {
             throw ValidationError(
                 "names no link between two nodes: write '\(links.sources)|*' for "
                     + "those between \(links.sources) and the others.")

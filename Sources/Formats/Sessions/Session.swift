@@ -239,7 +239,9 @@ extension Session {
     }
 
     /// True if the run has advanced, or the user has given commands.
-    package var isRecorded: Bool { end ?? .start > .start || !entries.isEmpty }
+    package var isRecorded: Bool {
+        end ?? .start > .start || !entries.isEmpty || typed?.steps.isEmpty == false
+    }
 
     /// Returns the moment in `json`. Another engine or protocol may count events differently, so
     /// its event count is ignored unless it is 0.

@@ -2,7 +2,7 @@ import Engine
 import Formats
 
 /// The arguments of a sweep, in a form that another command can repeat.
-extension [String] {
+extension Array where Element == String {
     /// Returns the arguments with the contents of each input of the `combinations` that cannot be
     /// read again. For example, `--topology ring,/dev/fd/63` becomes `--topology ring,graph:…`.
     func withInlineInputs(of combinations: [Scenario]) -> [String] {
@@ -38,8 +38,11 @@ extension Setting {
         var values: [String: Set<String>] = [:]
         for scenario in combinations {
             guard let argument = scenario.fileArgument(of: name) else { continue }
-            values[scenario.text(of: name), default: []].insert(argument)
+            let typed = scenario.text(of: name)
+            guard argument != typed else { continue }
+            // A comma would separate the values of a list.
+            values[typed, default: []].insert(argument.replacing(",", with: "%2C"))
         }
-        return values.filter { $1.count == 1 && !$1.contains($0) }.compactMapValues(\.first)
+        return values.filter { $1.count == 1 }.compactMapValues(\.first)
     }
 }

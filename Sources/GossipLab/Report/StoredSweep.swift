@@ -17,7 +17,7 @@ struct StoredSweep {
     private(set) var combinations: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
-    /// False if further runs in the collection may belong to it, so that fewer may be missing.
+    /// False if further runs in its files may belong to it, so that fewer may be missing.
     private(set) var isCountExact = true
 
     init(_ outline: SweepOutline) { self.outline = outline }
@@ -50,10 +50,10 @@ struct StoredSweep {
     }
 
     fileprivate mutating func countRuns(in collection: RunCollection) {
+        let ofOwnFiles = Set(sources.flatMap { collection.sources[$0].combinations })
         // The id shows whether the other combinations of its files, or of all files, are its own.
         if combinations.count < outline.combinationCount {
-            let ofOwnFiles = sources.flatMap { collection.sources[$0].combinations }
-            let candidates = [Set(ofOwnFiles), Set(collection.combinations.indices)]
+            let candidates = [ofOwnFiles, Set(collection.combinations.indices)]
             let whole = candidates.first { indices in
                 indices.count == outline.combinationCount
                     && SweepOutline.id(of: indices.map { collection.combinations[$0] })
@@ -64,7 +64,7 @@ struct StoredSweep {
         storedCount = collection.keys.count(where: includes)
         isCountExact =
             combinations.count >= outline.combinationCount
-            || storedCount == collection.keys.count { outline.seeds.contains($0.seed) }
+            || ofOwnFiles.isSubset(of: combinations)
     }
 
     /// Returns the known combinations, and those of the sweeps whose files this sweep has continued

@@ -17,8 +17,8 @@ struct RunRequest {
     init(_ scenario: Scenario = Scenario()) { self.scenario = scenario }
 
     /// Reads the options. If `isExact` is true, a stored session runs up to its last event, even if
-    /// no text of `--do` can express that. If `isJob` is true, the run belongs to a sweep, which has
-    /// checked the numbers of messages with its first seed.
+    /// no text of `--do` can express that. If `isJob` is true, the run belongs to a sweep, which
+    /// has checked the numbers of messages with its first seed.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(

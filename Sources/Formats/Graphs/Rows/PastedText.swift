@@ -89,7 +89,12 @@ struct PastedText {
     /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
     /// the line must be understood.
     static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError) {
-        for row in rows.prefix(sampleSize) {
+        guard !rows.isEmpty else { return }
+        let columns = EdgeListColumns(of: rows)
+        let headingCount = columns.header?.fields.count ?? 0
+
+        for row in rows.dropFirst(columns.start).prefix(sampleSize)
+        where row.fields.count > headingCount {
             let fields = row.filled.map { row[$0] }
             let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
             guard fields.count > 1, !hasArrow else { continue }
@@ -101,11 +106,18 @@ struct PastedText {
         }
     }
 
-    /// Returns true if the two names are links themselves: `a->b c->d`, or the path `a-b b-c`.
+    /// Returns true if the two names are links themselves: `a->b c->d`, the path `a-b b-c`, or a
+    /// nested list.
     private static func areLinks(_ first: String, _ second: String) -> Bool {
+        if [first, second].contains(where: hasNestedBrackets) { return true }
         if first.contains("->"), second.contains("->") { return true }
         let ends = [first, second].map { $0.split { !$0.isLetter && !$0.isNumber } }
         return ends.allSatisfy { $0.count == 2 && $0[0] != $0[1] } && ends[0][1] == ends[1][0]
+    }
+
+    private static func hasNestedBrackets(_ name: String) -> Bool {
+        let start = name.utf8.prefix { !closingBrackets.contains($0) }
+        return start.count(where: openingBrackets.contains) > 1
     }
 
     /// Returns true for numbers with their units, at most one plain word, and a dictionary that is

@@ -12,6 +12,8 @@ struct RowFileParser {
     /// The format that the user has named; nil to recognize it.
     private let given: GraphFormat?
     private var builder = GraphBuilder()
+    /// The rows of an edge list that has given only two nodes; empty for any other file.
+    private var rowsOfSingleLink: [TableRow] = []
 
     /// Returns the graph, and the format in which it was read.
     static func parse(
@@ -21,7 +23,10 @@ struct RowFileParser {
         let text = PastedText(parser.bytes)
         do {
             let found = try parser.read()
-            if format == nil { try text.check(names: parser.builder.names) }
+            if format == nil {
+                try text.check(names: parser.builder.names)
+                try PastedText.check(singleLinkIn: parser.rowsOfSingleLink)
+            }
             return (parser.builder, found)
         } catch {
             throw text.showingLine(of: error)
@@ -214,9 +219,7 @@ struct RowFileParser {
             warn(readAs: .neighborList, not: .edgeList)
             return try add(lists, direction: direction)
         }
-        if given == nil, builder.names.count <= 2, EdgeListColumns(of: rows).header == nil {
-            try PastedText.check(singleLinkIn: rows)
-        }
+        if builder.names.count <= 2 { rowsOfSingleLink = rows }
         if mayBeLists {
             warn(readAs: .edgeList, not: .neighborList)
         } else if let matrix, matrix.nodeCount > 3 || matrix.nodeCount == 3 && !matrix.canBeLinks {
