@@ -16,6 +16,8 @@ import Testing
             #"Received {"n0":["n1"],"n1":["n0","n2"],"n2":["n1"]}"#,
             "(0, 1), (1, 2), (2, 0)", "a-b, b-c", "a->b c->d", "a b; b c; c a", "a,b;b,c;c,a",
             "a -> b; b -> c; c -> a", "Graph with 4 nodes and 4 edges", "0 1 1 2 2 0",
+            "topology: map[n0:[n1] n1:[n0 n2] n2:[n1]]", "0-1, 0-2", "a b; a c; a d",
+            "(0, 1), (0, 2), (0, 3)",
         ])
     func refusal(text: String) throws {
         let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
@@ -34,13 +36,22 @@ import Testing
     @Test(
         "a single link is a graph, with unusual names and with attributes",
         arguments: [
-            "a b", "a b 5 ms", "a,b,1.5,7", "a,b,fast", "a b {'pos': [1, 2]}", "a -> b [delay=5]",
+            "a b", "a b 5 ms", "a,b,1.5,7", "a,b,fast", "London,Paris,Channel Tunnel",
+            "a,b,2020-01-01", "a,b,10,long-haul,up", "map[0:[1] 1:[0]]", "a b {'pos': [1, 2]}",
+            "a -> b [delay=5]",
             "New York,Los Angeles,40ms", "us-east,us-west", "(0, 0) (0, 1) {}", "[::1]:80 [::2]:80",
             "00:11:22:33:44:55 gateway", "Frankfurt (Oder),Berlin", "Frankfurt (Od,Halle (Saale)",
             #""a (" "b )""#, "08:00:00,08:15:00", "source,target,kind,note\na,b,fast,built in 1990",
         ])
     func singleLink(text: String) throws {
         #expect(try TopologyGraph(parsing: text).nodeCount == 2)
+    }
+
+    @Test("the numbers of the rows that pandas prints are not taken for nodes")
+    func index() throws {
+        let rows = "source  target\n0  5  7\n1  7  9\n2  9  5"
+        #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: "   " + rows) }
+        #expect(try TopologyGraph(parsing: rows).nodeCount == 6)
     }
 
     @Test("a named format overrules the checks")

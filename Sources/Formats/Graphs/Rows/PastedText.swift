@@ -30,13 +30,48 @@ struct PastedText {
     private static func refusal(_ cause: String, line: Int) -> GraphFileError {
         GraphFileError(
             "\(cause): keep only the graph, with one link per line, as in 'a b', or as a list, as "
-                + "in '[(0, 1), (1, 2)]'", line: line)
+                + "in '[(0, 1), (1, 2)]'; to read it as it is, give '--topology-format edge-list'",
+            line: line)
+    }
+
+    /// Throws unless the text can be trusted to have the nodes with these `names`. `linkRows` are
+    /// its rows if it was read as an edge list, and otherwise empty.
+    func check(_ names: [String], linkRows: [TableRow]) throws(GraphFileError) {
+        try check(names: names)
+        try checkHasNoIndex(linkRows)
+        guard names.count <= 2 else { return }
+
+        for name in names { try checkWrapsNoList(name) }
+        try Self.check(singleLinkIn: linkRows)
+    }
+
+    /// Throws if the rows begin with their numbers, below a gap in the header, as from pandas.
+    private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) {
+        guard rows.count > 1, let header = rows.first, header.separator == nil else { return }
+        let areNumbered = rows.dropFirst().enumerated().allSatisfy { number, row in
+            row[0] == "\(number)" && row.fields.count == header.fields.count + 1
+        }
+        guard areNumbered else { return }
+
+        let texts = lines.dropFirst(header.line - 1).prefix(2)
+        if texts.map({ $0.hasPrefix(" ") }) == [true, false] {
+            throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
+        }
     }
 
     // MARK: Names
 
+    /// Throws if `name` is the word before a nested list, as in `topology: map[n0:[n1] …]`.
+    private func checkWrapsNoList(_ name: String) throws(GraphFileError) {
+        guard let line = unquotedLine(with: name + "["),
+            let range = line.text.firstRange(of: name + "["),
+            Self.hasNestedBrackets(String(line.text[range.lowerBound...]))
+        else { return }
+        throw Self.refusal("there is text before \(name.excerpt)", line: line.number)
+    }
+
     /// Throws if the name of a node ends inside brackets, or has the time of a log's entry.
-    func check(names: [String]) throws(GraphFileError) {
+    private func check(names: [String]) throws(GraphFileError) {
         if let name = names.first(where: { Self.depth(after: $0) > 0 }),
             let line = unquotedLine(with: name), Self.closesBracket(of: name, in: line.text)
         {
@@ -88,7 +123,7 @@ struct PastedText {
     ///
     /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
     /// the line must be understood.
-    static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError) {
+    private static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError) {
         guard !rows.isEmpty else { return }
         let columns = EdgeListColumns(of: rows)
         let headingCount = columns.header?.fields.count ?? 0
@@ -99,8 +134,7 @@ struct PastedText {
             let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
             guard fields.count > 1, !hasArrow else { continue }
 
-            let hasOnlyAttributes = areAttributes(Array(fields.dropFirst(2)), row.dictionary)
-            if areLinks(fields[0], fields[1]) || !hasOnlyAttributes {
+            if areLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields) {
                 throw refusal("there is more than one link here, or other text", line: row.line)
             }
         }
@@ -111,8 +145,19 @@ struct PastedText {
     private static func areLinks(_ first: String, _ second: String) -> Bool {
         if [first, second].contains(where: hasNestedBrackets) { return true }
         if first.contains("->"), second.contains("->") { return true }
-        let ends = [first, second].map { $0.split { !$0.isLetter && !$0.isNumber } }
-        return ends.allSatisfy { $0.count == 2 && $0[0] != $0[1] } && ends[0][1] == ends[1][0]
+
+        let ends = [first, second].map(words)
+        guard ends.allSatisfy({ $0.count == 2 && $0[0] != $0[1] }) else { return false }
+        // 'a-b' and 'n0-n1' join two names of one kind, whereas 'us-east' is one name.
+        let areAlike = ends.allSatisfy { pair in
+            pair.allSatisfy { $0.count == 1 && $0.first?.isLetter == true }
+                || pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
+        }
+        return ends[0][1] == ends[1][0] || (areAlike && first.contains("-"))
+    }
+
+    private static func words(in text: String) -> [Substring] {
+        text.split { !$0.isLetter && !$0.isNumber }
     }
 
     private static func hasNestedBrackets(_ name: String) -> Bool {
@@ -120,19 +165,22 @@ struct PastedText {
         return start.count(where: openingBrackets.contains) > 1
     }
 
-    /// Returns true for numbers with their units, at most one plain word, and a dictionary that is
-    /// no graph itself.
-    private static func areAttributes(_ fields: [String], _ dictionary: String) -> Bool {
-        let columns = fields.prefix { !$0.hasPrefix("{") }
-        let members = fields.dropFirst(columns.count).joined() + dictionary
-        let words = columns.filter { field in
-            let isNumber = field.wholeMatch(of: /[+-]?[\d.,]+(e[+-]?\d+)? ?[\p{L}%\/]*/) != nil
-            return !isNumber && !LinkLatencyReader.isUnit(field)
+    /// Returns true unless the `fields` of `row` after its two nodes are further links, a graph in
+    /// a dictionary, or a sentence.
+    private static func hasOnlyAttributes(_ row: TableRow, in fields: [String]) -> Bool {
+        let rest = fields.dropFirst(2)
+        let columns = rest.prefix { !$0.hasPrefix("{") }
+        let dictionary = rest.dropFirst(columns.count).joined() + row.dictionary
+        guard dictionary.utf8.count(where: openingBrackets.contains) <= 2 else { return false }
+
+        let texts = columns.filter { Double($0) == nil && !LinkLatencyReader.isUnit($0) }
+        let nodeWords = fields.prefix(2).flatMap(words)
+        let hasFurtherLink = texts.contains { text in
+            let own = words(in: text)
+            let isPair = own.count == 2 && nodeWords.count > 2 && !text.contains(".")
+            return depth(after: text) != 0 || (isPair && own.contains(where: nodeWords.contains))
         }
-        let arePlain = words.joined().allSatisfy {
-            $0.isLetter || $0.isNumber || "_=.".contains($0)
-        }
-        return words.count <= 1 && arePlain
-            && members.utf8.count(where: openingBrackets.contains) <= 2
+        let isSentence = row.separator == nil && texts.count { !$0.looksLikeNumber } > 1
+        return !hasFurtherLink && !isSentence && !texts.contains(where: hasNestedBrackets)
     }
 }

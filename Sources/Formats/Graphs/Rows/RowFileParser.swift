@@ -12,8 +12,8 @@ struct RowFileParser {
     /// The format that the user has named; nil to recognize it.
     private let given: GraphFormat?
     private var builder = GraphBuilder()
-    /// The rows of an edge list that has given only two nodes; empty for any other file.
-    private var rowsOfSingleLink: [TableRow] = []
+    /// The rows of an edge list; empty for any other file.
+    private var linkRows: [TableRow] = []
 
     /// Returns the graph, and the format in which it was read.
     static func parse(
@@ -23,10 +23,7 @@ struct RowFileParser {
         let text = PastedText(parser.bytes)
         do {
             let found = try parser.read()
-            if format == nil {
-                try text.check(names: parser.builder.names)
-                try PastedText.check(singleLinkIn: parser.rowsOfSingleLink)
-            }
+            if format == nil { try text.check(parser.builder.names, linkRows: parser.linkRows) }
             return (parser.builder, found)
         } catch {
             throw text.showingLine(of: error)
@@ -219,7 +216,7 @@ struct RowFileParser {
             warn(readAs: .neighborList, not: .edgeList)
             return try add(lists, direction: direction)
         }
-        if builder.names.count <= 2 { rowsOfSingleLink = rows }
+        linkRows = rows
         if mayBeLists {
             warn(readAs: .edgeList, not: .neighborList)
         } else if let matrix, matrix.nodeCount > 3 || matrix.nodeCount == 3 && !matrix.canBeLinks {
