@@ -143,6 +143,7 @@ def check_seeds(options, shell):
 
     backwards = "".join(reversed(sweep.splitlines(keepends=True)))
     assert "all as in the file" in output("replay", "-", input=backwards), options
+    assert "4, all as in the file" in output("replay", "-", input="".join(singles)), options
     joined = output("report", "-", input=sweep + "".join(singles))
     repetitions = "4 lines repeat a run and are not counted\n"
     assert joined == output("report", "-", input=sweep) + repetitions, options
@@ -181,6 +182,15 @@ def test_commands_stay_as_they_were_typed():
     table = text_of(lab(f"{sweep} --format text"))
     assert table.count(f"--do {typed}") == 1 and "engine=" not in table
     assert lab(f"{sweep} --list-jobs").stdout.count(f"'{typed}'") == 4
+
+
+def test_a_restart_of_each_node_is_the_same_experiment_as_one_restart():
+    sweep = "sweep --node-count 2 --time-limit 3 --runs 2 --do"
+    lines = "".join(
+        lab(f"{sweep} 'kill n1@1 {restart}' --shard {number}/2").stdout
+        for number, restart in enumerate(["restart@2", "restart n0@2 restart n1@2"], 1))
+    whole = lab(f"{sweep} 'kill n1@1 restart@2' --format text").stdout
+    assert output("report", "-", input=lines) == whole
 
 
 def test_finished_runs_without_their_typed_line_are_one_experiment():

@@ -125,6 +125,10 @@ def test_a_sweep_of_0_11_0_keeps_the_nodes_of_its_first_seed():
     for files in ("own.ndjson", "rest.ndjson first.ndjson"):
         assert lab(f"report {files}").stdout == run("report", path).stdout
 
+    # A new shard would have today's commands.
+    lines = lab(f"{command} --shard 1/2 --skip first.ndjson").stdout
+    assert "incomplete: use this command" in run("report", "-", input=lines).stdout
+
     today = digests(lab(command).stdout.splitlines())
     assert today[:2] == digests(stored[:2]) and today[2:] != digests(stored[2:])
 

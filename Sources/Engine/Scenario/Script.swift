@@ -33,6 +33,9 @@ package struct Script: Hashable, Sendable {
         self.end = end
     }
 
+    /// True if the seed chooses the nodes or links of a command.
+    package var dependsOnSeed: Bool { steps.contains(where: \.command.dependsOnSeed) }
+
     /// The time up to which all events run before the `end`; nil if there is no end.
     var lastWholeInstant: Instant? {
         lastEventCount == nil ? end : end.map { $0 - .microseconds(1) }

@@ -42,6 +42,15 @@ package enum ScriptCommand: Hashable, Sendable {
         }
     }
 
+    /// True if the seed chooses the command's nodes or links.
+    var dependsOnSeed: Bool {
+        switch self {
+        case .fixed, .firstBroadcast: false
+        case .edit, .strike, .heal: true
+        case .restart(_, let share), .resume(_, let share): share != nil
+        }
+    }
+
     /// True if the command gives a node a new value.
     var isBroadcast: Bool {
         switch self {

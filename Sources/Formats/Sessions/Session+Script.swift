@@ -99,6 +99,13 @@ extension Session {
 }
 
 extension Scenario {
+    /// The scenario in a form that is equal for scripts with the same effect, such as `restart` and
+    /// a `restart` of each node. A script that depends on the seed stays as it is.
+    package var withComparableScript: Scenario {
+        guard let script, !script.dependsOnSeed, !hasRandomOrigin else { return self }
+        return (try? session(following: script.text).spelledOut()) ?? self
+    }
+
     /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
     func following(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
         try session(following: text, with: models).scripted()

@@ -47,6 +47,8 @@ struct RunLine {
     /// The program that made the run.
     let origin: Origin
     let scenario: Scenario
+    /// The session in a line of `run --do`; nil for any other line.
+    let session: Session?
     private(set) var outcome: RunOutcome
     /// True if the line has the results of the groups of a latency map.
     let hasGroups: Bool
@@ -108,10 +110,10 @@ struct RunLine {
             throw .partial
         }
         do {
+            session = try isSession ? Session(json) : nil
             scenario =
-                try isSession
-                ? Session(json).scripted()
-                : scenarios.scenario(json.value(at: "scenario") ?? .null).asMeant(by: json)
+                try session?.scripted()
+                ?? scenarios.scenario(json.value(at: "scenario") ?? .null).asMeant(by: json)
         } catch {
             throw .scenario("\(error)")
         }

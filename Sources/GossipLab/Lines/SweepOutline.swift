@@ -36,7 +36,7 @@ struct SweepOutline: Hashable {
     }
 
     /// The option `--do` with its text, which ends the `arguments`; empty if there is none.
-    private var commands: ArraySlice<String> { arguments.drop { $0 != "--do" } }
+    var commands: ArraySlice<String> { arguments.drop { $0 != "--do" } }
 
     /// The options that make the combinations, sorted by name; nil if they cannot be parsed.
     private var axes: [SweepAxis]? {

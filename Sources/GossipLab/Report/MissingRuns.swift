@@ -115,17 +115,24 @@ struct MissingRuns {
         let next =
             (isPiped ? "pipe the same lines into that command, and " : "")
             + "then report on \(output) as well"
-        let facts = shards.first.map { [Fact("shards", text(of: shards, among: $0.count))] } ?? []
+        let facts = shards.isEmpty ? [] : [Fact("shards", text(of: shards, in: sweep))]
         return facts.flatMap { $0.lines(columns: columns) } + [Fact("to finish", command).line]
             + Fact("", next).lines(columns: columns)
     }
 
     /// Returns the numbers of `shards` as Slurm's `--array` takes them, and what to do.
-    private func text(of shards: [Shard], among count: Int) -> String {
+    private func text(of shards: [Shard], in sweep: StoredSweep) -> String {
         let numbers = "\(RangeList(shards.map { UInt64($0.number) }))".replacing("..", with: "-")
         let (verb, pronoun) = shards.count == 1 ? ("is", "it") : ("are", "them")
-        return
-            "\(numbers) of \(count) \(verb) incomplete: run \(pronoun) again, or use this command"
+        let choice = mayHaveFixedPercentage(sweep) ? "" : "run \(pronoun) again, or "
+        return "\(numbers) of \(shards[0].count) \(verb) incomplete: \(choice)use this command"
+    }
+
+    /// Returns true if `--do` has a percentage, but the stored runs name their nodes, as up to
+    /// version 0.11.0. A shard without stored runs would then begin another sweep.
+    private func mayHaveFixedPercentage(_ sweep: StoredSweep) -> Bool {
+        sweep.outline.commands.contains { $0.contains("%") }
+            && sweep.combinations.contains { combinations[$0].script?.dependsOnSeed == false }
     }
 
     /// The start that all paths share, up to its last `/`, `-` or `_`. A file with this start

@@ -89,9 +89,14 @@ struct RunCollection {
 
     private mutating func index(of combination: Scenario) -> Int {
         if let index = combinationIndices[combination] { return index }
-        combinationIndices[combination] = combinations.count
-        combinations.append(combination)
-        return combinations.count - 1
+
+        // Earlier versions stored the same commands in other words.
+        let comparable = combination.withComparableScript
+        let index = combinationIndices[comparable] ?? combinations.count
+        if index == combinations.count { combinations.append(combination) }
+        combinationIndices[combination] = index
+        combinationIndices[comparable] = index
+        return index
     }
 
     // MARK: Results

@@ -54,7 +54,8 @@ struct ReplayCommand: ParsableCommand {
         if let json, json.isTraceHead {
             return try replay(TraceFile(first, followedBy: lines), code)
         }
-        if let json, json.value(at: "commands") != nil {
+        // A session on one line is a run among others.
+        if let json, json.value(at: "commands") != nil, first.bytes.contains(UInt8(ascii: "\n")) {
             return try replay(Session(json, replaying: first, of: lines, code: code))
         }
         return try replay(RunFile(first, followedBy: lines, code: code))

@@ -142,7 +142,8 @@ struct RunFile: ~Copyable {
             results.addDetails(
                 of: report.scenario, groups: run.hasGroups, membership: run.hasMembership)
             let ofSweep = try? run.job?.line(measuring: report) { true }
-            let whole = ofSweep ?? results.json(in: run.challenge)
+            let whole =
+                ofSweep ?? results.json(in: run.challenge, as: run.session?.recorded(by: report))
             let json = run.origin.form(of: whole, like: run.text)
             let text = entries[index].isPretty ? json.prettyDescription : json.description
             texts.withLock { $0.append(text) }
