@@ -53,9 +53,14 @@ final class ScriptedMachine: Machine {
     /// Lets `node` do something after `delay`, unless it has ended by then.
     func schedule(after delay: TimeSpan, for node: ScriptedNode, _ action: @escaping () -> Void) {
         let step = Step(at: time + delay, node: node, action: action)
-        // Steps at the same time keep their order.
-        let next = steps.lastIndex { $0.at > step.at }
-        steps.insert(step, at: next.map { $0 + 1 } ?? 0)
+        // Thousands of timers may wait, so bisect. Steps at one time keep their order.
+        var range = steps.indices
+        while !range.isEmpty {
+            let middle = range.lowerBound + range.count / 2
+            let isLater = steps[middle].at > step.at
+            range = isLater ? middle + 1..<range.upperBound : range.lowerBound..<middle
+        }
+        steps.insert(step, at: range.lowerBound)
     }
 
     // MARK: Machine
