@@ -16,6 +16,8 @@ package struct LineFile: ~Copyable, Sendable {
     }
 
     private var reader: LineReader
+    /// True for a pipe or a device, which may never end.
+    private let isStream: Bool
 
     /// The number of the last line that was read, 0 before the first. Blank lines count.
     package var number: Int { reader.number }
@@ -24,6 +26,7 @@ package struct LineFile: ~Copyable, Sendable {
     /// program is using it.
     package init(path: String, for use: Use) throws(SystemFailure) {
         reader = try Self.reader(of: path, for: use)
+        isStream = TextFile.mayBlock(path: path)
         // If a machine crashes, the blocks that it had not written yet may be read as zeros.
         reader.contents.allowsZeros = true
     }
@@ -44,12 +47,15 @@ package struct LineFile: ~Copyable, Sendable {
         Stat(path: path) != nil
     }
 
-    /// Returns the next line that is not blank; nil at the end.
+    /// Returns the next line that is not blank; nil at the end. Many zeros come in several parts.
     package mutating func next() throws(SystemFailure) -> LineReader.Line? {
         let line = try reader.next()
-        guard line?.end != .tooLong || line?.bytes.last == 0 else {
+        guard let line, line.end == .tooLong else { return line }
+
+        guard line.bytes.last == 0 else {
             throw SystemFailure("it has a line of more than \(LineReader.maxLineLength >> 20) MiB")
         }
+        guard !isStream else { throw SystemFailure("it is not text") }
         return line
     }
 
