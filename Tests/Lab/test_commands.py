@@ -196,9 +196,9 @@ def test_a_restart_of_each_node_is_the_same_experiment_as_one_restart():
 def test_finished_runs_without_their_typed_line_are_one_experiment():
     line = "run epidemic --node-count 16 --do 'kill n3@0.5' --format ndjson --seed"
     new = "".join(lab(f"{line} {seed}").stdout for seed in (1, 2, 3))
-    old, count = re.subn(r',"do":"engine[^"]*"', "", new)
-    assert count == 3 and "end@" not in output("report", "-", input=new)
-    assert output("report", "-", input=old) == output("report", "-", input=new)
+    assert '"do":"engine' not in new
+    report = output("report", "-", input=new)
+    assert "end@" not in report and "3 for each" in report
 
 
 def test_a_kill_is_reported_alike_from_both_options():

@@ -148,7 +148,9 @@ extension Session {
         // The counts would include the commands of the scenario's own script.
         let known = scenario.script == nil ? given : entries.filter { $0.moment <= end }
         var session = Session(scenario: scenario, entries: known, end: end, digest: report.digest)
-        session.typed = report.isInterrupted ? nil : typed
+        // The typed line is kept only if it says more than the entries.
+        let derived = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
+        if !report.isInterrupted, typed != derived { session.typed = typed }
         session.challenge = challenge
         return session
     }
