@@ -192,7 +192,7 @@ struct Driver {
             model.updateState()
             shown = model.state
         }
-        if model.search != nil { _ = model.state.apply(.front(.toggleSearch)) }
+        if model.search != nil { _ = model.state.apply(.pareto(.toggleSearch)) }
         if model.shrinker != nil { _ = model.state.apply(.run(.shrink)) }
         (model.search, model.shrinker) = (nil, nil)
     }

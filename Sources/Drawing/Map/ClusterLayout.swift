@@ -236,13 +236,14 @@ package struct ClusterLayout: Hashable, Sendable {
         return true
     }
 
-    /// Creates the layout at which the animation `morph` starts.
-    package init(before morph: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
+    /// Creates the layout at which the animation `transition` starts.
+    package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
         let bounds = Rect(columns: columns, rows: rows)
         self = Self.origins.value(
-            for: Origin(overlay: morph.from, nodeCount: nodeCount, bounds: bounds)
+            for: Origin(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
         ) {
-            ClusterLayout(overlay: morph.from, nodeCount: nodeCount, columns: columns, rows: rows)
+            ClusterLayout(
+                overlay: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
         }
     }
 
@@ -254,11 +255,11 @@ package struct ClusterLayout: Hashable, Sendable {
 
     private static let origins = Cache<Origin, ClusterLayout>()
 
-    /// Returns the layout partway through the animation `morph`, with smoothstep easing.
-    func interpolated(_ morph: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
+    /// Returns the layout partway through the animation `transition`, with smoothstep easing.
+    func interpolated(_ transition: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
         let previous = ClusterLayout(
-            before: morph, nodeCount: positions.count, columns: columns, rows: rows)
-        let share = morph.share * morph.share * (3 - 2 * morph.share)
+            before: transition, nodeCount: positions.count, columns: columns, rows: rows)
+        let share = transition.share * transition.share * (3 - 2 * transition.share)
         func between(_ start: Int, _ end: Int) -> Int {
             start + Int((Double(end - start) * share).rounded())
         }

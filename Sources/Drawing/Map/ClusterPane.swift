@@ -38,7 +38,7 @@ package struct ClusterPane {
     /// The minimum simulated time for which something must be drawn to be noticed.
     package var glimpse = TimeSpan.zero
     /// The animation after a change of topology; nil if there is none.
-    package var morph: LayoutTransition?
+    package var transition: LayoutTransition?
     /// The link that the user is drawing; nil for none.
     package var draft: LinkDraft?
     /// The sentence below the picture; nil to leave the whole area to the picture.
@@ -116,8 +116,8 @@ package struct ClusterPane {
     private func layout(columns: Int, rows: Int) -> ClusterLayout {
         let layout = ClusterLayout(snapshot, columns: columns, rows: rows)
         // Groups stay where they are.
-        guard let morph, !layout.isGrouped else { return layout }
-        return layout.interpolated(morph, columns: columns, rows: rows)
+        guard let transition, !layout.isGrouped else { return layout }
+        return layout.interpolated(transition, columns: columns, rows: rows)
     }
 
     /// Returns the lines between the nodes of `layout`. Groups draw their own.
@@ -127,7 +127,7 @@ package struct ClusterPane {
             boxes: nodes + layout.services,
             neighbors: layout.isGrouped || !snapshot.showsLinks ? [] : drawnNeighbors,
             bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
-        input.isMoving = morph.map { $0.share < 1 } ?? false
+        input.isMoving = transition.map { $0.share < 1 } ?? false
         input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
         let overlay = snapshot.drawnOverlay

@@ -5,7 +5,7 @@ import Formats
 /// Broadcasting a value that shows the effect of a command.
 ///
 /// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
-/// `ChangeSurvey` finds its value in the history.
+/// `ChangeDetector` finds its value in the history.
 extension DashboardModel {
     /// Starts a value that shows the `impact` of commands that have just changed the first
     /// cluster. `previous` is that cluster's snapshot before the commands.

@@ -41,9 +41,9 @@ extension DashboardModel {
     func prepareLayouts() {
         guard state.snapshots.contains(where: { $0.overlay.base.outline == .free }) else { return }
         _ = state.pictures
-        guard let morph = state.morph, let area = state.clusterArea else { return }
+        guard let transition = state.transition, let area = state.clusterArea else { return }
         _ = ClusterLayout(
-            before: morph, nodeCount: state.snapshot.neighbors.count, columns: area.columns,
+            before: transition, nodeCount: state.snapshot.neighbors.count, columns: area.columns,
             rows: area.rows)
     }
 }

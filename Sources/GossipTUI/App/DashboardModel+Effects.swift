@@ -35,7 +35,7 @@ extension DashboardModel {
         switch action {
         case .view, .display, .output: break
         case .quit, .close, .point, .help, .menu, .input, .selection, .message, .time, .cluster,
-            .run, .lesson, .puzzle, .front:
+            .run, .lesson, .puzzle, .pareto:
             pacing.readingEnd = nil
         }
         guard var effect = state.apply(action) else { return pacing.plan(for: state) }
@@ -45,7 +45,7 @@ extension DashboardModel {
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
             let replacesRun =
-                action == .front(.run)
+                action == .pareto(.run)
                 ? !previous.isCombination : effect.replacesRun(isPast: previous.isPast)
             if replacesRun, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
             execute(effect, from: previous)

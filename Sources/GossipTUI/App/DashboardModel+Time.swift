@@ -25,11 +25,11 @@ extension DashboardModel {
     private static let adviceDelay = Duration.seconds(2)
     private static let adviceInterval = Duration.seconds(60)
     /// The duration of the animation after a change of topology.
-    private static let morphDuration = Duration.milliseconds(700)
+    private static let transitionDuration = Duration.milliseconds(700)
 
     /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
     func deadline(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
-        let isBusy = morphStart != nil || search != nil || measuredRace != nil
+        let isBusy = transitionStart != nil || search != nil || measuredRace != nil
         let next = isBusy || !state.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
             isBusy || state.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
@@ -43,19 +43,19 @@ extension DashboardModel {
     }
 
     /// Animates nodes to their new positions after a change of topology.
-    mutating func morph(from previous: (overlay: Overlay, nodeCount: Int)) {
+    mutating func animateLayout(from previous: (overlay: Overlay, nodeCount: Int)) {
         let snapshot = state.snapshot
         // An edit moves no node.
         if snapshot.drawnOverlay != previous.overlay
             && snapshot.drawnOverlay.base != previous.overlay.base
             && snapshot.scenario.nodeCount == previous.nodeCount
         {
-            morphStart = clock.now
-            state.morph = LayoutTransition(from: previous.overlay, share: 0)
-        } else if let start = morphStart {
-            let share = (clock.now - start) / Self.morphDuration
-            state.morph?.share = share
-            if share >= 1 { (morphStart, state.morph) = (nil, nil) }
+            transitionStart = clock.now
+            state.transition = LayoutTransition(from: previous.overlay, share: 0)
+        } else if let start = transitionStart {
+            let share = (clock.now - start) / Self.transitionDuration
+            state.transition?.share = share
+            if share >= 1 { (transitionStart, state.transition) = (nil, nil) }
         }
     }
 

@@ -10,7 +10,7 @@ extension DashboardState {
             columns: max(columns, demonstrationDepth), including: selectedValue)
         updateMode(from: clusters)
         if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
-        latestChange = ChangeSurvey(of: clusters.first, for: self).change
+        latestChange = ChangeDetector(of: clusters.first, for: self).change
         show(clusters.failure ?? (view == .statistics ? clusters.trial?.failure : nil))
         // While playback is paused, a change of speed must not change the picture.
         if playback != .paused || snapshot.now != previous || focus == nil {

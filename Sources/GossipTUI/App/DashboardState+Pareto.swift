@@ -6,19 +6,19 @@ import Text
 extension DashboardState {
     /// Opens the trade-off pane and searches for the front, or stops the search.
     mutating func toggleSearch() {
-        if front.isSearching {
-            front.stop()
+        if paretoSearch.isSearching {
+            paretoSearch.stop()
             return setNotice(
-                "the search has stopped; \(keys.label(for: .front(.toggleSearch))) resumes it")
+                "the search has stopped; \(keys.label(for: .pareto(.toggleSearch))) resumes it")
         }
         if let obstacle = ParetoPlan.obstacle(for: snapshot.scenario) { return setNotice(obstacle) }
-        front.search(for: snapshot.scenario)
+        paretoSearch.search(for: snapshot.scenario)
         mainPane = .tradeOff
     }
 
     /// Applies the chosen combination to the cluster, without a restart if possible.
     mutating func runCombination() -> Effect? {
-        guard let choice = front.choice else { return nil }
+        guard let choice = paretoSearch.choice else { return nil }
         // The cluster must be visible.
         if !shows(.cluster) { view = .map }
         let present = snapshot.scenario
@@ -30,7 +30,7 @@ extension DashboardState {
         // Beside the name, the notice has up to 60 columns.
         let name = choice.name.count + 60 <= columns ? choice.name : choice.label
         guard scenario != present else { return refuse("the cluster is \(name) already") }
-        front.made = scenario
+        paretoSearch.made = scenario
         if !isOver, let changes = scenario.liveChanges(from: present) {
             notice = "the cluster is now \(name)\(load)\(back)"
             return .commands(changes.map(LiveCommand.change))
@@ -41,7 +41,7 @@ extension DashboardState {
     }
 
     /// True if the cluster is a combination that the user has chosen, and not the user's own.
-    var isCombination: Bool { front.made == snapshot.scenario }
+    var isCombination: Bool { paretoSearch.made == snapshot.scenario }
 }
 
 extension ParetoSearch.Combination {

@@ -40,7 +40,7 @@ extension LatencyMeasure {
 
 extension DashboardState {
     var latencyMeasure: LatencyMeasure {
-        // A challenge's limits do not apply to a partition, whose answer is about deliveries.
+        // A challenge's limits do not apply to a partition, whose summary is about deliveries.
         let isAboutPartition = latestChange.comparison?.isAboutPartition ?? false
         let asked =
             mode.traits.latencyMeasure ?? preferences.latencyMeasure

@@ -67,9 +67,9 @@ struct DashboardState: Hashable {
     /// The end of a replayed session, where playback pauses once; nil for none.
     var sessionEnd: Instant?
     /// The animation after a change of topology; nil if there is none.
-    var morph: LayoutTransition?
+    var transition: LayoutTransition?
     /// The Pareto search and its results so far.
-    @Indirect var front = ParetoSearch()
+    @Indirect var paretoSearch = ParetoSearch()
     /// The value that the cluster's picture follows; nil for none.
     var focus: ValueID?
     @Indirect var latestChange = LatestChange()
@@ -106,7 +106,7 @@ struct DashboardState: Hashable {
         defersAntiEntropy = false
 
         mode = .playground(PlaygroundMode(realNodes: realNodes))
-        morph = nil
+        transition = nil
         sessionEnd = nil
         playback = .playing
         keepPace()
@@ -125,7 +125,7 @@ struct DashboardState: Hashable {
         let current = self
         self = earlier
         (preferences, display) = (current.preferences, current.display)
-        (commandLine, front) = (current.commandLine, current.front)
+        (commandLine, paretoSearch) = (current.commandLine, current.paretoSearch)
         (popup, awaitsCut) = (nil, false)
         commandLine.begin()
     }

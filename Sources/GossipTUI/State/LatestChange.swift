@@ -2,8 +2,8 @@ import Engine
 
 /// The effect of the user's latest change of the cluster.
 ///
-/// `ChangeSurvey` derives it from the history, so a rewound or replayed run has the same. The
-/// answer, the histogram and the map only show it.
+/// `ChangeDetector` derives it from the history, so a rewound or replayed run has the same. The
+/// summary, the histogram and the map only show it.
 struct LatestChange: Hashable {
     enum Kind: Hashable {
         case topology(TopologyComparison)
@@ -11,7 +11,7 @@ struct LatestChange: Hashable {
         case healing(Healing)
         /// Another batch interval. A cluster that is too large has no trials.
         case batching(Trials?)
-        /// Any other setting. The histograms are its whole answer.
+        /// Any other setting. The histograms are its whole summary.
         case settings
     }
 
@@ -78,8 +78,8 @@ struct LatestChange: Hashable {
     var comparison: Comparison?
     var demonstration: Demonstration?
 
-    /// True if the map has an answer beside it.
-    var hasAnswer: Bool {
+    /// True if the map has a summary beside it.
+    var hasSummary: Bool {
         switch comparison?.kind {
         case .topology?, .partition?, .healing?, .batching?: true
         case .settings?, nil: false

@@ -11,7 +11,7 @@ struct TopologyComparison: Hashable {
         /// Nil unless both topologies are connected.
         fileprivate(set) var flood: FloodProfile.Flood?
         /// The number of nodes that each hop of `flood` reaches for the first time.
-        fileprivate(set) var front: [Int] = []
+        fileprivate(set) var newNodesPerHop: [Int] = []
 
         /// The slowest flood; nil if the topology is not connected.
         var worstFlood: Flood? { profile.floods.max { $0.length < $1.length } }
@@ -44,8 +44,8 @@ struct TopologyComparison: Hashable {
             (variant.overlay, variant.nodeCount) = (overlay, one.nodeCount)
             return FloodProfile.front(from: origin, in: variant)
         }
-        (winner.flood, winner.front) = front(winner.overlay)
-        (loser.flood, loser.front) = front(loser.overlay)
+        (winner.flood, winner.newNodesPerHop) = front(winner.overlay)
+        (loser.flood, loser.newNodesPerHop) = front(loser.overlay)
     }
 
     /// The winner and the loser.

@@ -92,7 +92,7 @@ struct LateDeliveryTests {
             let previous = player.state.snapshot.drawnOverlay
             player.press(key)
             for share in stride(from: 0.0, through: 1, by: 0.1) {
-                player.state.morph = LayoutTransition(from: previous, share: share)
+                player.state.transition = LayoutTransition(from: previous, share: share)
                 #expect(render(player.state).text.contains("2 parts"))
             }
         }

@@ -13,7 +13,7 @@ import Testing
     /// Returns a state with the front on the screen.
     private func choosing() -> DashboardState {
         var state = state()
-        (state.front, state.mainPane) = (.example, .tradeOff)
+        (state.paretoSearch, state.mainPane) = (.example, .tradeOff)
         return state
     }
 
@@ -24,10 +24,10 @@ import Testing
     @Test func `F opens the tab and searches, and stops the search`() {
         var state = state()
         #expect(press("F", in: &state) == nil)
-        #expect(state.mainPane == .tradeOff && state.front.isSearching)
+        #expect(state.mainPane == .tradeOff && state.paretoSearch.isSearching)
         #expect(state.view == .statistics)
         #expect(press("F", in: &state) == nil)
-        #expect(!state.front.isSearching && state.notice?.contains("F resumes it") == true)
+        #expect(!state.paretoSearch.isSearching && state.notice?.contains("F resumes it") == true)
     }
 
     @Test func `On a small screen, the trade-off takes the whole screen`() {
@@ -39,16 +39,16 @@ import Testing
 
     @Test func `Arrows and Enter are for the front only while it is on the screen`() {
         var state = choosing()
-        #expect(state.action(for: .left) == .front(.choose(-1)))
-        #expect(state.action(for: .right) == .front(.choose(1)))
-        #expect(state.action(for: .enter) == .front(.run))
+        #expect(state.action(for: .left) == .pareto(.choose(-1)))
+        #expect(state.action(for: .right) == .pareto(.choose(1)))
+        #expect(state.action(for: .enter) == .pareto(.run))
         #expect(state.action(for: .up) == .selection(.move(.up)))
         #expect(!render(state).text.contains("Enter menu"))
         state.popup = .menu
         #expect(state.action(for: .left) == .menu(.change(-1)))
         state.popup = nil
         for hide in [
-            { $0.view = .log }, { $0.view = .map }, { $0.front = ParetoSearch() },
+            { $0.view = .log }, { $0.view = .map }, { $0.paretoSearch = ParetoSearch() },
             { $0.display.rows = 4 },
         ] as [(inout DashboardState) -> Void] {
             var other = state
@@ -61,7 +61,7 @@ import Testing
     @Test func `Enter turns the running cluster into the chosen combination`() throws {
         var state = choosing()
         state.snapshot.scenario.workload.rate = 2
-        let choice = try #require(state.front.choice)
+        let choice = try #require(state.paretoSearch.choice)
         let effect = press(.enter, in: &state)
         #expect(
             effect
@@ -106,9 +106,9 @@ import Testing
         var state = state()
         state.snapshot.scenario = try #require(NamedScenario.named("memberlist-lan"))
         _ = press("F", in: &state)
-        #expect(state.front.plan.isAbout(state.snapshot.scenario))
-        state.front = try ParetoSearchTests.finished()
-        let choice = try #require(state.front.choice)
+        #expect(state.paretoSearch.plan.isAbout(state.snapshot.scenario))
+        state.paretoSearch = try ParetoSearchTests.finished()
+        let choice = try #require(state.paretoSearch.choice)
         let spreading = choice.scenario.broadcastProtocol
         #expect(press(.enter, in: &state) == .commands([.change(.broadcastProtocol(spreading))]))
         #expect(state.notice == "the cluster is now \(choice.name); u brings yours back")
@@ -121,6 +121,6 @@ import Testing
         var state = state()
         state.snapshot.scenario.nodeCount = 5_000
         #expect(press("F", in: &state) == nil)
-        #expect(!state.front.isSearching && state.notice?.contains("1,000 nodes") == true)
+        #expect(!state.paretoSearch.isSearching && state.notice?.contains("1,000 nodes") == true)
     }
 }

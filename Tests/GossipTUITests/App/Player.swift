@@ -70,7 +70,7 @@ struct Player {
     }
 
     /// Takes a turn as the main loop does, a twentieth of a second after the last, so that the
-    /// clock waits and hurries as it does for a user.
+    /// clock pauses and fast-forwards as it does for a user.
     mutating func takeTurn(pressing keys: Key...) {
         let instant = model.clock.now + .milliseconds(50)
         model.clock = WallClock { instant }

@@ -71,9 +71,9 @@ struct TopologyComparisonTests {
         let present = try #require(
             comparison.sides.first { $0.overlay == player.state.snapshot.scenario.overlay })
         #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
-        #expect(abs(time.inMilliseconds - 100 * Double(present.front.count)) < 30)
-        #expect(comparison.sides.allSatisfy { $0.front.reduce(1, +) == 16 })
-        #expect(comparison.winner.front.count <= comparison.loser.front.count)
+        #expect(abs(time.inMilliseconds - 100 * Double(present.newNodesPerHop.count)) < 30)
+        #expect(comparison.sides.allSatisfy { $0.newNodesPerHop.reduce(1, +) == 16 })
+        #expect(comparison.winner.newNodesPerHop.count <= comparison.loser.newNodesPerHop.count)
         #expect(try player.text(of: .comparison).contains(/orst|It is a tie|is as fast/))
 
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.

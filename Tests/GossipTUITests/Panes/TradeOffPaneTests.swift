@@ -25,7 +25,7 @@ import Testing
         _ snapshot: ClusterSnapshot, _ front: ParetoSearch = .example,
         glyphs: GlyphSet = .braille
     ) -> TradeOffPane {
-        TradeOffPane(snapshot: snapshot, front: front, glyphs: glyphs, keys: .standard)
+        TradeOffPane(snapshot: snapshot, search: front, glyphs: glyphs, keys: .standard)
     }
 
     // MARK: The picture

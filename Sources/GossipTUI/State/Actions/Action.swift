@@ -23,7 +23,7 @@ enum Action: Hashable {
     case run(RunAction)
     case lesson(LessonAction)
     case puzzle(PuzzleAction)
-    case front(FrontAction)
+    case pareto(ParetoAction)
     case output(OutputAction)
 }
 
@@ -217,7 +217,7 @@ enum PuzzleAction: Hashable {
 }
 
 /// A request about the Pareto front.
-enum FrontAction: Hashable {
+enum ParetoAction: Hashable {
     /// Opens the trade-off pane and searches for the front, or stops the search.
     case toggleSearch
     /// Chooses the next combination of the front (1) or the previous one (-1).

@@ -59,9 +59,9 @@ extension Action {
         case .run(.toggleRace), .run(.race), .run(.intro), .run(.play), .run(.wave): [.simulator]
         case .run(.again), .run(.back), .run(.shrink): []
         case .lesson: [.simulator]
-        case .front(.toggleSearch): [.protocolSettings, .panes]
-        case .front(.run): [.protocolSettings]
-        case .front(.choose): []
+        case .pareto(.toggleSearch): [.protocolSettings, .panes]
+        case .pareto(.run): [.protocolSettings]
+        case .pareto(.choose): []
         case .output(.saveTopology): [.topology]
         case .output(.export), .output(.share): []
         }

@@ -89,7 +89,7 @@ extension LessonMode {
             .menu(.open), .input(.type):
             action
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .time,
-            .cluster, .run, .lesson, .puzzle, .front, .output:
+            .cluster, .run, .lesson, .puzzle, .pareto, .output:
             nil
         }
     }

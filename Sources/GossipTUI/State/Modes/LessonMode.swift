@@ -57,7 +57,7 @@ struct LessonMode: ModeBehavior, Hashable {
             return .handled(
                 state.refuse("a lesson cannot be shrunk; L leaves it, and keeps its cluster"))
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
-            .time, .cluster, .run, .puzzle, .front, .output:
+            .time, .cluster, .run, .puzzle, .pareto, .output:
             return .ignored
         }
     }

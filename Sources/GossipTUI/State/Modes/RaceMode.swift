@@ -41,7 +41,7 @@ struct RaceMode: ModeBehavior, Hashable {
             .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
             return .handled(startNextValue(in: &state))
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
-            .time, .cluster, .run, .lesson, .puzzle, .front, .output:
+            .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
             return .ignored
         }
     }

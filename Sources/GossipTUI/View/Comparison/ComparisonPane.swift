@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The answer to the latest change. A high pane also has large digits and the plot of origins.
+/// The summary of the latest change. A high pane also has large digits and the plot of origins.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -14,7 +14,7 @@ import Text
 /// │ with each hop.                 │
 /// ```
 struct ComparisonPane: Pane {
-    private let answer: Answer
+    private let content: ChangeSummary
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
@@ -22,7 +22,7 @@ struct ComparisonPane: Pane {
     private let prefersLargeDigits: Bool
 
     init(_ state: DashboardState) {
-        answer = Answer(state)
+        content = ChangeSummary(state)
         topologies = state.latestChange.topologies
         scenario = state.snapshot.scenario
         glyphs = state.glyphs
@@ -32,13 +32,13 @@ struct ComparisonPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        answer.titles.first { $0.columns <= columns } ?? "comparison"
+        content.titles.first { $0.columns <= columns } ?? "comparison"
     }
 
     func summary(within columns: Int) -> StyledText {
-        let bars = answer.bars.map { "\($0.label) \($0.text)" }.joined(separator: ", ")
+        let bars = content.bars.map { "\($0.label) \($0.text)" }.joined(separator: ", ")
         let parts: [StyledText] = [
-            .metric(answer.titles.last ?? ""), .label(bars), .label(answer.headings.last ?? ""),
+            .metric(content.titles.last ?? ""), .label(bars), .label(content.headings.last ?? ""),
         ]
         return .joining(parts, within: columns)
     }
@@ -56,7 +56,7 @@ struct ComparisonPane: Pane {
         let large = largeDigits(columns: area.columns)
         var digits = prefersLargeDigits ? take([large], reserve: 1) : []
         var reasons: [StyledText] = []
-        let choices = answer.reasons.map { lengths in
+        let choices = content.reasons.map { lengths in
             lengths.map { lines(of: $0, columns: area.columns) }
         }
         for (index, lengths) in choices.enumerated() {
@@ -70,7 +70,7 @@ struct ComparisonPane: Pane {
         let isHigh = area.rows > 12
         let plot = isHigh ? take(originPlots(columns: area.columns)) : []
         var remarks: [StyledText] = []
-        for lengths in answer.remarks where spare > 0 {
+        for lengths in content.remarks where spare > 0 {
             remarks += take(lengths.map { lines(of: $0, columns: area.columns) })
         }
         if isHigh, digits.isEmpty { digits = take([[.empty] + large]) }
@@ -82,14 +82,15 @@ struct ComparisonPane: Pane {
     }
 
     private func barLines(columns: Int) -> [StyledText] {
-        guard let longest = answer.bars.map(\.length).max() else { return [] }
-        let labelColumns = min(columns * 2 / 5, answer.bars.map(\.label.columns).reduce(0, max))
-        let textColumns = answer.bars.map(\.text.columns).reduce(0, max)
+        guard let longest = content.bars.map(\.length).max() else { return [] }
+        let labelColumns = min(columns * 2 / 5, content.bars.map(\.label.columns).reduce(0, max))
+        let textColumns = content.bars.map(\.text.columns).reduce(0, max)
         let room = max(0, columns - labelColumns - textColumns - 2)
 
-        let heading = answer.headings.first { $0.columns <= columns } ?? answer.headings.last ?? ""
-        let bars = answer.bars.map { bar -> StyledText in
-            let share = bar.length / (answer.fullLength ?? longest)
+        let heading =
+            content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
+        let bars = content.bars.map { bar -> StyledText in
+            let share = bar.length / (content.fullLength ?? longest)
             let count = bar.length > 0 ? max(1, Int((share * Double(room)).rounded())) : 0
             let label = StyledText.label(
                 bar.label.shortened(to: labelColumns).padded(to: labelColumns + 1))
@@ -100,7 +101,7 @@ struct ComparisonPane: Pane {
     }
 
     private func largeDigits(columns: Int) -> [StyledText] {
-        guard let result = answer.result else { return [] }
+        guard let result = content.result else { return [] }
         let large = LargeNumber(number: result.number, unit: result.unit, glyphs: glyphs)
         return large.columns <= columns ? large.lines(style: .metric) : []
     }
@@ -126,6 +127,6 @@ struct ComparisonPane: Pane {
 }
 
 extension PaneKind {
-    /// The answer to the latest change: of the topology, a partition or the batches.
+    /// The summary of the latest change: of the topology, a partition or the batches.
     static let comparison = PaneKind("comparison", in: .map)
 }

@@ -74,7 +74,7 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
-        // The answer to a key takes the place of the first pane, so that no pane moves.
+        // The summary of a change takes the place of the first pane, so that no pane moves.
         var panes =
             content.hasPath || content.hasProtocolCharts
             ? panesOfProtocol(height: height) : usualPanes(height: height)

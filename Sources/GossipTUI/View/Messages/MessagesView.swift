@@ -38,7 +38,7 @@ enum MessagesView: DashboardView {
             case .output(.export(nil)): .export(nil)
             case .point(let mouse) where state.popup == nil: Self.meaning(of: mouse, in: state)
             case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
-                .time, .cluster, .run, .lesson, .puzzle, .front, .output:
+                .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil
             }
         guard let meaning, state.messagesArea != nil else { return .ignored }

@@ -182,7 +182,7 @@ struct Screen {
         (pane.followed, pane.losses) = (state.followed, state.details.losses)
         pane.drops = state.mode.traits.drops
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
-        (pane.glimpse, pane.morph) = (state.pictureSpeed.glimpse, state.morph)
+        (pane.glimpse, pane.transition) = (state.pictureSpeed.glimpse, state.transition)
         let hasHeadline = layout?.shows(.statistics) == false
         if let layout {
             let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false

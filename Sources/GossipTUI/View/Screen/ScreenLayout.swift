@@ -121,7 +121,7 @@ struct ScreenLayout: Hashable {
         content.hasUplinkBesideMap = state.hasUplinkBesideMap
         content.topologyRows =
             state.snapshot.ignoresTopology ? 0 : TopologiesPane.rows(for: state.topologies)
-        content.hasComparison = state.latestChange.hasAnswer
+        content.hasComparison = state.latestChange.hasSummary
         content.hasProtocolCharts = !state.snapshot.protocolState.charts.isEmpty
         switch state.mode {
         case .intro, .playground: break

@@ -32,13 +32,13 @@ enum StatisticsView: DashboardView {
         },
         PaneSource(.tradeOff) { state, _ in
             TradeOffPane(
-                snapshot: state.snapshot, front: state.front, glyphs: state.glyphs,
+                snapshot: state.snapshot, search: state.paretoSearch, glyphs: state.glyphs,
                 keys: state.keys)
         },
     ]
 
     /// The keys for choosing a point of the Pareto front, while it is on the screen.
-    private static let frontActions: [Key: FrontAction] = [
+    private static let paretoActions: [Key: ParetoAction] = [
         .left: .choose(-1), .right: .choose(1), .enter: .run,
     ]
 
@@ -71,17 +71,18 @@ enum StatisticsView: DashboardView {
         var actions: [Action] = [.view(.next), .cluster(.nextTopology)]
         guard state.snapshot.protocolState.hasValues else { return FooterKeys(actions: actions) }
         if !state.measuresDeliveries || state.mainPane == .tradeOff {
-            actions += [.cluster(.cycleBatchInterval), .front(.toggleSearch)]
+            actions += [.cluster(.cycleBatchInterval), .pareto(.toggleSearch)]
         }
         actions += [
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
         ]
         // Enter selects from the Pareto front.
-        return FooterKeys(actions: actions, words: state.isFrontOpen ? [.menu(.open): nil] : [:])
+        return FooterKeys(
+            actions: actions, words: state.showsParetoFront ? [.menu(.open): nil] : [:])
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? {
-        state.isFrontOpen ? frontActions[key].map(Action.front) : nil
+        state.showsParetoFront ? paretoActions[key].map(Action.pareto) : nil
     }
 }
 

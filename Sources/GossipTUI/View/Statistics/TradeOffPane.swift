@@ -24,7 +24,7 @@ import Text
 /// limit. For other clusters, it shows the maximum true latency.
 struct TradeOffPane: Pane {
     @Indirect var snapshot: ClusterSnapshot
-    @Indirect var front: ParetoSearch
+    @Indirect var search: ParetoSearch
     let glyphs: GlyphSet
     let keys: KeyMap
 
@@ -35,15 +35,15 @@ struct TradeOffPane: Pane {
     private static let challengeRanges = (latencies: 70.0...12_000.0, messages: 0.25...800.0)
 
     var title: String {
-        front.choice == nil
+        search.choice == nil
             ? "trade-off ── messages against latency"
-            : "best for \(front.plan.subject.nodeCount) nodes ── ← → choose, Enter runs"
+            : "best for \(search.plan.subject.nodeCount) nodes ── ← → choose, Enter runs"
     }
 
     private var isChallenge: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the challenge's limits apply to the front or, without a front, to the run.
-    private var showsLimits: Bool { front.choice == nil ? isChallenge : front.isChallenge }
+    private var showsLimits: Bool { search.choice == nil ? isChallenge : search.isChallenge }
 
     /// The run's position in the chart. Stable latency falls with the read rate, so it is
     /// comparable only under the challenge's load. Other runs use the true latency.
@@ -120,18 +120,18 @@ struct TradeOffPane: Pane {
     /// Returns the series in drawing order: dominated combinations, the Pareto front, the best
     /// combination, the selected combination, and the current run.
     private func series(isNarrow: Bool) -> [TradeOffChart.Series] {
-        let (best, choice, signs) = (front.best, front.choice, ClusterGlyphs(glyphs))
+        let (best, choice, signs) = (search.best, search.choice, ClusterGlyphs(glyphs))
         let (dot, star) = (signs.pick("●", "•", "o"), signs.pick("★", "*", "*"))
-        let usual = front.combinations.filter { $0 != best && $0 != choice }
+        let usual = search.combinations.filter { $0 != best && $0 != choice }
         let unchosenBest = [best].compactMap { $0 == choice ? nil : $0 }
         let chosen = choice.map { [($0.place, $0 == best ? "best: \($0.label)" : $0.label)] } ?? []
         let nodeCount = snapshot.scenario.nodeCount
-        let isSameSize = choice == nil || nodeCount == front.plan.subject.nodeCount
+        let isSameSize = choice == nil || nodeCount == search.plan.subject.nodeCount
         let now = place.map { [($0, isSameSize ? "now" : "now, \(nodeCount) nodes")] } ?? []
         return [
             TradeOffChart.Series(
                 sign: Character(signs.pick("◦", "°", ".")),
-                points: front.others.map { TradeOffChart.Point($0) }, isBackground: true),
+                points: search.others.map { TradeOffChart.Point($0) }, isBackground: true),
             Self.series(dot, usual.map { ($0.place, $0.label) }, .usual),
             Self.series(
                 star, unchosenBest.map { ($0.place, isNarrow ? "best" : "best: \($0.label)") },
@@ -167,8 +167,8 @@ struct TradeOffPane: Pane {
 
     /// Returns the selected combination and the search's progress, or the key that starts a search.
     private func line(within columns: Int) -> StyledText {
-        let progress = front.isSearching ? [progress] : []
-        guard let choice = front.choice else {
+        let progress = search.isSearching ? [progress] : []
+        guard let choice = search.choice else {
             let hint = hints.first { $0.columns <= columns }
             return .joining(progress.isEmpty ? [.faint(hint ?? "")] : progress, within: columns)
         }
@@ -197,7 +197,7 @@ struct TradeOffPane: Pane {
     /// shorter forms.
     private var hints: [String] {
         if snapshot.runsProtocolFile { return ["gossip-lab sweep compares settings"] }
-        if front.hasFailed && front.plan.isAbout(snapshot.scenario) {
+        if search.hasFailed && search.plan.isAbout(snapshot.scenario) {
             return snapshot.scenario.broadcastProtocol.repairsLosses
                 ? [
                     "no settings bring every value to every node within 10 s",
@@ -210,7 +210,7 @@ struct TradeOffPane: Pane {
         }
         let isChallenge = ParetoPlan.isChallenge(snapshot.scenario)
         let short =
-            "\(keys.label(for: .front(.toggleSearch))) finds the best "
+            "\(keys.label(for: .pareto(.toggleSearch))) finds the best "
             + (isChallenge ? "combinations" : "settings")
         let long = short + (isChallenge ? " for the challenge" : " for this cluster")
         return ["\(long), in a few seconds", long, short]
@@ -218,21 +218,21 @@ struct TradeOffPane: Pane {
 
     /// A hint to search again if the front was computed for a different cluster.
     private var searchAgain: StyledText {
-        front.isSearching || front.plan.isAbout(snapshot.scenario)
+        search.isSearching || search.plan.isAbout(snapshot.scenario)
             ? .empty
-            : .faint("\(keys.label(for: .front(.toggleSearch))) searches for yours")
+            : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
     }
 
     private var progress: StyledText {
-        .bar(Int(front.share * 8), of: 8, .bar, isThin: true)
-            + .metric(" \(Int(front.share * 100))") + .label(" %")
+        .bar(Int(search.share * 8), of: 8, .bar, isThin: true)
+            + .metric(" \(Int(search.share * 100))") + .label(" %")
     }
 }
 
 extension DashboardState {
     /// True if the Pareto front is on the screen, so that the arrow keys select from it.
-    var isFrontOpen: Bool {
-        mainPane == .tradeOff && front.choice != nil
+    var showsParetoFront: Bool {
+        mainPane == .tradeOff && paretoSearch.choice != nil
             && ScreenLayout(self).shows(.tradeOff)
     }
 }

@@ -2,7 +2,7 @@ import Drawing
 
 /// The effect of a change in words: two bars and a reason. Every text comes in several lengths,
 /// longest first.
-struct Answer {
+struct ChangeSummary {
     struct Bar {
         let label: String
         let length: Double
@@ -27,8 +27,8 @@ struct Answer {
     var remarks: [[String]] = []
 }
 
-extension Answer {
-    /// Creates the answer to the latest change; an empty answer if it has none.
+extension ChangeSummary {
+    /// Creates the summary of the latest change; an empty summary if it has none.
     init(_ state: DashboardState) {
         self.init()
         guard let change = state.latestChange.comparison else { return }

@@ -3,9 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The answer to a change of the batch interval. The bars are its gain, and the histograms its
+/// The summary of a change of the batch interval. The bars are its gain, and the histograms its
 /// cost.
-extension Answer {
+extension ChangeSummary {
     mutating func compareBatches(
         after change: LatestChange.Comparison, _ trials: LatestChange.Trials?
     ) {

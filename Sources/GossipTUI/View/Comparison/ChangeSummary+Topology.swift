@@ -2,9 +2,9 @@ import Drawing
 import Engine
 import Text
 
-/// The answer to a change of topology. The bars are the maxima of the two histograms, and the
+/// The summary of a change of topology. The bars are the maxima of the two histograms, and the
 /// sentences are computed from the graphs.
-extension Answer {
+extension ChangeSummary {
     mutating func compare(
         _ topologies: TopologyComparison, after change: LatestChange.Comparison,
         in state: DashboardState
@@ -66,7 +66,7 @@ extension Answer {
             : ["Worst origin found: \(hops)"]
 
         let counts = zip(names, sides).map { name, side in
-            "\(name) " + side.front.map { "\($0)" }.joined(separator: " ")
+            "\(name) " + side.newNodesPerHop.map { "\($0)" }.joined(separator: " ")
         }
         let heading = "New nodes per hop, from \(verdict.names[origin]):"
         let fronts = ([heading] + counts).joined(separator: "\n")

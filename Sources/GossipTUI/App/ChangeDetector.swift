@@ -8,7 +8,7 @@ import Formats
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
 /// closes it. Broadcasts, the rate and switching anti-entropy on leave it as it is. A setting that
 /// was changed during a partition is compared after the repair.
-struct ChangeSurvey {
+struct ChangeDetector {
     private typealias Comparison = LatestChange.Comparison
     private typealias Demonstration = LatestChange.Demonstration
 
@@ -33,7 +33,7 @@ struct ChangeSurvey {
     private var run: WatchedRun { cluster.history.run }
     private var snapshot: ClusterSnapshot { state.snapshot }
 
-    /// Creates the survey of `cluster`. The snapshot and the topologies of `state` must be its own.
+    /// Creates the detector for `cluster`. The snapshot and the topologies of `state` must be its own.
     init(of cluster: ClusterRun, for state: DashboardState) {
         self.cluster = cluster
         self.state = state

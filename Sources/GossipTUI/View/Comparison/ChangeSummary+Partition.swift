@@ -3,8 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The answers to a partition and to its end.
-extension Answer {
+/// The summaries of a partition and of its end.
+extension ChangeSummary {
     // MARK: The partition
 
     /// Shows how far the value on the map has got on each side.
