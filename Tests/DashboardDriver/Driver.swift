@@ -71,7 +71,8 @@ struct Driver {
             case .lesson(let mode): mode.shown.puzzle == nil ? "lesson" : "puzzle"
             case .minimalRun: "minimal-run"
             }
-        return "\(mode) \(shown.view) \(shown.popup.map { "\($0)" } ?? "none")"
+        let popup = "\(shown.input.popup)".prefix(while: \.isLetter)
+        return "\(mode) \(shown.view) \(popup)"
     }
 
     mutating func play(_ line: String) throws {

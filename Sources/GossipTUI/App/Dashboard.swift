@@ -150,7 +150,8 @@ struct Dashboard: ~Copyable {
                 pendingKeys.append(key)
                 input.replayBuffer = replayBuffer
             case .resized(let columns, let rows):
-                (state.display.columns, state.display.rows) = (columns, rows)
+                state.display.columns = columns
+                state.display.rows = rows
                 input.size = (columns, rows)
             case .resumed: input.hasResumed = true
             case .terminated(let signal): return signal

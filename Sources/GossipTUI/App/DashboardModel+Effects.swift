@@ -147,7 +147,7 @@ extension DashboardModel {
             showNotice(reason, for: Self.longNoticeDuration)
         case .found(let cluster, let run)?:
             // Do not interrupt the user in a menu or on the command line.
-            guard state.popup == nil else { return }
+            guard !state.input.popup.isOpen else { return }
             (shrinker, minimalRun, playground.shrinking) = (nil, cluster, .found(run))
             state.mode = .playground(playground)
             perform(.run(.shrink))

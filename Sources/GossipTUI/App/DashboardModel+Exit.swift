@@ -73,7 +73,8 @@ extension DashboardModel {
 
     private func saveScreenshot(with command: String, at path: String) throws(SystemFailure) {
         var last = state
-        (last.notice, last.popup) = (nil, nil)
+        last.notice = nil
+        last.input.popup = .closed
         let picture = ScreenSVG(render(last), in: last.shownTheme, command: command)
         try Exports.Kind.svg.write(picture.text, to: path)
     }

@@ -15,7 +15,9 @@ extension DashboardModel {
         state.preferences.opensChaptersWithSpread = state.showsSpread
         if playsItself {
             // A talk is nobody's progress.
-            (autoplay, progressPath, state.preferences.catalog) = (Autoplay(), nil, LessonCatalog())
+            autoplay = Autoplay()
+            progressPath = nil
+            state.preferences.catalog = LessonCatalog()
         }
         let step = state.preferences.catalog.step(in: lesson, chapter: index)
         guard !isDeferred else {
@@ -101,7 +103,9 @@ extension DashboardModel {
     private mutating func begin(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         let node = shown.chapter.selectedNode
-        (state.popup, state.marksSelection, rejectedVersion) = (nil, node != nil, nil)
+        state.input.popup = .closed
+        state.marksSelection = node != nil
+        rejectedVersion = nil
         // A text may describe the view of the selected node.
         state.selectedNode = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
         pacing.readingEnd = nil
@@ -160,7 +164,7 @@ extension DashboardModel {
             open(shown.step, attempt: firstAttempt.take())
         }
         // Do not interrupt the user in a menu or on the command line.
-        guard watchesLessonFile, state.popup == nil, let shown = state.lesson,
+        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.lesson,
             FileVersion(path: shown.lesson.name) != shown.lesson.version,
             rejectedVersion?.areOutdated ?? true, FileVersions.canReload(shown.lesson.name)
         else { return }

@@ -43,7 +43,8 @@ extension DashboardModel {
             let page = run.messages(count, before: record.event + 1, state.messageFilter)
             first = page.first?.event ?? record.event
         }
-        (state.messageBrowser.selection, state.messageBrowser.firstRow) = (record.event, first)
+        state.messageBrowser.selection = record.event
+        state.messageBrowser.firstRow = first
         state.playback = .paused
     }
 

@@ -53,7 +53,8 @@ extension DashboardModel {
             return file
         }
         if rejected != state.fileStatus.rejectedSave {
-            (state.fileStatus.rejectedSave, state.notice) = (rejected, nil)
+            state.fileStatus.rejectedSave = rejected
+            state.notice = nil
         }
         let changed = zip(latest, present).first { $0?.codeHash != $1?.codeHash }
         guard let file = changed?.0,

@@ -36,9 +36,10 @@ extension DashboardModel {
             }
         } catch {
             // A typed setting has already reset the screen for a new run.
-            let (popup, line) = (state.popup, state.commandLine)
+            let input = state.input
             state = previous
-            (state.popup, state.commandLine, state.linkStart) = (popup, line, nil)
+            state.input = input
+            state.linkStart = nil
             state.notice = "\(error)".replacing("\n", with: " ")
         }
         return true

@@ -144,7 +144,8 @@ extension DashboardModel {
         if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
 
         if let end = state.sessionEnd, clusters.now >= end {
-            (state.sessionEnd, state.playback) = (nil, .paused)
+            state.sessionEnd = nil
+            state.playback = .paused
             showNotice(
                 "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes",
                 for: Self.longNoticeDuration)
@@ -182,7 +183,9 @@ extension DashboardModel {
     /// Changes the speed if the mode asks for it, and explains that at the first value.
     private mutating func adoptSpeedOfMode() {
         guard let speed = state.mode.behavior.speed(in: state), speed != state.speed else { return }
-        (state.speed, state.actualSpeed, pace) = (speed, nil, SpeedMeter())
+        state.speed = speed
+        state.actualSpeed = nil
+        pace = SpeedMeter()
         guard !speed.isReal, state.snapshot.valueCount == 0, state.notice == nil else { return }
         let keys = [Action.time(.faster), .time(.slower)].map(state.keys.label(for:))
         showNotice(

@@ -14,7 +14,9 @@ extension DashboardState {
         // A redraw changes only the terminal, which the main loop owns.
         if action == .display(.redraw) { return nil }
         notice = nil
-        awaitsCut = action == .cluster(.toggleCut)
+        if !input.popup.isOpen {
+            input.popup = action == .cluster(.toggleCut) ? .awaitingPartitionDigit : .closed
+        }
         if case .handled(let effect) = mode.behavior.respond(to: action, in: &self) {
             return effect
         }
@@ -50,9 +52,8 @@ extension DashboardState {
 
     /// Closes the innermost thing that is open; last of all, the mode.
     private mutating func close() -> Effect? {
-        if popup.take() != nil {
-            commandLine.begin()
-            helpBrowser = HelpBrowser()
+        if input.popup.isOpen {
+            input.popup = .closed
             return nil
         }
         if linkStart.take() != nil { return refuse("no link is changed") }
@@ -73,18 +74,20 @@ extension DashboardState {
 
     private mutating func showHelp(_ action: HelpAction) {
         switch action {
-        case .toggle: (popup, helpBrowser) = (popup == .help ? nil : .help, HelpBrowser())
+        case .toggle: input.popup = input.popup.helpBrowser == nil ? .help(HelpBrowser()) : .closed
         case .scroll(let lines):
+            guard var browser = input.popup.helpBrowser else { return }
             let last = help.overflow(columns: columns, rows: rows)
-            helpBrowser.offset = min(max(0, helpBrowser.offset + lines), last)
-        case .search(let text): helpBrowser = HelpBrowser(search: text)
+            browser.offset = min(max(0, browser.offset + lines), last)
+            input.popup = .help(browser)
+        case .search(let text): input.popup = .help(HelpBrowser(search: text))
         }
     }
 
     private mutating func useMenu(_ action: MenuAction) -> Effect? {
         switch action {
         case .open:
-            popup = .menu
+            input.popup = .menu
             if !parameters.contains(parameter) { parameter = parameters.first ?? parameter }
         case .choose(let step): chooseParameter(step)
         case .change(let step): return changeParameter(step)
@@ -96,14 +99,9 @@ extension DashboardState {
 
     private mutating func takeInput(_ action: InputAction) -> Effect? {
         switch action {
-        case .type(let text):
-            popup = .commandLine
-            commandLine.open(with: text)
-            commandLine.assignments = fileAssignments
-        case .edit(let key): commandLine.edit(with: key)
-        case .runLine:
-            popup = nil
-            return run(commandLine.take())
+        case .type(let text): input.openCommandLine(with: text, assignments: fileAssignments)
+        case .edit(let key): input.editCommand(with: key)
+        case .runLine: return run(input.takeCommand())
         case .refusePaste:
             let hint = "; press \(keys.label(for: .input(.type("")))) to type a command"
             notice = "pasted text is ignored" + (mode.traits.hasMainKeys ? hint : "")
@@ -157,10 +155,13 @@ extension DashboardState {
     private mutating func select(_ action: SelectionAction) {
         switch action {
         case .move(let direction):
-            (marksSelection, spread.followsSelection) = (true, true)
+            marksSelection = true
+            spread.followsSelection = true
             selectedNode = neighbor(of: selectedNode, toward: direction)
         case .node(let node):
-            (marksSelection, spread.followsSelection, selectedNode) = (true, true, node)
+            marksSelection = true
+            spread.followsSelection = true
+            selectedNode = node
             notice = "\(snapshot.names[node]) is selected"
         case .toggleValue: toggleValue()
         case .follow(let value): follow(value)
@@ -179,7 +180,8 @@ extension DashboardState {
             if action == .faster { speed.goFaster() } else { speed.goSlower() }
             preferences.hasAutomaticSpeed = false
         case .speed(let speed):
-            (self.speed, preferences.hasAutomaticSpeed) = (speed, false)
+            self.speed = speed
+            preferences.hasAutomaticSpeed = false
             notice = "speed \(speed.label)"
         case .stopAtMistake: toggleStop()
         case .nextStepUnit:
@@ -196,7 +198,8 @@ extension DashboardState {
             playback = .paused
             return whileRunning(.step(stepUnit))
         case .stepBack(let unit):
-            (playback, preferences.stepUnit) = (.paused, unit ?? preferences.stepUnit)
+            playback = .paused
+            preferences.stepUnit = unit ?? preferences.stepUnit
             return .stepBack(stepUnit)
         case .skip(let span): return seek(to: (jumpTarget ?? now) + span)
         case .seek(let instant): return seek(to: instant)

@@ -18,7 +18,6 @@ extension DashboardState {
         guard awaitsAntiEntropy, tunes, words.first != "race" else { return snapshot.scenario }
         return snapshot.scenario.withAntiEntropy
     }
-
 }
 
 extension Scenario {

@@ -12,7 +12,7 @@ extension DashboardState {
         do {
             return try execute(line)
         } catch {
-            commandLine.reject(line)
+            input.reject(line)
             // The dashboard's command line does not need the dashes before options.
             let words = "\(error)".replacing("\n", with: " ")
             return refuse(words.replacing(/(^|[ '])--(?=[a-z])/) { $0.output.1 })

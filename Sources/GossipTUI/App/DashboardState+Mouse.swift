@@ -8,7 +8,7 @@ extension DashboardState {
 
     /// Returns the action of the footer key that was clicked; nil if there is none.
     func footerAction(at mouse: Mouse) -> Action? {
-        guard mouse.action == .press, popup == nil || popup == .menu,
+        guard mouse.action == .press, !input.popup.isOpen || input.popup == .menu,
             mouse.row == ScreenLayout(self).footerRow
         else { return nil }
         return Footer(self).action(atColumn: mouse.column, of: columns)
@@ -20,11 +20,11 @@ extension DashboardState {
     mutating func point(_ mouse: Mouse) -> Effect? {
         // The selected node's set would take a row from the values under the pointer.
         if value(at: mouse.point) == nil { marksSelection = true }
-        if popup == .menu {
+        if input.popup == .menu {
             pointInMenu(mouse)
             return nil
         }
-        if popup == .partitionMenu { return pointInPartitionMenu(mouse) }
+        if input.popup == .partitionMenu { return pointInPartitionMenu(mouse) }
         switch mouse.action {
         case .press: return press(mouse)
         case .drag: moveDrag(to: mouse)
@@ -42,7 +42,7 @@ extension DashboardState {
         case .wheelUp: chooseParameter(-1)
         case .wheelDown: chooseParameter(1)
         case .drag, .release: break
-        case .press where !box.area.contains(mouse.point): popup = nil
+        case .press where !box.area.contains(mouse.point): input.popup = .closed
         case .press: parameter = box.parameter(at: mouse.point) ?? parameter
         }
     }
@@ -76,7 +76,8 @@ extension DashboardState {
     private mutating func moveDrag(to mouse: Mouse) {
         guard drag.node != nil, drag.start != nil, let area = clusterArea else { return }
         let point = mouse.point.relative(to: area)
-        (drag.pointer, drag.target) = (point, node(at: mouse.point))
+        drag.pointer = point
+        drag.target = node(at: mouse.point)
     }
 
     private mutating func release(_ mouse: Mouse) -> Effect? {

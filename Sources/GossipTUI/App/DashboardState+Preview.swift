@@ -7,8 +7,8 @@ extension DashboardState {
         guard let action = action(for: key) else { return false }
         // Reading a latency map or a protocol file may be slow.
         let slowWords = ["latency-map", "protocol", ".py"]
-        if action == .input(.runLine), slowWords.contains(where: { commandLine.text.contains($0) })
-        {
+        let typed = input.popup.commandLine?.text ?? ""
+        if action == .input(.runLine), slowWords.contains(where: { typed.contains($0) }) {
             _ = apply(.close)
             return false
         }
@@ -18,8 +18,9 @@ extension DashboardState {
             return false
         }
         // The other changes may refer to nodes or runs that only the effect creates.
-        (popup, commandLine, notice) = (next.popup, next.commandLine, next.notice)
-        (awaitsCut, playback) = (next.awaitsCut, next.playback)
+        input = next.input
+        notice = next.notice
+        playback = next.playback
         if action == .run(.play) { mode = next.mode }
         return effect == .quit
     }

@@ -39,7 +39,8 @@ extension DashboardState {
     /// Discards everything that was derived from the runs before they got these protocol `files`.
     mutating func noteReplay(with files: [ProtocolFile?]) {
         spread.forecasts = []
-        (fileStatus.failure, logBrowser) = (nil, LogBrowser(filter: logBrowser.filter))
+        fileStatus.failure = nil
+        logBrowser = LogBrowser(filter: logBrowser.filter)
         _ = deselectMessage()
         guard case .race(var racing) = mode else {
             mode = .playground(PlaygroundMode())

@@ -6,7 +6,8 @@ extension DashboardState {
     /// Makes the uplink the main pane, or the map again.
     mutating func toggleUplink() {
         guard mainPane != .uplink else { return view = .map }
-        (mainPane, marksSelection) = (.uplink, true)
+        mainPane = .uplink
+        marksSelection = true
     }
 
     /// Returns the effect of a step to the end of the present copy or, from an idle uplink, to the

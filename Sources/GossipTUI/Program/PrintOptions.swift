@@ -94,14 +94,16 @@ struct PrintOptions: ParsableArguments {
             showing: runs[0], size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: .real)
         _ = state.start(race: scenarios, names: names)
-        (state.speed, state.notice) = (configuration.speed ?? state.speed, nil)
+        state.speed = configuration.speed ?? state.speed
+        state.notice = nil
         state.open(configuration.view ?? .map)
         var clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
         if state.view == .statistics, case .race(var racing) = state.mode {
             var trial = RaceTrial(racing.race.scenarios)
             trial.advance { true }
             racing.race.trials = trial.snapshots
-            (state.mode, clusters.trial) = (.race(racing), trial)
+            state.mode = .race(racing)
+            clusters.trial = trial
         }
         let end = at.map { .zero + $0 } ?? Self.defaultMoment
         var last = state

@@ -182,7 +182,8 @@ extension Configuration {
         var state = DashboardState(
             snapshot: run.snapshot(columns: size.columns), speed: self.speed ?? speed,
             glyphs: glyphs, columns: size.columns, rows: size.rows)
-        (state.preferences.theme, state.preferences.keys) = (theme ?? .terminal, keys)
+        state.preferences.theme = theme ?? .terminal
+        state.preferences.keys = keys
         state.preferences.isForProjector = isForProjector
         state.preferences.challenge = challenge
         state.preferences.hasAutomaticSpeed = self.speed == nil

@@ -1,8 +1,7 @@
 import Text
 
-/// The line that the user types after `:`, and the history of lines.
+/// The line that the user types after `:`.
 struct CommandLine: Hashable {
-    private static let maxHistoryCount = 100
     /// The longest text that can be pasted, in characters; commands are much shorter.
     private static let maxPasteLength = 2_000
 
@@ -10,19 +9,39 @@ struct CommandLine: Hashable {
     /// The number of characters before the cursor, 0...text.count.
     private(set) var cursor = 0
     /// Earlier lines, oldest first.
-    private(set) var history: [String] = []
+    let history: [String]
     /// The index of the line in the history; the history's length for a new line.
-    private var historyIndex = 0
+    private var historyIndex: Int
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
     /// The number of times that Tab was pressed on this line.
     private(set) var tabCount = 0
-    /// The latest line if it had a mistake, until it is offered for correction.
-    private var rejected: String?
     /// True if the text is a line with a mistake, which typing replaces and other keys edit.
-    private(set) var isSelected = false
+    private(set) var isSelected: Bool
     /// The settings of the protocol file with their values, such as `fanout=3`.
-    var assignments: [String] = []
+    private let assignments: [String]
+
+    init(
+        _ text: String = "", isSelected: Bool = false, history: [String] = [],
+        assignments: [String] = []
+    ) {
+        self.isSelected = isSelected
+        self.history = history
+        self.assignments = assignments
+        historyIndex = history.count
+        set(text)
+    }
+
+    func action(for key: Key) -> Action? {
+        switch key {
+        case .escape: .close
+        case .backspace where text.isEmpty: .close
+        case .enter: .input(.runLine)
+        case .control("c"): .quit
+        case .mouse: nil
+        default: .input(.edit(key))
+        }
+    }
 
     /// Applies an editing key. Other keys are ignored.
     mutating func edit(with key: Key) {
@@ -75,33 +94,6 @@ struct CommandLine: Hashable {
         text.prefix(maxPasteLength)
             .filter { $0.isWhitespace || accepts($0) }
             .split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    }
-
-    /// Returns the line, adds it to the history and empties it.
-    mutating func take() -> String {
-        let line = text
-        if !line.isEmpty && history.last != line {
-            history = history.suffix(Self.maxHistoryCount - 1) + [line]
-        }
-        begin()
-        return line
-    }
-
-    /// Keeps `line`, which has a mistake, for correction if it is the line that was typed last.
-    mutating func reject(_ line: String) { if history.last == line { rejected = line } }
-
-    /// Starts a new line with `text` or, if that is empty, with the rejected line, selected.
-    mutating func open(with text: String) {
-        let offer = text.isEmpty ? rejected : nil
-        begin(with: offer ?? text)
-        (isSelected, rejected) = (offer != nil, nil)
-    }
-
-    /// Starts a new line with `text`.
-    mutating func begin(with text: String = "") {
-        set(text)
-        historyIndex = history.count
-        (draft, tabCount, isSelected) = ("", 0, false)
     }
 
     /// The possible completions of the word at the cursor.

@@ -12,22 +12,23 @@ extension DashboardState {
         case .cycleBatchInterval: return cycleBatchInterval()
         case .toggleCut: return toggleCut()
         case .openPartitionMenu:
-            popup = .partitionMenu
+            input.popup = .partitionMenu
             return nil
         case .cutInHalves:
-            popup = nil
+            input.popup = .closed
             return cutInHalves()
         case .partition(let kind):
-            popup = nil
+            input.popup = .closed
             guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
                 return refuse("this partition works with at most \(kind.largestNodeCount) nodes")
             }
             return change(by: [.partition(kind)], notice: kind.notice)
         case .heal:
-            popup = nil
+            input.popup = .closed
             return change(by: [.heal], notice: "healed: all links work again")
         case .broadcast(let node):
-            (marksSelection, selectedNode) = (true, node ?? selectedNode)
+            marksSelection = true
+            selectedNode = node ?? selectedNode
             return broadcast()
         case .killOrRestart: return changeNode(kills: true)
         case .pauseOrResume: return changeNode(kills: false)

@@ -15,7 +15,9 @@ extension DashboardState {
                     "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")
             }
             guard whileRunning(.commands([])) != nil else { return nil }
-            (linkStart, popup, mainPane) = (selectedNode, nil, .cluster)
+            linkStart = selectedNode
+            input.popup = .closed
+            mainPane = .cluster
             return nil
         }
         linkStart = nil
@@ -60,7 +62,8 @@ extension DashboardState {
         let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
         resetKeepingChoices(nodeCount: edited.nodeCount)
         let next = NodeID(neighbor.index - (neighbor > node ? 1 : 0))
-        (marksSelection, selectedNode) = (true, isAdded ? last : min(next, last))
+        marksSelection = true
+        selectedNode = isAdded ? last : min(next, last)
         let words =
             isAdded
             ? "with \(edited.overlay.nodeNames[last]), linked to \(name)" : "without \(name)"
@@ -113,7 +116,7 @@ extension DashboardState {
             return meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: node)
                 ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
         }
-        guard let start = linkStart, popup == nil else { return nil }
+        guard let start = linkStart, !input.popup.isOpen else { return nil }
         let (key, name) = (keys.label(for: .cluster(.toggleLink)), snapshot.names[start])
         let cancel = "\(keys.label(for: .close)) cancels"
         guard start != selectedNode else {

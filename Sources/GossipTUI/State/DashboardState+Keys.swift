@@ -22,43 +22,30 @@ extension DashboardState {
     }
 
     private func boundAction(for key: Key) -> Action? {
-        if popup == .commandLine { return commandLineAction(for: key) }
-        if case .paste = key, popup != .help || helpBrowser.search == nil {
-            return .input(.refusePaste)
-        }
-        if case .mouse(let mouse) = key { return mode.behavior.action(for: mouse, in: self) }
-        guard let popup else { return mode.behavior.action(for: key, in: self) }
         let usual = KeyMap.action(for: key, in: keys.watching)
+        let isSearching = input.popup.helpBrowser?.search != nil
+
+        return switch (input.popup, key) {
+        case (.commandLine(let line), _): line.action(for: key)
+        case (_, .paste) where !isSearching: .input(.refusePaste)
+        case (_, .mouse(let mouse)): mode.behavior.action(for: mouse, in: self)
+        case (.closed, _), (.awaitingPartitionDigit, _): mode.behavior.action(for: key, in: self)
         // Only Ctrl-C ends the program while something is open.
-        if usual == .quit, helpBrowser.search == nil {
-            return key == .control("c") ? .quit : .close
-        }
-        return switch popup {
-        case .menu: Self.menuActions[key] ?? (mode.traits.hasMainKeys ? usual : nil)
-        case .help: helpBrowser.action(for: key, usually: usual)
-        case .partitionMenu: KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
-        case .commandLine: nil
+        case _ where usual == .quit && !isSearching: key == .control("c") ? .quit : .close
+        case (.menu, _): Self.menuActions[key] ?? (mode.traits.hasMainKeys ? usual : nil)
+        case (.help(let browser), _): browser.action(for: key, usually: usual)
+        case (.partitionMenu, _): KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
         }
     }
 
     /// Returns the action of `key` on the main screen; nil if there is none.
     func usualAction(for key: Key) -> Action? {
-        // Right after the partition key, a digit selects another kind of partition.
-        if awaitsCut, let cut = KeyMap.action(for: key, in: keys.partitionMenu), cut != .close {
+        if input.popup == .awaitingPartitionDigit,
+            let cut = KeyMap.action(for: key, in: keys.partitionMenu), cut != .close
+        {
             return cut
         }
         return view.definition.action(for: key, in: self)
             ?? KeyMap.action(for: key, in: keys.watching)
-    }
-
-    private func commandLineAction(for key: Key) -> Action? {
-        switch key {
-        case .escape: .close
-        case .backspace where commandLine.text.isEmpty: .close
-        case .enter: .input(.runLine)
-        case .control("c"): .quit
-        case .mouse: nil
-        default: .input(.edit(key))
-        }
     }
 }

@@ -3,14 +3,6 @@ import Engine
 
 /// Everything that the screen shows: the user's choices and the latest snapshot of the cluster.
 struct DashboardState: Hashable {
-    /// A part of the screen that takes the keys while it is open.
-    enum Popup: Hashable {
-        case help
-        case partitionMenu
-        case menu
-        case commandLine
-    }
-
     enum Playback: Hashable {
         case playing
         case paused
@@ -32,24 +24,19 @@ struct DashboardState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
     var preferences: Preferences
     var display: Display
+    var input = InputState()
 
     @Indirect var snapshot: ClusterSnapshot
     @Indirect var details = RunDetails()
     @Indirect var fileStatus = ProtocolFileStatus()
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
-    /// The open popup; nil if there is none.
-    var popup: Popup?
-    /// True briefly after the partition key, while a digit selects another kind of partition.
-    var awaitsCut = false
     /// True if there is a previous run to return to.
     var hasPreviousRun = false
     var playback = Playback.playing
     var pacing = Pacing.Status.usual
     /// True if real nodes stop at their first mistake.
     var stopsAtMistake = false
-    @Indirect var commandLine = CommandLine()
-    var helpBrowser = HelpBrowser()
     /// The selected line of the menu.
     var parameter = Parameter.topology
     /// The pane that has priority on the screen. It determines the view.
@@ -125,9 +112,9 @@ struct DashboardState: Hashable {
         let current = self
         self = earlier
         (preferences, display) = (current.preferences, current.display)
-        (commandLine, paretoSearch) = (current.commandLine, current.paretoSearch)
-        (popup, awaitsCut) = (nil, false)
-        commandLine.begin()
+        input = current.input
+        input.popup = .closed
+        paretoSearch = current.paretoSearch
     }
 
     init(
@@ -135,7 +122,8 @@ struct DashboardState: Hashable {
         columns: Int, rows: Int
     ) {
         self.snapshot = snapshot
-        (self.speed, pictureSpeed) = (speed, speed)
+        self.speed = speed
+        pictureSpeed = speed
         preferences = Preferences(glyphs: glyphs)
         display = Display(columns: columns, rows: rows, hasUnicode: glyphs != .ascii)
         // For a square grid this is the middle.

@@ -52,7 +52,6 @@ extension LatestChange.Demonstration {
 }
 
 extension DashboardState {
-
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
         guard let shown = latestChange.demonstration, shown.value == nil, let origin = shown.origin,

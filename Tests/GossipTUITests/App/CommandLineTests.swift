@@ -6,11 +6,12 @@ import Testing
 
 @Suite struct CommandLineTests {
     private func line(_ text: String, history: [String] = []) -> CommandLine {
-        var line = CommandLine()
+        var input = InputState()
         for previous in history {
-            for character in previous { line.edit(with: .character(character)) }
-            _ = line.take()
+            input.openCommandLine(with: previous)
+            _ = input.takeCommand()
         }
+        var line = CommandLine(history: input.history)
         for character in text { line.edit(with: .character(character)) }
         return line
     }
@@ -48,15 +49,15 @@ import Testing
         var player = Player(columns: 80, rows: 24)
         player.type("topolgy ring")
         player.press(":")
-        #expect(player.state.commandLine.text == "topolgy ring")
+        #expect(player.state.input.popup.commandLine?.text == "topolgy ring")
         for key in [.alt("b"), .left, .left, .left, "o"] as [Key] { player.press(key) }
-        #expect(player.state.commandLine.text == "topology ring")
+        #expect(player.state.input.popup.commandLine?.text == "topology ring")
         player.press(.escape)
         player.type("topolgy ring")
         player.type("pause")
-        #expect(player.state.commandLine.history.last == "pause")
+        #expect(player.state.input.history.last == "pause")
         player.press(":")
-        #expect(player.state.commandLine.text.isEmpty)
+        #expect(player.state.input.popup.commandLine?.text == "")
     }
 
     @Test func aPastedTextIsOneLineWithoutRunning() {

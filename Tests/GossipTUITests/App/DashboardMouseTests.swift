@@ -219,8 +219,8 @@ import Testing
         var state = state
         let key = Key.mouse(Mouse(action: .press, column: 3, row: 3))
         #expect(state.action(for: key) != nil)
-        for mode in [DashboardState.Popup.help, .commandLine] {
-            state.popup = mode
+        for mode in [Popup.help(HelpBrowser()), .commandLine(CommandLine())] {
+            state.input.popup = mode
             #expect(state.action(for: key) == nil)
         }
     }

@@ -29,7 +29,7 @@ struct DashboardStateTests {
     @Test func thePartitionMenuHasKeysOfItsOwnAndClosesAfterAChoice() throws {
         var state = state()
         #expect(state.apply(.cluster(.openPartitionMenu)) == nil)
-        #expect(state.popup == .partitionMenu)
+        #expect(state.input.popup == .partitionMenu)
         #expect(state.action(for: "2") == .cluster(.partition(.minorityThird)))
         #expect(state.action(for: "t") == .cluster(.nextTopology))
         #expect(state.action(for: "C") == .close)
@@ -37,7 +37,7 @@ struct DashboardStateTests {
         #expect(state.action(for: .control("c")) == .quit)
         let action = try #require(state.action(for: "5"))
         #expect(state.apply(action) == .commands([.partition(.majority)]))
-        #expect(state.popup == nil)
+        #expect(!state.input.popup.isOpen)
     }
 
     @Test func escapeClosesTheMenuAndTheHelpWithoutAnyEffect() {
@@ -45,7 +45,7 @@ struct DashboardStateTests {
             var state = state()
             _ = state.apply(opening)
             #expect(state.apply(.close) == nil)
-            #expect(state.popup == nil)
+            #expect(!state.input.popup.isOpen)
         }
     }
 
@@ -215,13 +215,13 @@ struct DashboardStateTests {
     @Test func aTypedLineIsCarriedOutAndAnsweredAndRemembered() throws {
         var state = state()
         #expect(try type("topology ring", in: &state) == .commands([.change(.topology(.ring))]))
-        #expect((state.popup, state.notice) == (nil, "topology ring"))
+        #expect((state.input.popup, state.notice) == (.closed, "topology ring"))
         #expect(try type("quit", in: &state) == .quit)
         #expect(try type("speed x100", in: &state) == nil)
         #expect(state.speed.label == "x100")
         #expect(try type("labyrinth", in: &state) == nil)
         #expect(state.notice?.contains("no command 'labyrinth'") == true)
-        #expect(state.commandLine.history == ["topology ring", "quit", "speed x100", "labyrinth"])
+        #expect(state.input.history == ["topology ring", "quit", "speed x100", "labyrinth"])
     }
 
     @Test func aSmallerClusterHasASelectedNode() throws {
@@ -261,7 +261,7 @@ struct DashboardStateTests {
         #expect(state.action(for: .backspace) == .input(.edit(.backspace)))
         #expect(state.action(for: .escape) == .close)
         #expect(state.apply(.close) == nil)
-        #expect((state.popup, state.commandLine.text) == (nil, ""))
+        #expect(state.input.popup == .closed)
     }
 
     @Test func theSelectedNodeIsKilledAndPausedAndBroughtBack() {

@@ -127,10 +127,10 @@ import Text
         #expect(press(Parameter.allCases.map { _ in .down }, in: &state) == nil)
         #expect(state.parameter == Parameter.allCases.last)
         #expect(press([.escape], in: &state) == nil)
-        #expect(state.popup == nil)
+        #expect(!state.input.popup.isOpen)
         #expect(press([.enter], in: &state) == nil)
-        #expect(state.popup == .menu)
-        #expect(press(["q"], in: &state) == nil && state.popup == nil)
+        #expect(state.input.popup == .menu)
+        #expect(press(["q"], in: &state) == nil && !state.input.popup.isOpen)
         _ = press([.enter], in: &state)
         #expect(press([" "], in: &state) == nil && state.playback == .paused)
         #expect(press([.control("c")], in: &state) == .quit)
@@ -152,8 +152,8 @@ import Text
         var state = state()
         state.parameter = .named("rate")
         _ = press([.enter], in: &state)
-        #expect(state.popup == .commandLine)
-        #expect(state.commandLine.text == "rate ")
+        #expect(state.input.popup.commandLine != nil)
+        #expect(state.input.popup.commandLine?.text == "rate ")
         _ = press(["7", "5"], in: &state)
         #expect(try press([.enter], in: &state) == effect(of: "rate 75", in: state))
     }
@@ -214,7 +214,7 @@ import Text
             press([.mouse(Mouse(action: .wheelUp, column: menu, row: row))], in: &state) == nil)
         #expect(state.parameter == .named("nemesis"))
         #expect(press(click(30, 30), in: &state) == nil)
-        #expect(state.popup == nil)
+        #expect(!state.input.popup.isOpen)
     }
 
     @Test func aClickInThePartitionMenuDoesWhatTheEntrySays() throws {
@@ -227,7 +227,7 @@ import Text
             [.mouse(Mouse(action: .press, column: first.column + 3, row: first.row + 4))],
             in: &state)
         #expect(effect == .commands([.partition(.majority)]))
-        #expect(state.popup == nil)
+        #expect(!state.input.popup.isOpen)
     }
 
     @Test func theMenuShowsValuesEvenOnASmallScreen() {
@@ -271,11 +271,12 @@ import Text
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
         _ = state.apply(.help(.toggle))
         _ = press(["/", "q", .backspace], in: &state)
-        #expect(state.helpBrowser.search == "")
+        #expect(state.input.popup.helpBrowser?.search == "")
         _ = press(["z", .escape], in: &state)
-        #expect(state.helpBrowser.search == nil && state.popup == .help)
+        #expect(
+            state.input.popup.helpBrowser?.search == nil && state.input.popup.helpBrowser != nil)
         _ = press([.escape], in: &state)
-        #expect(state.popup == nil)
+        #expect(!state.input.popup.isOpen)
         #expect(press(["?", "/", .control("c")], in: &state) == .quit)
     }
 }

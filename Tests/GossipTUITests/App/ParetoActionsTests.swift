@@ -44,9 +44,9 @@ import Testing
         #expect(state.action(for: .enter) == .pareto(.run))
         #expect(state.action(for: .up) == .selection(.move(.up)))
         #expect(!render(state).text.contains("Enter menu"))
-        state.popup = .menu
+        state.input.popup = .menu
         #expect(state.action(for: .left) == .menu(.change(-1)))
-        state.popup = nil
+        state.input.popup = .closed
         for hide in [
             { $0.view = .log }, { $0.view = .map }, { $0.paretoSearch = ParetoSearch() },
             { $0.display.rows = 4 },

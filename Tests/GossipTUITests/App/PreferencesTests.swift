@@ -12,13 +12,13 @@ struct PreferencesTests {
         for key: Key in ["c", "g", "m", "y", ";"] { player.press(key) }
         player.type("speed x2")
         player.state.display.columns = 90
-        let (chosen, history) = (player.state.preferences, player.state.commandLine.history)
+        let (chosen, history) = (player.state.preferences, player.state.input.history)
         #expect(chosen.theme != initial.theme && chosen.glyphs != initial.glyphs)
         #expect(!chosen.usesMouse && chosen.latencyScale != initial.latencyScale)
         player.press("u")
         #expect(player.state.notice == "back to your cluster" && player.state.speed == .opening)
         #expect(player.state.preferences == chosen && player.state.columns == 90)
-        #expect(player.state.commandLine.history == history)
+        #expect(player.state.input.history == history)
     }
 
     @Test(arguments: [nil, "?", ":", "C", "L", Key.enter])

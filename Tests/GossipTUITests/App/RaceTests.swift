@@ -72,7 +72,8 @@ import Testing
     @Test func theKeyAsksForARivalAndEndsTheRace() throws {
         var state = state()
         #expect(state.action(for: "r").flatMap { state.apply($0) } == nil)
-        #expect(state.popup == .commandLine && state.commandLine.text == "race ")
+        #expect(
+            state.input.popup.commandLine != nil && state.input.popup.commandLine?.text == "race ")
         state = try racing()
         #expect(state.action(for: "r").flatMap { state.apply($0) } == .endRace)
         #expect(state.race == nil)

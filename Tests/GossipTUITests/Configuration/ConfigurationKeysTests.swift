@@ -137,7 +137,7 @@ struct ConfigurationKeysTests {
         let help = render(state).text
         #expect(help.contains("Partitions, after C"))
         #expect(help.contains("help ── Backspace closes"))
-        state.popup = nil
+        state.input.popup = .closed
         state.snapshot.phase = .finished
         #expect(render(state).text.contains("1 again · Ctrl-N new seed"))
         _ = state.apply(.time(.step(nil)))
@@ -149,7 +149,7 @@ struct ConfigurationKeysTests {
         state.preferences.keys = try keys("other-cuts = \"P\"", "pause = \"p\"")
         #expect(state.action(for: "p") == .time(.togglePause))
         #expect(state.action(for: "P") == .cluster(.openPartitionMenu))
-        state.popup = .partitionMenu
+        state.input.popup = .partitionMenu
         #expect(state.action(for: "P") == .close)
         #expect(state.action(for: "p") == .time(.togglePause))
         #expect(state.action(for: .escape) == .close)
@@ -160,7 +160,7 @@ struct ConfigurationKeysTests {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
         state.preferences.keys = try keys(
             "select-down = \"d\"", "faster = \"Down\"", "pause = \"j\"")
-        state.popup = .help
+        state.input.popup = .help(HelpBrowser())
         #expect(state.action(for: "d") == .help(.scroll(1)))
         #expect(state.action(for: .down) == .help(.scroll(1)))
         #expect(state.action(for: "k") == .help(.scroll(-1)))

@@ -68,7 +68,7 @@ import Testing
             room.player.type(String(input.dropFirst()))
         }
         #expect(room.state.notice?.contains("this puzzle lets you change only links") == true)
-        #expect(room.moves == "link n0 n24" && room.state.popup == nil)
+        #expect(room.moves == "link n0 n24" && !room.state.input.popup.isOpen)
         #expect(room.player.clusters.first.scenario.overlay.name == "grid+n0-n24")
     }
 
@@ -98,7 +98,7 @@ import Testing
         room.press(.enter)
         #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "durable"])
         room.press(.right, .right, .down, .right, "w")
-        #expect(room.state.popup == .menu && room.moves == "batch-interval 20ms, durable")
+        #expect(room.state.input.popup == .menu && room.moves == "batch-interval 20ms, durable")
         room.press(.escape, .escape)
         #expect(room.state.lesson == nil)
     }

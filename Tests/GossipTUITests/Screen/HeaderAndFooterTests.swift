@@ -205,7 +205,7 @@ import Text
         let typing = render(state).text.split(separator: "\n")
         #expect(typing.last == " :topology")
         #expect(typing.suffix(7).contains(" grid line total tree2 tree3 tree4 ring"))
-        state.popup = nil
+        state.input.popup = .closed
         state.notice = "a notice of many words " + String(repeating: "word ", count: 12) + "end"
         let notice = render(state).text.split(separator: "\n")
         #expect(notice.suffix(4).first == " a notice of many words word word word")

@@ -81,7 +81,8 @@ struct ScreenPainterTests {
         #expect(picture(of: second, after: first, seconds: 0.03, isInvalid: true) == render(second))
         for change in [
             { (state: inout DashboardState) in state.playback = .paused },
-            { $0.snapshot.phase = .finished }, { $0.popup = .help }, { $0.popup = .partitionMenu },
+            { $0.snapshot.phase = .finished }, { $0.input.popup = .help(HelpBrowser()) },
+            { $0.input.popup = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
             { $0.mode = .lesson(LessonMode(shown: ChapterState(LessonStep(.first, index: 2)))) },
             { $0.mode = .intro(IntroMode()) }, { ($0.display.columns, $0.display.rows) = (20, 6) },

@@ -18,11 +18,11 @@ import Text
         let small = (1...30).flatMap { columns in (1...10).map { (columns, $0) } }
         for (columns, rows) in LongTests.sample(small, oneIn: 7) + Self.oddShapes {
             for (mode, snapshot) in [
-                (DashboardState.Popup?.none, Scene.busy()), (.help, Scene.quiet()),
+                (Popup.closed, Scene.busy()), (.help(HelpBrowser()), Scene.quiet()),
                 (.partitionMenu, Scene.busy(nodeCount: 1)),
             ] {
                 var state = Scene.state(snapshot, columns: columns, rows: rows)
-                state.popup = mode
+                state.input.popup = mode
                 let canvas = render(state)
                 #expect(canvas.columns == columns && canvas.rows == rows)
                 #expect(canvas.text.contains { $0 != "\n" && $0 != " " }, "\(columns)x\(rows)")
@@ -37,12 +37,12 @@ import Text
     @Test(.needsOptimizedEngine)
     func `ASCII screens hold nothing but ASCII, and no glyph without a stand-in`() {
         for (columns, rows) in [(80, 24), (120, 40), (200, 20)] {
-            for mode in [DashboardState.Popup?.none, .help, .partitionMenu] {
+            for mode in [Popup.closed, .help(HelpBrowser()), .partitionMenu] {
                 for nodeCount in [25, 40, 300] {
                     var state = Scene.state(
                         Scene.busy(nodeCount: nodeCount), columns: columns, rows: rows)
                     // Both explain the same symbols.
-                    (state.popup, state.preferences.glyphs) = (mode, .blocks)
+                    (state.input.popup, state.preferences.glyphs) = (mode, .blocks)
                     let unicode = render(state).text
                     state.preferences.glyphs = .ascii
                     let ascii = render(state).text
@@ -57,8 +57,8 @@ import Text
     @Test func `The block set uses no braille and no partly filled circles or bars`() {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         state.preferences.glyphs = .blocks
-        for mode in [DashboardState.Popup?.none, .help] {
-            state.popup = mode
+        for mode in [Popup.closed, .help(HelpBrowser())] {
+            state.input.popup = mode
             let glyphs = Set(render(state).text.unicodeScalars)
             #expect(glyphs.isDisjoint(with: Set("◔◑◕▰▱╭╮╰╯".unicodeScalars)))
             #expect(!glyphs.contains { (0x2800...0x28FF).contains($0.value) })
@@ -98,7 +98,7 @@ import Text
         #expect(state.action(for: .down) == .help(.scroll(1)))
         #expect(state.action(for: "k") == .help(.scroll(-1)))
         #expect(state.apply(.help(.scroll(-1))) == nil)
-        #expect(state.helpBrowser.offset == 0)
+        #expect(state.input.popup.helpBrowser?.offset == 0)
     }
 
     @Test(.needsOptimizedEngine)
@@ -121,7 +121,7 @@ import Text
 
     @Test func `The partition menu lies beside the cluster and lists its keys`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        state.popup = .partitionMenu
+        state.input.popup = .partitionMenu
         let lines = render(state).text.split(separator: "\n").map(String.init)
         for binding in KeyTable.partitionMenu {
             #expect(lines.contains { $0.contains("│ \(binding.label)") })
@@ -161,7 +161,7 @@ import Text
 
     @Test func `The help looks as approved`() throws {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
-        state.popup = .help
+        state.input.popup = .help(HelpBrowser())
         try Golden.expect(render(state), matches: "help-80x24")
     }
 
@@ -179,7 +179,7 @@ import Text
 
     @Test func `The partition menu looks as approved`() throws {
         var state = Scene.state(Scene.quiet(), columns: 80, rows: 24)
-        state.popup = .partitionMenu
+        state.input.popup = .partitionMenu
         try Golden.expect(render(state), matches: "partition-80x24")
     }
 }

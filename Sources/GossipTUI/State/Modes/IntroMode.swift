@@ -25,5 +25,4 @@ struct IntroMode: ModeBehavior, Hashable {
     func close(in state: inout DashboardState) -> Effect? { state.play() }
 
     func isKept(after effect: Effect) -> Bool { false }
-
 }

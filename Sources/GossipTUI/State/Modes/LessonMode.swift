@@ -46,9 +46,9 @@ struct LessonMode: ModeBehavior, Hashable {
             next.shown.hasSelectedByKey = true
             state.mode = .lesson(next)
             return .ignored
-        case .input(.runLine) where shown.puzzle != nil && state.commandLine.text.contains(","):
-            state.popup = nil
-            return .handled(.puzzle(.add(state.commandLine.take())))
+        case .input(.runLine)
+        where shown.puzzle != nil && state.input.popup.commandLine?.text.contains(",") == true:
+            return .handled(.puzzle(.add(state.input.takeCommand())))
         case .menu(.change)
         where state.parameter.steps.isEmpty && state.inactiveReason(of: state.parameter) == nil:
             return .handled(state.apply(.menu(.typeValue)))
@@ -110,7 +110,8 @@ struct LessonMode: ModeBehavior, Hashable {
             }
             return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
         }
-        (state.mode, state.linkStart) = (.playground(PlaygroundMode()), nil)
+        state.mode = .playground(PlaygroundMode())
+        state.linkStart = nil
         state.notice =
             "Try anything. \(state.keys.label(for: .lesson(.chapter(nil)))) opens the lesson again."
         return nil
@@ -122,7 +123,8 @@ struct LessonMode: ModeBehavior, Hashable {
         _ = leave(in: &state)
         let effect = state.apply(.run(.shrink))
         if case .playground(let next) = state.mode, next.shrinking.isSearching { return effect }
-        (state.mode, state.linkStart) = (mode, linkStart)
+        state.mode = mode
+        state.linkStart = linkStart
         return nil
     }
 

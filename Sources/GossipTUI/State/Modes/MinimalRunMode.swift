@@ -68,8 +68,11 @@ extension DashboardState {
     mutating func show(_ run: MinimalRun, nodeCount: Int) {
         reset(nodeCount: nodeCount)
         let minimal = MinimalRunMode(run: run, realNodes: realNodes)
-        (mode, speed) = (.minimalRun(minimal), minimal.speed)
-        (view, popup, marksSelection) = (.map, nil, false)
+        mode = .minimalRun(minimal)
+        speed = minimal.speed
+        view = .map
+        input.popup = .closed
+        marksSelection = false
         notice =
             "the minimal failing run, at \(speed.label); \(keys.label(for: .run(.back))) returns "
             + "to yours"

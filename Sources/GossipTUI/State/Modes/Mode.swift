@@ -92,7 +92,8 @@ extension ModeBehavior {
     func action(for key: Key, in state: DashboardState) -> Action? { state.usualAction(for: key) }
 
     func action(for mouse: Mouse, in state: DashboardState) -> Action? {
-        state.footerAction(at: mouse) ?? (state.popup == .help ? nil : .point(mouse))
+        state.footerAction(at: mouse)
+            ?? (state.input.popup.helpBrowser != nil ? nil : .point(mouse))
     }
 
     func respond(to action: Action, in state: inout DashboardState) -> Response { .ignored }

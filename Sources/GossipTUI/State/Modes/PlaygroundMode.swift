@@ -92,7 +92,8 @@ extension DashboardState {
     mutating func play() -> Effect {
         reset(nodeCount: Scenario.playground.nodeCount)
         selectedNode = NodeID(Scenario.playground.nodeCount / 2)
-        (speed, view) = (.opening, .map)
+        speed = .opening
+        view = .map
         notice =
             "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
             + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
@@ -103,7 +104,8 @@ extension DashboardState {
 
     mutating func startWave() -> Effect {
         reset(nodeCount: Scenario.wave.nodeCount)
-        (speed, view) = (.real, .map)
+        speed = .real
+        view = .map
         notice =
             "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
             + "\(keys.label(for: .run(.back))) goes back"

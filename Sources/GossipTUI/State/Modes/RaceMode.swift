@@ -49,7 +49,8 @@ struct RaceMode: ModeBehavior, Hashable {
     /// Ends the race: its first cluster continues alone.
     func close(in state: inout DashboardState) -> Effect? {
         state.notice = "the race is over; \(race.names[0]) continues"
-        (state.mode, state.speed) = (.playground(PlaygroundMode()), .opening)
+        state.mode = .playground(PlaygroundMode())
+        state.speed = .opening
         return .endRace
     }
 
@@ -180,7 +181,8 @@ extension DashboardState {
             return scenario
         }
         resetKeepingChoices(nodeCount: scenarios[0].nodeCount)
-        (popup, view) = (nil, .map)
+        input.popup = .closed
+        view = .map
         let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
         let race = Race(
             names: names, rivals: scenarios.dropFirst().map(placeholder),

@@ -32,7 +32,8 @@ extension DashboardState {
 
     /// Opens the log at its newest events that pass `filter`.
     mutating func filterLog(by filter: LogFilter) {
-        (mainPane, logBrowser) = (.log, LogBrowser(filter: filter))
+        mainPane = .log
+        logBrowser = LogBrowser(filter: filter)
         notice = "the log shows \(snapshot.names.naming(filter.words))"
     }
 

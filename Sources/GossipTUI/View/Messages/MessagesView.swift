@@ -36,7 +36,8 @@ enum MessagesView: DashboardView {
             case .view(.scroll(let lines)): .page(lines.signum())
             case .view(.filterLog(nil)): .filter(nil)
             case .output(.export(nil)): .export(nil)
-            case .point(let mouse) where state.popup == nil: Self.meaning(of: mouse, in: state)
+            case .point(let mouse) where !state.input.popup.isOpen:
+                Self.meaning(of: mouse, in: state)
             case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
                 .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil

@@ -12,7 +12,9 @@ struct ClusterLegend {
     /// Creates a legend of all symbols or, given a `layout`, of the symbols that have appeared in
     /// this run. Symbols are not removed, so that the legend stays steady.
     init(_ state: DashboardState, of layout: ClusterLayout? = nil) {
-        (self.state, self.layout, signs) = (state, layout, ClusterGlyphs(state.glyphs))
+        self.state = state
+        self.layout = layout
+        signs = ClusterGlyphs(state.glyphs)
         addNodes()
         addLinks()
         addMessages()

@@ -73,7 +73,9 @@ struct PaneSource: Sendable {
         _ kind: PaneKind, name: @escaping @Sendable (DashboardState) -> String? = { _ in nil },
         pane: @escaping @Sendable (DashboardState, ScreenLayout) -> any Pane
     ) {
-        (self.kind, self.name, self.pane) = (kind, name, pane)
+        self.kind = kind
+        self.name = name
+        self.pane = pane
     }
 }
 

@@ -25,7 +25,8 @@ struct FailureBox {
         guard let failure = state.fileStatus.rejectedSave ?? state.fileStatus.failure else {
             return nil
         }
-        (self.failure, self.state) = (failure, state)
+        self.failure = failure
+        self.state = state
     }
 
     /// The rows that the other panes give up. The map of one cluster keeps its size instead, so

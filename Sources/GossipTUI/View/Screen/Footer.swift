@@ -110,7 +110,7 @@ struct Footer {
 
 extension Footer {
     init(_ state: DashboardState) {
-        guard state.popup != .menu else {
+        guard state.input.popup != .menu else {
             self.init(bindings: KeyTable.menu, priorities: KeyTable.menu.map(\.action))
             return
         }
@@ -120,7 +120,7 @@ extension Footer {
         }
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
-            commandLine: state.popup == .commandLine ? state.commandLine : nil)
+            commandLine: state.input.popup.commandLine)
         if commandLine?.offersUsualRace == true {
             let scenario = state.snapshot.scenario
             offeredRace = "\(scenario.raceName) against \(scenario.usualRival.title)"

@@ -44,7 +44,7 @@ struct HelpOverlay {
 
     private func title(isLong: Bool) -> String {
         let scrolling = isLong ? ", ↑ ↓ scroll" : ""
-        guard let search = state.helpBrowser.search else {
+        guard let search = state.input.popup.helpBrowser?.search else {
             return "help ── \(keys.label(for: .close)) closes, / searches\(scrolling)"
         }
         return "help ── /\(search) (Esc shows all)\(scrolling)"
@@ -66,7 +66,7 @@ struct HelpOverlay {
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
         var texts = Self.balanced(blocks, over: columnCount)
-        if columnCount == 2, blocks.count > 3, state.helpBrowser.search == nil {
+        if columnCount == 2, blocks.count > 3, state.input.popup.helpBrowser?.search == nil {
             // The first page of a small screen has the first two groups, and no rare keys.
             let height = max(blocks[0].count, blocks[1].count) + 1
             texts = zip(blocks, Self.balanced(Array(blocks[2...]), over: 2)).map { top, rest in
@@ -108,7 +108,7 @@ struct HelpOverlay {
             ])
         let words = Section(heading: "Words", entries: Self.words)
         let others: [Section] = [words] + (state.realNodes == nil ? [challenge, legend] : [legend])
-        let all = groups + others + (state.helpBrowser.search == nil ? [] : [commands])
+        let all = groups + others + (state.input.popup.helpBrowser?.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)
             // Matches in the name come before matches in the description.
@@ -146,7 +146,9 @@ struct HelpOverlay {
     }
 
     private func isSearched(_ text: String) -> Bool {
-        guard let search = state.helpBrowser.search, !search.isEmpty else { return true }
+        guard let search = state.input.popup.helpBrowser?.search, !search.isEmpty else {
+            return true
+        }
         return text.lowercased().contains(search.lowercased())
     }
 

@@ -12,7 +12,8 @@ struct IntroScreen {
         let isHigh = canvas.rows >= 12
         let (screen, top) = (canvas.bounds, canvas.rows - words.count - (isHigh ? 3 : 0))
         var pane = ClusterPane(state)
-        (pane.focus, pane.arrivals) = (state.snapshot.recentValues.last, state.details.arrivals)
+        pane.focus = state.snapshot.recentValues.last
+        pane.arrivals = state.details.arrivals
         pane.drawPicture(on: &canvas, in: screen.highest(top))
         var lines = words.map(StyledText.metric)
         if isHigh {

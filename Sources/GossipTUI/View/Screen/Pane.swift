@@ -25,7 +25,8 @@ extension ClusterPane: Pane {
         let cluster = side == 0 ? state.snapshot : state.rivals[side - 1]
         self.init(snapshot: cluster, glyphs: state.glyphs, focus: state.spread(in: cluster))
         snapshot.outdatedNodes = NodeSet()
-        (arrivalMap, scale) = (state.arrivalMaps[side], state.arrivalScale)
+        arrivalMap = state.arrivalMaps[side]
+        scale = state.arrivalScale
         arrivalMap?.namesTimes = !state.mode.traits.withholdsAnswer
         if cluster.blockedLinks.isEmpty { crossing = state.details.crossing(inCluster: side) }
         if side == 0 { heldRanges = state.details.heldRanges }

@@ -69,7 +69,9 @@ struct Screen {
             NoticeLine(text: notice)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
-        if let row = layout.footerRow ?? (state.popup == .commandLine ? canvas.rows - 1 : nil) {
+        if let row = layout.footerRow
+            ?? (state.input.popup.commandLine != nil ? canvas.rows - 1 : nil)
+        {
             Footer(state).draw(on: &canvas, row: row)
         }
     }
@@ -78,7 +80,7 @@ struct Screen {
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
         guard state.selectedMessage == nil, state.fileStatus.rejectedSave == nil,
-            state.popup == nil,
+            !state.input.popup.isOpen,
             canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
             (state.notice?.columns ?? 0) < 2 * state.columns
@@ -158,10 +160,10 @@ struct Screen {
     }
 
     private func drawPopup(on canvas: inout Canvas) {
-        switch state.popup {
-        case nil, .commandLine: break
+        switch state.input.popup {
+        case .closed, .awaitingPartitionDigit, .commandLine: break
         case .menu: ParameterMenuBox(state: state, in: state.menuArea).draw(on: &canvas)
-        case .help: state.help.draw(on: &canvas, skipping: state.helpBrowser.offset)
+        case .help(let browser): state.help.draw(on: &canvas, skipping: browser.offset)
         case .partitionMenu:
             PartitionMenu(bindings: state.keys.partitionMenu, in: state.menuArea)
                 .draw(on: &canvas)
@@ -172,17 +174,20 @@ struct Screen {
     func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
         var pane = ClusterPane(state)
         let focus = state.awaitedValue ?? state.spread(in: state.snapshot)
-        (pane.snapshot, pane.focus) = (state.snapshot, focus)
+        pane.snapshot = state.snapshot
+        pane.focus = focus
         // Without a selection, a picture of one mesh would have no links at all.
         let isMarked = state.marksSelection || state.snapshot.showsOneMesh
         pane.selectedNode = isMarked ? state.selectedNode : nil
         pane.draft = state.linkDraft
         pane.selectedMessage = state.selectedMessage?.number
         pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
-        (pane.followed, pane.losses) = (state.followed, state.details.losses)
+        pane.followed = state.followed
+        pane.losses = state.details.losses
         pane.drops = state.mode.traits.drops
         pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
-        (pane.glimpse, pane.transition) = (state.pictureSpeed.glimpse, state.transition)
+        pane.glimpse = state.pictureSpeed.glimpse
+        pane.transition = state.transition
         let hasHeadline = layout?.shows(.statistics) == false
         if let layout {
             let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false

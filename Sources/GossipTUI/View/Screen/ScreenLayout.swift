@@ -105,7 +105,8 @@ struct ScreenLayout: Hashable {
 
     init(_ state: DashboardState) {
         var content = Content(nodeCount: state.snapshot.scenario.nodeCount)
-        (content.mainPane, content.isZoomed) = (state.mainPane, state.isZoomed)
+        content.mainPane = state.mainPane
+        content.isZoomed = state.isZoomed
         content.hasSpread = state.spread.isShown
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.failureRows = FailureBox(state)?.reservedRows ?? 0

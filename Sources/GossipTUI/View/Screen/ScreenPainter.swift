@@ -29,7 +29,9 @@ struct ScreenPainter {
             return canvas.shown(with: state.glyphs)
         }
         let canvas = Screen(state: state).drawing
-        (latest, whole, wholeTime) = (canvas, state, time)
+        latest = canvas
+        whole = state
+        wholeTime = time
         return canvas.shown(with: state.glyphs)
     }
 }
@@ -42,8 +44,10 @@ extension DashboardState {
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
         let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: earlier.shownValue) }
         var state = self
-        (state.snapshot, state.details) = (moved[0], earlier.details)
-        (state.focus, state.selectedValue) = (earlier.focus, earlier.selectedValue)
+        state.snapshot = moved[0]
+        state.details = earlier.details
+        state.focus = earlier.focus
+        state.selectedValue = earlier.selectedValue
         state.latestChange = earlier.latestChange
         state.spread = earlier.spread
         if case .race = mode, case .race(var race) = earlier.mode {

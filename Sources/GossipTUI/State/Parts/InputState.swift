@@ -1,0 +1,55 @@
+/// The popup that takes the keys, and the commands that the user has typed so far.
+struct InputState: Hashable {
+    private static let maxHistoryCount = 100
+
+    var popup = Popup.closed
+    /// Earlier commands, oldest first.
+    private(set) var history: [String] = []
+    /// The latest command if it had a mistake, until it is offered for correction.
+    private var rejected: String?
+
+    /// Opens the command line with `text` or, if that is empty, with the rejected command.
+    mutating func openCommandLine(with text: String, assignments: [String] = []) {
+        let offer = text.isEmpty ? rejected : nil
+        rejected = nil
+        popup = .commandLine(
+            CommandLine(
+                offer ?? text, isSelected: offer != nil, history: history, assignments: assignments)
+        )
+    }
+
+    mutating func editCommand(with key: Key) {
+        guard var line = popup.commandLine else { return }
+        line.edit(with: key)
+        popup = .commandLine(line)
+    }
+
+    /// Closes the command line, and returns its text, which joins the history.
+    mutating func takeCommand() -> String {
+        let text = popup.commandLine?.text ?? ""
+        if !text.isEmpty && history.last != text {
+            history = history.suffix(Self.maxHistoryCount - 1) + [text]
+        }
+        popup = .closed
+        return text
+    }
+
+    /// Keeps a mistyped `command` for correction. The menu's commands are not in the history, and
+    /// are not kept.
+    mutating func reject(_ command: String) { if history.last == command { rejected = command } }
+}
+
+/// A part of the screen that takes the keys while it is open.
+enum Popup: Hashable {
+    case closed
+    /// Nothing is open, but the partition key was just pressed, so a digit selects another kind.
+    case awaitingPartitionDigit
+    case partitionMenu
+    case menu
+    case help(HelpBrowser)
+    indirect case commandLine(CommandLine)
+
+    var isOpen: Bool { self != .closed && self != .awaitingPartitionDigit }
+    var helpBrowser: HelpBrowser? { if case .help(let browser) = self { browser } else { nil } }
+    var commandLine: CommandLine? { if case .commandLine(let line) = self { line } else { nil } }
+}
