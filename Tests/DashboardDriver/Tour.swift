@@ -39,7 +39,9 @@ struct Tour {
             if let key = scene.key { takeTurn(DashboardInput(keys: [key])) }
             for _ in 0..<scene.tenthsOfSecond {
                 takeTurn(DashboardInput(elapsed: .milliseconds(100)))
-                if model.state.pacing == .autoPaused { firstResult = firstResult ?? screens.count }
+                if model.state.run.clock.pacing == .autoPaused {
+                    firstResult = firstResult ?? screens.count
+                }
                 screens.append(screen(in: index))
             }
         }

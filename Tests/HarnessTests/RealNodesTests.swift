@@ -22,7 +22,7 @@ struct RealNodesTests {
             title: ["challenge 3c", "node.py"], isRecording: isRecording)
         nodes.names = ["n0", "n1", "n2", "n3", "n4"]
         change(&nodes)
-        state.mode = .playground(PlaygroundMode(realNodes: nodes))
+        state.run.cluster.realNodes = nodes
         return state
     }
 
@@ -127,7 +127,7 @@ struct RealNodesTests {
         var state = state { ($0.verdict, $0.challenges) = (verdict.outcome, verdict.challenges) }
         #expect(render(state).text.contains("VALID every value is there."))
         for (view, rows) in [(ViewKind.statistics, 40), (.log, 40), (.map, 24)] {
-            (state.view, state.display.rows) = (view, rows)
+            (state.run.views.current, state.display.rows) = (view, rows)
             #expect(render(state).text.contains(" 3d NOT PASSED  77.6 msgs/op, limit 30"))
         }
     }
@@ -136,22 +136,22 @@ struct RealNodesTests {
         var state = state()
         let names = { (state: DashboardState) in state.parameters.map(\.name) }
         #expect(names(state).contains("topology") && !names(state).contains("gossip-mode"))
-        state.snapshot.answers = NodeAnswers(nodeCount: 5)
-        state.view = .statistics
+        state.run.cluster.snapshot.answers = NodeAnswers(nodeCount: 5)
+        state.run.views.current = .statistics
         #expect(!state.shows(.value) && !state.shows(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
         #expect(state.apply(.view(.show(.value))) == nil)
         #expect(state.notice == "the nodes of this workload spread no values")
         _ = state.apply(.menu(.open))
-        #expect(state.parameters.contains(state.parameter))
+        #expect(state.parameters.contains(state.run.views.menuRow))
         let keys = state.help.sections.flatMap(\.entries).map(\.summary)
         #expect(!keys.contains("statistics: path of a value") && keys.contains("log"))
     }
 
     @Test func mistakesAreMarkedOnTheTimeLine() throws {
         var state = state()
-        state.timeline.end = .zero + .seconds(10)
-        state.timeline.mistakes = [Instant.zero + .seconds(5)]
+        state.run.cluster.timeline.end = .zero + .seconds(10)
+        state.run.cluster.timeline.mistakes = [Instant.zero + .seconds(5)]
         let line = try #require(render(state).text.split(separator: "\n").dropLast().last)
         let index = try #require(line.firstIndex(of: "!"))
         let share =
@@ -172,11 +172,12 @@ struct RealNodesTests {
         #expect(names[NodeID(0)] == "n1" && names[NodeID(3)] == "seq-kv")
         #expect(names.naming("cut n0|n2") == "cut n1|n3")
         var state = state()
-        state.snapshot.names = NodeNames(["n1", "n2", "n3", "n4", "n5"])
+        state.run.cluster.snapshot.names = NodeNames(["n1", "n2", "n3", "n4", "n5"])
         #expect(!render(state).text.contains("n0"))
-        _ = state.run("select n2")
-        #expect(state.selectedNode == NodeID(1))
-        #expect(state.run("kill n0") == nil && state.notice?.contains("no node 'n0'") == true)
+        _ = state.runCommand("select n2")
+        #expect(state.run.selection.node == NodeID(1))
+        #expect(
+            state.runCommand("kill n0") == nil && state.notice?.contains("no node 'n0'") == true)
     }
 
     @Test func countersShowTheirDistanceFromTheSum() {

@@ -206,7 +206,7 @@ import Testing
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
         state.updateState(from: Clusters(run))
-        #expect(state.realNodes?.verdict?.word == verdict)
+        #expect(state.run.cluster.realNodes?.verdict?.word == verdict)
     }
 
     @Test func aJudgedRunIsReportedExplainedAndShownAgain() throws {
@@ -221,7 +221,7 @@ import Testing
         run.seek(to: .distantFuture)
         var state = DashboardState(snapshot: run.snapshot(columns: 120), columns: 120, rows: 40)
         state.updateState(from: Clusters(run))
-        #expect(state.realNodes?.verdict?.word == "VALID")
+        #expect(state.run.cluster.realNodes?.verdict?.word == "VALID")
         #expect(run.now.sinceStart == .microseconds(2_501_259))
         #expect(run.scenario.seed == 7 && run.scenario.nodeCount == 5)
     }

@@ -31,7 +31,7 @@ struct ChangeDetector {
     private var hasHealedAfterSetting = false
 
     private var run: WatchedRun { cluster.history.run }
-    private var snapshot: ClusterSnapshot { state.snapshot }
+    private var snapshot: ClusterSnapshot { state.run.cluster.snapshot }
 
     /// Creates the detector for `cluster`. The snapshot and the topologies of `state` must be its own.
     init(of cluster: ClusterRun, for state: DashboardState) {
@@ -55,7 +55,9 @@ struct ChangeDetector {
     }
 
     var change: LatestChange {
-        guard state.rivals.isEmpty, snapshot.answers == nil else { return LatestChange() }
+        guard state.run.cluster.rivals.isEmpty, snapshot.answers == nil else {
+            return LatestChange()
+        }
         let comparison: Comparison? =
             switch latest.subject {
             case .settings: comparisonOfSettings
@@ -90,15 +92,15 @@ struct ChangeDetector {
     /// True if the protocol works towards another result than spread values. Playback is neither
     /// auto-paused nor fast-forwarded for a value then.
     private var hasOwnResult: Bool {
-        state.hasMembership || !snapshot.protocolState.hasValues
+        state.run.cluster.hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
     /// True if the user plays with simulated nodes that only spread values. Other clusters have a
     /// result of their own, which matters more than the effect of a partition or of batches.
     private var isAboutValues: Bool {
-        guard case .playground = state.mode else { return false }
-        return state.realNodes == nil && !hasOwnResult
+        guard case .playground = state.run.mode else { return false }
+        return state.run.cluster.realNodes == nil && !hasOwnResult
     }
 
     private func id(at start: Instant) -> LatestChange.ID {
@@ -137,7 +139,8 @@ struct ChangeDetector {
         }
 
         guard old.overlay != snapshot.scenario.overlay,
-            let topologies = state.topologies.comparison(with: old.overlay, in: snapshot)
+            let topologies = state.run.experiment.topologies.comparison(
+                with: old.overlay, in: snapshot)
         else { return .settings }
         return .topology(topologies)
     }
@@ -191,7 +194,7 @@ struct ChangeDetector {
     // MARK: The value to follow
 
     private func demonstration(of comparison: Comparison?) -> Demonstration? {
-        guard state.mode.traits.demonstratesCommands else { return nil }
+        guard state.run.mode.traits.demonstratesCommands else { return nil }
         guard let comparison else { return latestBroadcast ?? opening }
         let start = comparison.id.start
 
@@ -255,7 +258,7 @@ struct ChangeDetector {
     /// the next topology is compared with it.
     private var opening: Demonstration? {
         let scenario = run.scenario
-        guard commands.count == 1, !state.speed.isReal,
+        guard commands.count == 1, !state.run.clock.speed.isReal,
             scenario.openingBroadcast != scenario.firstBroadcast,
             commands.first?.liveCommand == scenario.openingBroadcast
         else { return nil }

@@ -18,11 +18,12 @@ extension ClusterRun {
         let layout = ScreenLayout(state)
         if layout.includes(.log) {
             let entries = run.journal.latest(
-                state.rows + state.logBrowser.offset, of: state.logBrowser.filter.kinds,
-                about: state.logBrowser.filter.node, before: state.logBrowser.end ?? .max)
+                state.rows + state.run.views.log.offset, of: state.run.views.log.filter.kinds,
+                about: state.run.views.log.filter.node, before: state.run.views.log.end ?? .max)
             // However far the log is scrolled, its oldest events stay visible.
             details.entries = Array(
-                entries.prefix(max(entries.count - state.logBrowser.offset, min(entries.count, 10)))
+                entries.prefix(
+                    max(entries.count - state.run.views.log.offset, min(entries.count, 10)))
             )
             if failure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
             for entry in details.entries {
@@ -33,15 +34,18 @@ extension ClusterRun {
         details.losses = losses
         details.messageWindow = run.messageWindow(for: state)
         if layout.includes(.load) { details.loads = run.loads }
-        details.failureRumor = run.failureRumor(about: state.selectedNode, memory: .seconds(4))
-        if layout.includes(.node) { details.memberView = run.memberView(of: state.selectedNode) }
-        if layout.includes(.uplink), state.hasUplinks {
-            details.uplink = run.uplink(of: state.selectedNode)
+        details.failureRumor = run.failureRumor(
+            about: state.run.selection.node, memory: .seconds(4))
+        if layout.includes(.node) {
+            details.memberView = run.memberView(of: state.run.selection.node)
         }
-        details.nodeReport = run.report(of: state.selectedNode)
-        details.arrivals = state.shownValue.flatMap(run.arrivals)
+        if layout.includes(.uplink), state.run.cluster.hasUplinks {
+            details.uplink = run.uplink(of: state.run.selection.node)
+        }
+        details.nodeReport = run.report(of: state.run.selection.node)
+        details.arrivals = state.run.selection.value.flatMap(run.arrivals)
         if state.shows(.statistics) {
-            details.finishedArrivals = state.finishedValue.flatMap(run.arrivals)
+            details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(run.arrivals)
         }
         if layout.includes(.path) { details.path = path(for: state) }
         details.nextValueTime = run.nextValueTime
@@ -49,7 +53,8 @@ extension ClusterRun {
         let period = run.currentPeriod
         details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
         if period.propagation.count == 0 {
-            details.firstValues = ComparedPeriod(.all, of: period, in: run, state.snapshot)
+            details.firstValues = ComparedPeriod(
+                .all, of: period, in: run, state.run.cluster.snapshot)
         }
 
         details.crossings = [details.arrivals.flatMap(crossing)]
@@ -58,7 +63,7 @@ extension ClusterRun {
         details.earlierRun = replaced.map { previous, statistics, fork in
             EarlierRun(
                 fork: fork, end: previous.now, statistics: statistics,
-                arrivals: state.shownValue.flatMap(previous.arrivals))
+                arrivals: state.run.selection.value.flatMap(previous.arrivals))
         }
         return details
     }
@@ -69,9 +74,9 @@ extension ClusterRun {
         func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
             value.flatMap { ValuePath(of: $0, to: node, in: history.run) }
         }
-        let (value, node) = (state.explainedValue, state.selectedNode)
-        guard state.spread.followsSelection else { return path(of: value, to: nil) }
-        return path(of: state.shownValue, to: node) ?? path(of: value, to: node)
+        let (value, node) = (state.run.shownValue.explainedValue, state.run.selection.node)
+        guard state.run.views.spread.followsSelection else { return path(of: value, to: nil) }
+        return path(of: state.run.selection.value, to: node) ?? path(of: value, to: node)
             ?? path(of: value, to: nil)
     }
 
@@ -79,7 +84,7 @@ extension ClusterRun {
     func printedEntries(
         among entries: [NumberedEvent], for state: DashboardState
     ) -> [ProtocolFileStatus.PrintedEntry] {
-        let log = state.logBrowser
+        let log = state.run.views.log
         guard protocolFile != nil, log.filter.showsPrinted, state.shows(.log) else { return [] }
         let end = log.end.map { entries.last?.number ?? $0 } ?? .max
         let lines = history.run.printedLines.filter {

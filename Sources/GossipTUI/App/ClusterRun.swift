@@ -380,8 +380,8 @@ struct ClusterRun: Sendable {
     func realNodes(for state: DashboardState) -> RealNodes? {
         nodes?.facts(
             at: now, isLatest: history.isLive,
-            node: state.shows(.node) ? state.selectedNode : nil,
-            errorRows: state.isZoomed ? state.rows : nil)
+            node: state.shows(.node) ? state.run.selection.node : nil,
+            errorRows: state.run.views.isZoomed ? state.rows : nil)
     }
 }
 

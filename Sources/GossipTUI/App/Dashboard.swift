@@ -141,7 +141,7 @@ struct Dashboard: ~Copyable {
         for event in terminal.events(waitingAtMost: limit) {
             isShown = false
             painter.invalidate()
-            crashReport.record(event, at: state.now)
+            crashReport.record(event, at: state.run.cluster.now)
             Terminal.printAfterCrash(crashReport.text)
             switch event {
             case .key(let key):
@@ -200,7 +200,8 @@ struct Dashboard: ~Copyable {
     /// Returns true if the model has a protocol file, and stays busy for another two seconds. Its
     /// code may never return.
     func isStuckInProtocolFile() -> Bool {
-        state.snapshots.contains(where: \.runsProtocolFile) && !model.ends(within: .seconds(2))
+        state.run.cluster.snapshots.contains(where: \.runsProtocolFile)
+            && !model.ends(within: .seconds(2))
     }
 
     /// The exit message if the model is stuck, with the command for the run before its last turn.

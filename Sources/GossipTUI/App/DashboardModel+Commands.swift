@@ -6,7 +6,7 @@ import Formats
 extension DashboardModel {
     /// Applies `commands`, and picks a value that shows their effect.
     mutating func apply(_ commands: [LiveCommand]) {
-        state.mode.behavior.noteCommand(in: &state)
+        state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
         var commands = commands
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
@@ -31,7 +31,7 @@ extension DashboardModel {
         }
 
         guard isFork else { return }
-        state.sessionEnd = nil
+        state.run.clock.sessionEnd = nil
         state.notice? +=
             clusters.rivals.isEmpty
             ? "; the earlier run stays in the charts" : "; later events are gone"
@@ -39,14 +39,14 @@ extension DashboardModel {
 
     /// Returns true if the values in flight should arrive before commands with this `impact`.
     private func needsDrain(before impact: CommandImpact) -> Bool {
-        guard state.isSingleSimulation else { return false }
+        guard state.run.cluster.isSingleSimulation else { return false }
         // A paused picture stays where it is for a link that is only added.
-        if impact.changesTopology, !state.snapshot.isTopologyUnused {
-            return state.playback != .paused || !impact.onlyAddsLinks
+        if impact.changesTopology, !state.run.cluster.snapshot.isTopologyUnused {
+            return state.run.clock.playback != .paused || !impact.onlyAddsLinks
         }
 
         // Batches lose nothing, but a value that met both intervals would be typical of neither.
-        return impact.changesBatches && !state.isPast && demonstratesCommands
+        return impact.changesBatches && !state.run.cluster.isPast && demonstratesCommands
     }
 
     /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says
@@ -79,7 +79,9 @@ extension DashboardModel {
 extension Clusters {
     /// Advances running clusters to a round time, which keeps the times in shared commands short.
     mutating func reachRoundTime(of state: DashboardState) {
-        guard state.playback == .playing && state.realNodes == nil else { return }
-        _ = advance(to: Waypoint(limit: state.speed.commandTime(at: now))) { true }
+        guard state.run.clock.playback == .playing && state.run.cluster.realNodes == nil else {
+            return
+        }
+        _ = advance(to: Waypoint(limit: state.run.clock.speed.commandTime(at: now))) { true }
     }
 }

@@ -12,9 +12,10 @@ extension DashboardModel {
     mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) {
         guard demonstratesCommands else { return }
         if impact.endsWithBroadcast { return turnToDemonstration() }
-        let usualOrigin = previous.spread(of: state.shownValue)?.origin ?? state.selectedNode
+        let usualOrigin =
+            previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
         updateState()
-        let present = state.snapshot
+        let present = state.run.cluster.snapshot
 
         if present.overlay.base != previous.overlay.base, demonstrateTopology() {
             if !state.hasOutcome, !present.scenario.endsAtConvergence,
@@ -34,8 +35,9 @@ extension DashboardModel {
 
     /// True if the picture shows the effect of commands.
     var demonstratesCommands: Bool {
-        state.mode.traits.demonstratesCommands && state.speed.isWatchable
-            && state.snapshot.answers == nil && state.snapshot.protocolState.hasValues
+        state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
+            && state.run.cluster.snapshot.answers == nil
+            && state.run.cluster.snapshot.protocolState.hasValues
             && !clusters.isOver
     }
 
@@ -43,27 +45,31 @@ extension DashboardModel {
     /// if there is no such origin.
     @discardableResult
     mutating func demonstrateTopology() -> Bool {
-        guard let origin = state.latestChange.topologies?.origin else { return false }
-        if state.hasOutcome, state.realNodes == nil { clusters.skipToValue(from: origin) }
+        guard let origin = state.run.cluster.latestChange.topologies?.origin else { return false }
+        if state.hasOutcome, state.run.cluster.realNodes == nil {
+            clusters.skipToValue(from: origin)
+        }
         startValue(at: origin)
         return true
     }
 
     private mutating func announceWorstOrigin() {
-        guard let topologies = state.latestChange.topologies, topologies.isFromWorstOrigin,
+        guard let topologies = state.run.cluster.latestChange.topologies,
+            topologies.isFromWorstOrigin,
             let origin = topologies.origin
         else { return }
         state.notice =
-            "topology \(state.snapshot.overlay.title): a value starts at "
-            + "\(state.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
+            "topology \(state.run.cluster.snapshot.overlay.title): a value starts at "
+            + "\(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
     private mutating func startValue(at node: NodeID?) {
         // A judged run must not get extra requests, and real nodes have their own clients. A run
         // that ends with its first value would leave another unfinished.
-        let takesValues = !state.hasOutcome && !state.snapshot.scenario.endsAtConvergence
-        if takesValues, let origin = node.flatMap(state.snapshot.running) {
+        let takesValues =
+            !state.hasOutcome && !state.run.cluster.snapshot.scenario.endsAtConvergence
+        if takesValues, let origin = node.flatMap(state.run.cluster.snapshot.running) {
             _ = clusters.apply(.broadcast(at: origin))
         }
         turnToDemonstration()
@@ -72,10 +78,10 @@ extension DashboardModel {
     /// Lets go of the value on the map, even if the user has selected it.
     private mutating func turnToDemonstration() {
         clusters.settle()
-        state.focus = nil
-        state.valuesBrowser.end = nil
-        if state.isValuePinned { state.selectedValue = nil }
-        state.isValuePinned = false
+        state.run.selection.focus = nil
+        state.run.views.values.end = nil
+        if state.run.selection.isPinned { state.run.selection.followedValue = nil }
+        state.run.selection.isPinned = false
     }
 }
 

@@ -8,21 +8,25 @@ extension DashboardModel {
     /// value on the map starts again at the same node. Another topology gets its comparison.
     mutating func restart(as scenario: Scenario, after previous: DashboardState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
-        let (old, new) = (previous.snapshot.scenario.overlay, scenario.overlay)
+        let (old, new) = (previous.run.cluster.snapshot.scenario.overlay, scenario.overlay)
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
         updateState()
         guard new.base.unseeded == old.base.unseeded else {
-            guard demonstratesCommands, let origin = state.latestChange.topologies?.origin else {
+            guard demonstratesCommands,
+                let origin = state.run.cluster.latestChange.topologies?.origin
+            else {
                 return
             }
             if !clusters.first.moveFirstValue(to: origin) { demonstrateTopology() }
             return
         }
-        let origin = previous.snapshot.spread(of: previous.shownValue)?.origin
+        let origin = previous.run.cluster.snapshot.spread(of: previous.run.selection.value)?.origin
         // A checked run must not get extra requests.
-        guard state.speed.isWatchable, !state.hasOutcome, state.realNodes == nil,
+        guard state.run.clock.speed.isWatchable, !state.hasOutcome,
+            state.run.cluster.realNodes == nil,
             let node = state.counterpart(
-                of: origin ?? previous.selectedNode, in: previous.snapshot.scenario)
+                of: origin ?? previous.run.selection.node,
+                in: previous.run.cluster.snapshot.scenario)
         else { return }
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
@@ -32,18 +36,23 @@ extension DashboardModel {
 
     /// Writes the topology to `path`, or to a new file if it is nil.
     mutating func saveTopology(to path: String?) {
-        let receipt = TopologyExport(snapshot: state.snapshot, ownFiles: savedFiles).write(to: path)
+        let receipt = TopologyExport(snapshot: state.run.cluster.snapshot, ownFiles: savedFiles)
+            .write(to: path)
         savedFiles.formUnion(receipt.versions)
         showNotice(receipt.notice, for: Self.longNoticeDuration / 2)
     }
 
     /// Lays out the graphs on the screen, so that the main loop finds them in the cache.
     func prepareLayouts() {
-        guard state.snapshots.contains(where: { $0.overlay.base.outline == .free }) else { return }
+        guard state.run.cluster.snapshots.contains(where: { $0.overlay.base.outline == .free })
+        else { return }
         _ = state.pictures
-        guard let transition = state.transition, let area = state.clusterArea else { return }
+        guard let transition = state.run.views.transition, let area = state.clusterArea else {
+            return
+        }
         _ = ClusterLayout(
-            before: transition, nodeCount: state.snapshot.neighbors.count, columns: area.columns,
+            before: transition, nodeCount: state.run.cluster.snapshot.neighbors.count,
+            columns: area.columns,
             rows: area.rows)
     }
 }

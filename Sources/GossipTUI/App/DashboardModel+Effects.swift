@@ -22,7 +22,8 @@ extension DashboardModel {
         }
         if noticeDeadline == previous {
             let hasStarted =
-                awaitedAntiEntropy && state.defersAntiEntropy && !state.awaitsAntiEntropy
+                awaitedAntiEntropy && state.run.experiment.defersAntiEntropy
+                && !state.awaitsAntiEntropy
             let duration = hasStarted ? Self.antiEntropyNoticeDuration : Self.noticeDuration
             noticeDeadline = state.notice.map { _ in clock.now + duration }
         }
@@ -44,10 +45,12 @@ extension DashboardModel {
         }
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
-            let replacesRun =
+            let isUndoable =
                 action == .pareto(.run)
-                ? !previous.isCombination : effect.replacesRun(isPast: previous.isPast)
-            if replacesRun, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
+                ? !previous.isCombination : effect.canBeUndone(in: previous.run.cluster)
+            if isUndoable, previous.run.mode.behavior.isKept(after: effect) {
+                pushRun(previous.run)
+            }
             execute(effect, from: previous)
         }
         // The next key may depend on this change.
@@ -82,7 +85,7 @@ extension DashboardModel {
         case .showMinimalRun(let run):
             guard let minimalRun else { break }
             clusters = Clusters(minimalRun)
-            state.show(run, nodeCount: minimalRun.scenario.nodeCount)
+            state.show(run, of: minimalRun.scenario)
         case .popRun(let next):
             popRun()
             if let next { perform(.run(next)) }
@@ -103,18 +106,19 @@ extension DashboardModel {
 
     // MARK: The run stack
 
-    /// Keeps the clusters and their `screen`, so that the user can return to them.
-    mutating func pushRun(_ screen: DashboardState) {
-        runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, screen)]
+    /// Keeps the clusters and their `run`, so that the user can return to them.
+    mutating func pushRun(_ run: RunState) {
+        runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, run)]
     }
 
     /// Returns to the previous run. A lesson without a previous run returns to the playground.
     private mutating func popRun() {
         if let entry = runStack.popLast() {
             clusters = entry.clusters
-            state.restoreRun(of: entry.state)
+            state.run = entry.run
+            state.input.popup = .closed
             state.notice = "back to your cluster"
-        } else if state.mode.traits.isUserRun {
+        } else if state.run.mode.traits.isUserRun {
             state.notice = "there is no previous run"
         } else {
             let previous = state
@@ -124,14 +128,15 @@ extension DashboardModel {
 
     /// Returns to the user's own run from a lesson or the minimal run.
     mutating func returnToUserRun() {
-        while !state.mode.traits.isUserRun, !runStack.isEmpty { popRun() }
+        while !state.run.mode.traits.isUserRun, !runStack.isEmpty { popRun() }
     }
 
     // MARK: Shrinking
 
     /// Starts or stops the shrinker to match the state, and shows the minimal run once it is found.
     mutating func pollShrinker() {
-        guard case .playground(var playground) = state.mode, playground.shrinking.isSearching else {
+        guard case .playground(var playground) = state.run.mode, playground.shrinking.isSearching
+        else {
             shrinker = nil
             return
         }
@@ -140,16 +145,16 @@ extension DashboardModel {
         switch search.outcome {
         case nil:
             playground.shrinking = .searching(search.progress)
-            state.mode = .playground(playground)
+            state.run.mode = .playground(playground)
         case .nothing(let reason)?:
             (shrinker, playground.shrinking) = (nil, .idle)
-            state.mode = .playground(playground)
+            state.run.mode = .playground(playground)
             showNotice(reason, for: Self.longNoticeDuration)
         case .found(let cluster, let run)?:
             // Do not interrupt the user in a menu or on the command line.
             guard !state.input.popup.isOpen else { return }
             (shrinker, minimalRun, playground.shrinking) = (nil, cluster, .found(run))
-            state.mode = .playground(playground)
+            state.run.mode = .playground(playground)
             perform(.run(.shrink))
             if let notice = state.notice { showNotice(notice) }
         }
@@ -175,7 +180,7 @@ extension DashboardModel {
         replayBuffer.recordLast(screen, in: state.shownTheme)
         let run = clusters.first
         var table = MetricsTable(run.stretches)
-        let names = state.mode.behavior.clusterNames
+        let names = state.run.mode.behavior.clusterNames
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
         let exports = Exports(
             screen: screen, session: run.session(in: state.preferences.challenge),

@@ -14,7 +14,7 @@ extension DashboardModel {
         returnToUserRun()
         clusters.first.nodes?.stop()
         var minimal: [String] = []
-        if case .playground(let playground) = state.mode,
+        if case .playground(let playground) = state.run.mode,
             case .found(let run) = playground.shrinking
         {
             minimal = ["# The minimal failing run:", run.command]
@@ -25,7 +25,7 @@ extension DashboardModel {
         updateState()
         try saveScreenshot(with: clusters.first.command(), at: "\(store)/screen.svg")
         return state.outcomes.map { "\($0.word)  \($0.reason)" }
-            + [state.realNodes?.advice].compactMap(\.self)
+            + [state.run.cluster.realNodes?.advice].compactMap(\.self)
             + ["The results are in \(store), with a screenshot in screen.svg"] + minimal
     }
 
@@ -45,7 +45,9 @@ extension DashboardModel {
 
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
-        guard state.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else { return [] }
+        guard state.run.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else {
+            return []
+        }
         let isChanged = run.hasUserCommands
         guard isChanged || run.session.scenario != firstScenario else { return [] }
         clusters.reachRoundTime(of: state)
@@ -57,8 +59,8 @@ extension DashboardModel {
                 ? try clusters.first.command(in: challenge)
                 : clusters.first.shortCommand(in: challenge)
         else { return [] }
-        let remark = state.mode.behavior.clusterNames.first.map {
-            "# That is \($0) without its \(state.rivals.count == 1 ? "rival" : "rivals")."
+        let remark = state.run.mode.behavior.clusterNames.first.map {
+            "# That is \($0) without its \(state.run.cluster.rivals.count == 1 ? "rival" : "rivals")."
         }
         let lines = [command] + [remark].compactMap(\.self)
         guard let folder = UserFolder.state.path() else { return lines }

@@ -12,7 +12,7 @@ extension DashboardModel {
         speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
-        state.preferences.opensChaptersWithSpread = state.showsSpread
+        state.preferences.opensChaptersWithSpread = state.run.views.showsSpread
         if playsItself {
             // A talk is nobody's progress.
             autoplay = Autoplay()
@@ -54,12 +54,12 @@ extension DashboardModel {
 
     /// Shows the last frame of the chapter on the screen, unless it is a puzzle or cannot be run.
     mutating func skipToAnswer() {
-        guard case .lesson(var lesson) = state.mode, lesson.shown.result != nil,
+        guard case .lesson(var lesson) = state.run.mode, lesson.shown.result != nil,
             lesson.shown.puzzle == nil
         else { return }
 
         lesson.shown.skipToAnswer()
-        state.mode = .lesson(lesson)
+        state.run.mode = .lesson(lesson)
         clusters.advance(to: lesson.shown.end)
     }
 
@@ -104,10 +104,10 @@ extension DashboardModel {
         state.preferences.catalog.noteOpening(of: shown.step)
         let node = shown.chapter.selectedNode
         state.input.popup = .closed
-        state.marksSelection = node != nil
+        state.run.selection.isMarked = node != nil
         rejectedVersion = nil
         // A text may describe the view of the selected node.
-        state.selectedNode = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
+        state.run.selection.node = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
         pacing.readingEnd = nil
         show(shown)
     }
@@ -122,7 +122,7 @@ extension DashboardModel {
 
     /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
     mutating func noteCompletion() {
-        guard let shown = state.lesson, shown.stage(at: state.now) == .answered,
+        guard let shown = state.lesson, shown.stage(at: state.run.cluster.now) == .answered,
             shown.result != nil, shown.attempts == nil
         else { return }
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
@@ -184,14 +184,16 @@ extension DashboardModel {
             // The next turn tries again, unless the user has left.
         } catch {
             rejectedVersion = version
-            var lesson = LessonMode(shown: shown, rivals: state.rivals)
+            var lesson = LessonMode(shown: shown)
             lesson.shown.mistake = Self.words(for: error, in: shown.lesson.name)
-            state.mode = .lesson(lesson)
+            state.run.mode = .lesson(lesson)
         }
     }
 }
 
 extension DashboardState {
     /// The chapter on the screen, for the code that runs lessons; nil in other modes.
-    var lesson: ChapterState? { if case .lesson(let lesson) = mode { lesson.shown } else { nil } }
+    var lesson: ChapterState? {
+        if case .lesson(let lesson) = run.mode { lesson.shown } else { nil }
+    }
 }

@@ -37,23 +37,24 @@ extension DashboardModel {
     /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
     /// possible.
     private mutating func select(_ record: MessageRecord) {
-        let (rows, count) = (state.details.messageWindow.rows, state.messageRowCount)
+        let (rows, count) = (state.run.cluster.details.messageWindow.rows, state.messageRowCount)
         var first = min(record.event, rows.first?.event ?? .max)
         if record.event > rows.last?.event ?? .max {
-            let page = run.messages(count, before: record.event + 1, state.messageFilter)
+            let page = run.messages(count, before: record.event + 1, state.run.messageFilter)
             first = page.first?.event ?? record.event
         }
-        state.messageBrowser.selection = record.event
-        state.messageBrowser.firstRow = first
-        state.playback = .paused
+        state.run.views.messages.selection = record.event
+        state.run.views.messages.firstRow = first
+        state.run.clock.playback = .paused
     }
 
     /// Moves the selection in the diagram. Without one, the last row is selected, and so it is
     /// while the run plays, which leaves the old selection behind.
     private mutating func moveSelection(by step: Int) {
-        let filter = state.messageFilter
-        guard let current = state.selectedMessage?.event, state.playback != .playing else {
-            guard let last = state.details.messageWindow.rows.last else {
+        let filter = state.run.messageFilter
+        guard let current = state.run.selectedMessage?.event, state.run.clock.playback != .playing
+        else {
+            guard let last = state.run.cluster.details.messageWindow.rows.last else {
                 state.notice = "there is no message to select"
                 return
             }
@@ -83,13 +84,13 @@ extension DashboardModel {
             state.notice = "this message took no time, at the very start: use some latency"
             return
         }
-        pushRun(previous)
+        pushRun(previous.run)
         clusters = changed
-        state.sessionEnd = nil
-        if case .delay = command.effect, command.number == state.selectedMessage?.number {
+        state.run.clock.sessionEnd = nil
+        if case .delay = command.effect, command.number == state.run.selectedMessage?.number {
             state.watchDelay()
         }
-        state.mode.behavior.noteCommand(in: &state)
+        state.run.mode.behavior.noteCommand(in: &state)
         let done =
             switch command.effect {
             case .drop: "dropped"
@@ -100,12 +101,12 @@ extension DashboardModel {
             switch command.target {
             case .number(let number): "message \(number)"
             case .next(let source, let destination):
-                "the next message from \(state.snapshot.names[source]) to "
-                    + state.snapshot.names[destination]
+                "the next message from \(state.run.cluster.snapshot.names[source]) to "
+                    + state.run.cluster.snapshot.names[destination]
             }
         let start = clusters.now < now ? "back at \(clusters.now.timestamp) s: " : ""
         let resume =
-            state.playback == .paused
+            state.run.clock.playback == .paused
             ? "\(state.keys.label(for: .time(.togglePause))) resumes, " : ""
         state.notice =
             "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .run(.back))) undoes it"
@@ -126,8 +127,8 @@ extension DashboardModel {
     // MARK: Export
 
     private mutating func exportDiagram(to path: String?) {
-        let (filter, names) = (state.messageFilter, state.snapshot.names)
-        let first = state.firstMessageRow
+        let (filter, names) = (state.run.messageFilter, state.run.cluster.snapshot.names)
+        let first = state.run.firstMessageRow
         let records = run.messages(DiagramExport.maxMessages, near: first, filter)
         guard let top = records.first, let bottom = records.last else {
             state.notice = "there are no messages to export"

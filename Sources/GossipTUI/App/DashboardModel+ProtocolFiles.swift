@@ -16,13 +16,15 @@ extension DashboardModel {
     /// The protocol file of each cluster; nil for a built-in protocol. It is also nil for a file
     /// that a stored run only names, which must never be started.
     var watchedProtocols: [ProtocolFile?] {
-        guard state.mode.traits.isUserRun else { return [] }
+        guard state.run.mode.traits.isUserRun else { return [] }
         return clusters.all.map { $0.protocolFile?.declarations == nil ? nil : $0.protocolFile }
     }
 
     /// The commands of the user's run; nil unless it has a protocol file.
     var fileSession: Session? {
-        guard state.mode.traits.isUserRun, clusters.first.protocolFile != nil else { return nil }
+        guard state.run.mode.traits.isUserRun, clusters.first.protocolFile != nil else {
+            return nil
+        }
         let history = clusters.first.history
         return Session(scenario: history.run.scenario, entries: history.entries, end: history.end)
     }
@@ -52,8 +54,8 @@ extension DashboardModel {
             }
             return file
         }
-        if rejected != state.fileStatus.rejectedSave {
-            state.fileStatus.rejectedSave = rejected
+        if rejected != state.run.cluster.fileStatus.rejectedSave {
+            state.run.cluster.fileStatus.rejectedSave = rejected
             state.notice = nil
         }
         let changed = zip(latest, present).first { $0?.codeHash != $1?.codeHash }
@@ -101,7 +103,9 @@ extension DashboardModel {
         guard let replayed else { return false }
         (clusters, pace) = (replayed, SpeedMeter())
         // The run before the new code is the comparison now.
-        if let change = state.latestChange.comparison?.id { clusters.first.closedChange = change }
+        if let change = state.run.cluster.latestChange.comparison?.id {
+            clusters.first.closedChange = change
+        }
         shownWarnings = []
         state.noteReplay(with: files)
         return true

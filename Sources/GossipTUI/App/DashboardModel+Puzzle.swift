@@ -36,10 +36,8 @@ extension DashboardModel {
             }
         } catch {
             // A typed setting has already reset the screen for a new run.
-            let input = state.input
-            state = previous
-            state.input = input
-            state.linkStart = nil
+            state.run = previous.run
+            state.run.selection.linkStart = nil
             state.notice = "\(error)".replacing("\n", with: " ")
         }
         return true

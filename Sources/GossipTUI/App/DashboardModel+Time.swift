@@ -30,9 +30,9 @@ extension DashboardModel {
     /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
     func deadline(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
         let isBusy = transitionStart != nil || search != nil || measuredRace != nil
-        let next = isBusy || !state.isIdle ? frame : max(frame, Self.idleFrameInterval)
+        let next = isBusy || !state.run.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
-            isBusy || state.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
+            isBusy || state.run.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
             noticeDeadline,
             shrinker == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
             watchesLessonFile ? last + Self.lessonPollInterval : nil,
@@ -44,18 +44,18 @@ extension DashboardModel {
 
     /// Animates nodes to their new positions after a change of topology.
     mutating func animateLayout(from previous: (overlay: Overlay, nodeCount: Int)) {
-        let snapshot = state.snapshot
+        let snapshot = state.run.cluster.snapshot
         // An edit moves no node.
         if snapshot.drawnOverlay != previous.overlay
             && snapshot.drawnOverlay.base != previous.overlay.base
             && snapshot.scenario.nodeCount == previous.nodeCount
         {
             transitionStart = clock.now
-            state.transition = LayoutTransition(from: previous.overlay, share: 0)
+            state.run.views.transition = LayoutTransition(from: previous.overlay, share: 0)
         } else if let start = transitionStart {
             let share = (clock.now - start) / Self.transitionDuration
-            state.transition?.share = share
-            if share >= 1 { (transitionStart, state.transition) = (nil, nil) }
+            state.run.views.transition?.share = share
+            if share >= 1 { (transitionStart, state.run.views.transition) = (nil, nil) }
         }
     }
 
@@ -65,7 +65,9 @@ extension DashboardModel {
     /// Shows the advice on speed when the user has had to wait for a simulation.
     mutating func adviseOnSpeed(after elapsed: Duration) {
         guard let speedAdvice else { return }
-        let isBehind = state.isMoving && (state.actualSpeed != nil || state.playback != .playing)
+        let isBehind =
+            state.run.isMoving
+            && (state.run.clock.actualSpeed != nil || state.run.clock.playback != .playing)
         if isBehind || isSearching {
             waitingTime += elapsed
         } else if waitingTime > .zero {
@@ -80,9 +82,9 @@ extension DashboardModel {
     /// Advances an autoplaying lesson when its reading time is over.
     mutating func turnPage(at now: ContinuousClock.Instant) {
         // The next page needs a deadline too, and after the end of the run no frame would set it.
-        while autoplay?.isOver(state.lesson, at: now, of: state.snapshot.now) ?? false {
+        while autoplay?.isOver(state.lesson, at: now, of: state.run.cluster.snapshot.now) ?? false {
             // A talk leaves out the puzzle after a chapter.
-            let isAnswered = state.lesson?.stage(at: state.now) == .answered
+            let isAnswered = state.lesson?.stage(at: state.run.cluster.now) == .answered
             perform(.lesson(isAnswered ? .chapter(state.lesson?.step.nextIndex) : .forward))
         }
     }
@@ -91,44 +93,49 @@ extension DashboardModel {
 
     /// Sets the speed of real nodes to the playback speed, and fetches their new events.
     mutating func refresh() {
-        let isLatest = !state.isPast
+        let isLatest = !state.run.cluster.isPast
         let isPaced = clusters.first.isPaced
         if isPaced, let speed = state.speedOfNodes {
-            clusters.first.runNodes(atThousandths: speed, stopAtMistake: state.stopsAtMistake)
+            clusters.first.runNodes(
+                atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
         let mistakes = clusters.first.refresh(
-            isFollowing: isPaced || state.playback == .playing && state.speed.isReal)
+            isFollowing: isPaced
+                || state.run.clock.playback == .playing && state.run.clock.speed.isReal)
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
-            state.reset(nodeCount: nodes.recording.scenario.nodeCount)
+            state.run = state.run.next(nodes.recording.scenario)
             return showNotice(notice, for: Self.longNoticeDuration)
         }
         let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
-        if hasStopped { state.playback = .paused }
+        if hasStopped { state.run.clock.playback = .paused }
         let words = [mistake, hasStopped ? state.wordsAfterStop : nil].compactMap(\.self)
         if !words.isEmpty {
             showNotice(words.joined(separator: " · "), for: Self.longNoticeDuration)
         }
         // Playback cannot run ahead of nodes in real time.
-        if clusters.first.hasRunningNodes, !isPaced, isLatest, state.speed.thousandths > 1_000 {
-            state.speed = .real
+        if clusters.first.hasRunningNodes, !isPaced, isLatest,
+            state.run.clock.speed.thousandths > 1_000
+        {
+            state.run.clock.speed = .real
         }
     }
 
     /// Advances the clusters. `before` is their time before the latest events of real nodes were
     /// fetched.
     mutating func advance(by elapsed: Duration, since before: Instant) {
-        if case .heading(let waypoint) = state.playback { return head(for: waypoint) }
+        if case .heading(let waypoint) = state.run.clock.playback { return head(for: waypoint) }
         if pacing.isAutoPaused(at: clock.now) { return }
-        if let waypoint = state.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
+        if let waypoint = state.run.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
 
         adoptSpeedOfMode()
-        if pacing.awaitsRepair(in: state.snapshot), fastForward(for: elapsed) { return }
+        if pacing.awaitsRepair(in: state.run.cluster.snapshot), fastForward(for: elapsed) { return }
         if clusters.first.isFollowingNodes {
             let got = max(.zero, clusters.now - before)
             pace.note(wanted: clusterTime(of: elapsed), got: got, in: elapsed)
-            state.actualSpeed = clusters.now > .zero && state.speed.isReal ? pace.actualSpeed : nil
+            state.run.clock.actualSpeed =
+                clusters.now > .zero && state.run.clock.speed.isReal ? pace.actualSpeed : nil
         } else {
             play(for: elapsed)
         }
@@ -138,14 +145,15 @@ extension DashboardModel {
     private mutating func play(for elapsed: Duration) {
         let start = clusters.now
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
-        let stop = pacing.readingStop ?? state.mode.behavior.nextStop(in: state)
-        let limit = [stop?.instant, state.sessionEnd].compactMap(\.self).reduce(start + span, min)
+        let stop = pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
+        let limit = [stop?.instant, state.run.clock.sessionEnd].compactMap(\.self).reduce(
+            start + span, min)
         _ = advance(to: Waypoint(limit: limit), within: Self.budget.usual)
         if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
 
-        if let end = state.sessionEnd, clusters.now >= end {
-            state.sessionEnd = nil
-            state.playback = .paused
+        if let end = state.run.clock.sessionEnd, clusters.now >= end {
+            state.run.clock.sessionEnd = nil
+            state.run.clock.playback = .paused
             showNotice(
                 "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes",
                 for: Self.longNoticeDuration)
@@ -153,7 +161,8 @@ extension DashboardModel {
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             // A value may have begun in this very frame. The nodes then agree only after it.
             let isPostponed =
-                state.latestChange.healing != nil && clusters.first.snapshot(columns: 0).isSpreading
+                state.run.cluster.latestChange.healing != nil
+                && clusters.first.snapshot(columns: 0).isSpreading
             if !isPostponed { pacing.readingEnd = clock.now + readingTime }
             return
         }
@@ -161,7 +170,7 @@ extension DashboardModel {
         // Real nodes are never slower than their own time.
         guard !clusters.first.hasRunningNodes else { return }
         pace.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
-        state.actualSpeed = pace.actualSpeed
+        state.run.clock.actualSpeed = pace.actualSpeed
     }
 
     /// Passes the wait for a repair, in steps so short that its message is seen from its start.
@@ -170,7 +179,7 @@ extension DashboardModel {
         let end =
             clusters.now
             + clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
-        guard end < state.sessionEnd ?? .distantFuture else { return false }
+        guard end < state.run.clock.sessionEnd ?? .distantFuture else { return false }
 
         let deadline = clock.now + Self.budget.usual
         repeat {
@@ -182,11 +191,14 @@ extension DashboardModel {
 
     /// Changes the speed if the mode asks for it, and explains that at the first value.
     private mutating func adoptSpeedOfMode() {
-        guard let speed = state.mode.behavior.speed(in: state), speed != state.speed else { return }
-        state.speed = speed
-        state.actualSpeed = nil
+        guard let speed = state.run.mode.behavior.speed(in: state), speed != state.run.clock.speed
+        else { return }
+        state.run.clock.speed = speed
+        state.run.clock.actualSpeed = nil
         pace = SpeedMeter()
-        guard !speed.isReal, state.snapshot.valueCount == 0, state.notice == nil else { return }
+        guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice == nil else {
+            return
+        }
         let keys = [Action.time(.faster), .time(.slower)].map(state.keys.label(for:))
         showNotice(
             "slow motion while a value spreads; \(keys[0]) or \(keys[1]) sets a fixed speed",
@@ -194,7 +206,8 @@ extension DashboardModel {
     }
 
     private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
-        (speed ?? state.speed).clusterTime(of: .microseconds(Int64(elapsed / .microseconds(1))))
+        (speed ?? state.run.clock.speed).clusterTime(
+            of: .microseconds(Int64(elapsed / .microseconds(1))))
     }
 
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
@@ -203,10 +216,10 @@ extension DashboardModel {
             clusters.first.isFollowingNodes
             ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: headingBudget)
         guard let isReached else {
-            state.playback = .heading(waypoint)
+            state.run.clock.playback = .heading(waypoint)
             return
         }
-        state.playback = waypoint.resumesPlayback ? .playing : .paused
+        state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
         if !isReached, let event = waypoint.milestone?.eventName {
             showNotice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
         }
@@ -220,7 +233,7 @@ extension DashboardModel {
 
     /// The race whose load test is on the screen and still running; nil if there is none.
     var measuredRace: Race? {
-        guard case .race(let mode) = state.mode, mode.isMeasuring(in: state) else { return nil }
+        guard case .race(let mode) = state.run.mode, mode.isMeasuring(in: state) else { return nil }
         return mode.race
     }
 
@@ -231,7 +244,7 @@ extension DashboardModel {
         var trial = clusters.trial.take() ?? RaceTrial(race.scenarios)
         trial.advance { [clock] in clock.now < deadline }
         race.trials = trial.snapshots
-        state.mode = .race(RaceMode(race: race))
+        state.run.mode = .race(RaceMode(race: race))
         clusters.trial = trial
     }
 }

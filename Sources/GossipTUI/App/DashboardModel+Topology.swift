@@ -10,9 +10,12 @@ extension DashboardModel {
     /// Returns the new run that must replace commands with this `impact`; nil if they can be
     /// applied to the present run.
     mutating func newRun(for impact: CommandImpact) -> Effect? {
-        guard state.mode.traits.demonstratesCommands, state.isSingleSimulation else { return nil }
+        guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
+        else { return nil }
         // Batches lose no value, so in the past they begin a branch like any other command.
-        guard impact.changesTopology || (impact.changesBatches && !state.isPast) else { return nil }
+        guard impact.changesTopology || (impact.changesBatches && !state.run.cluster.isPast) else {
+            return nil
+        }
         guard needsVerdict || needsStart(for: impact) else { return nil }
 
         let scenario = impact.scenario
@@ -27,9 +30,9 @@ extension DashboardModel {
             "\(subject): a new run\(purpose); "
             + "\(state.keys.label(for: .run(.back))) goes back"
 
-        let playback = state.playback
-        state.resetKeepingChoices(nodeCount: scenario.nodeCount)
-        if playback == .paused && !clusters.isOver { state.playback = .paused }
+        let playback = state.run.clock.playback
+        state.run = state.run.next(scenario, isVariation: true)
+        if playback == .paused && !clusters.isOver { state.run.clock.playback = .paused }
         state.notice = notice
         return .restart(scenario)
     }
@@ -38,7 +41,7 @@ extension DashboardModel {
     /// faults that the user has caused, so those come first.
     private var needsVerdict: Bool {
         let hasOwnFaults =
-            !state.snapshot.faults.isEmpty
+            !state.run.cluster.snapshot.faults.isEmpty
             && clusters.first.history.entries.contains(where: \.isFault)
         return state.hasOutcome && clusters.first.scenario.workload.timeLimit != nil
             && !hasOwnFaults
@@ -47,22 +50,19 @@ extension DashboardModel {
     /// Returns true if the present run cannot show the new topology of `impact`.
     private func needsStart(for impact: CommandImpact) -> Bool {
         guard impact.changesTopology else { return false }
-        if state.isOver { return true }
-        if state.snapshot.isTopologyUnused { return false }
+        if state.run.cluster.isOver { return true }
+        if state.run.cluster.snapshot.isTopologyUnused { return false }
 
         // A file may keep what it has read of its neighbours. A run that ends when all nodes have
         // its value has no second value.
-        if state.snapshot.runsProtocolFile || impact.previous.endsAtConvergence { return true }
+        if state.run.cluster.snapshot.runsProtocolFile || impact.previous.endsAtConvergence {
+            return true
+        }
 
         // Anti-entropy repairs what a flood misses.
         var trial = clusters
         return !impact.previous.broadcastProtocol.repairsLosses && trial.drain() == nil
     }
-}
-
-extension DashboardState {
-    /// True if the screen has one cluster, whose nodes are simulated.
-    var isSingleSimulation: Bool { realNodes == nil && rivals.isEmpty }
 }
 
 extension RunHistory.Entry {

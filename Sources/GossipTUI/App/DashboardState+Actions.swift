@@ -17,11 +17,11 @@ extension DashboardState {
         if !input.popup.isOpen {
             input.popup = action == .cluster(.toggleCut) ? .awaitingPartitionDigit : .closed
         }
-        if case .handled(let effect) = mode.behavior.respond(to: action, in: &self) {
+        if case .handled(let effect) = run.mode.behavior.respond(to: action, in: &self) {
             return effect
         }
         if let reason = refusal(of: action) { return refuse(reason) }
-        if case .handled(let effect) = view.definition.respond(to: action, in: &self) {
+        if case .handled(let effect) = run.views.current.definition.respond(to: action, in: &self) {
             return effect
         }
         switch action {
@@ -56,19 +56,19 @@ extension DashboardState {
             input.popup = .closed
             return nil
         }
-        if linkStart.take() != nil { return refuse("no link is changed") }
+        if run.selection.linkStart.take() != nil { return refuse("no link is changed") }
         if deselectMessage() { return nil }
-        if mainPane == .uplink {
+        if run.views.mainPane == .uplink {
             toggleUplink()
             return nil
         }
-        if details.path?.isChosen == true, spread.followsSelection {
-            spread.followsSelection = false
+        if run.cluster.details.path?.isChosen == true, run.views.spread.followsSelection {
+            run.views.spread.followsSelection = false
             return nil
         }
-        if details.earlierRun != nil { return .hideEarlierRun }
-        guard isZoomed else { return mode.behavior.close(in: &self) }
-        isZoomed = false
+        if run.cluster.details.earlierRun != nil { return .hideEarlierRun }
+        guard run.views.isZoomed else { return run.mode.behavior.close(in: &self) }
+        run.views.isZoomed = false
         return nil
     }
 
@@ -88,23 +88,29 @@ extension DashboardState {
         switch action {
         case .open:
             input.popup = .menu
-            if !parameters.contains(parameter) { parameter = parameters.first ?? parameter }
+            if !parameters.contains(run.views.menuRow) {
+                run.views.menuRow = parameters.first ?? run.views.menuRow
+            }
         case .choose(let step): chooseParameter(step)
         case .change(let step): return changeParameter(step)
         case .typeValue:
-            return takeInput(.type(parameter.isFlag ? parameter.name : "\(parameter.name) "))
+            return takeInput(
+                .type(
+                    run.views.menuRow.isFlag ? run.views.menuRow.name : "\(run.views.menuRow.name) "
+                ))
         }
         return nil
     }
 
     private mutating func takeInput(_ action: InputAction) -> Effect? {
         switch action {
-        case .type(let text): input.openCommandLine(with: text, assignments: fileAssignments)
+        case .type(let text):
+            input.openCommandLine(with: text, assignments: run.cluster.fileAssignments)
         case .edit(let key): input.editCommand(with: key)
-        case .runLine: return run(input.takeCommand())
+        case .runLine: return runCommand(input.takeCommand())
         case .refusePaste:
             let hint = "; press \(keys.label(for: .input(.type("")))) to type a command"
-            notice = "pasted text is ignored" + (mode.traits.hasMainKeys ? hint : "")
+            notice = "pasted text is ignored" + (run.mode.traits.hasMainKeys ? hint : "")
         case .explainLayout(let character):
             notice = "\(character) is not a key here: switch to a Latin keyboard layout"
         }
@@ -138,14 +144,16 @@ extension DashboardState {
 
     private mutating func changeView(_ action: ViewAction) {
         switch action {
-        case .next: mainPane = ViewKind.allCases.element(1, after: view).mainPane
-        case .previous: mainPane = ViewKind.allCases.element(-1, after: view).mainPane
-        case .open(let view): open(view)
-        case .toggleSpread: toggleSpread()
+        case .next:
+            run.views.mainPane = ViewKind.allCases.element(1, after: run.views.current).mainPane
+        case .previous:
+            run.views.mainPane = ViewKind.allCases.element(-1, after: run.views.current).mainPane
+        case .open(let view): run.views.open(view)
+        case .toggleSpread: run.views.toggleSpread()
         case .toggleUplink: toggleUplink()
-        case .show(let pane): mainPane = pane
-        case .toggleStatistics: view = view == .map ? .statistics : .map
-        case .zoom(let isZoomed): zoom(isZoomed ?? !self.isZoomed)
+        case .show(let pane): run.views.mainPane = pane
+        case .toggleStatistics: run.views.current = run.views.current == .map ? .statistics : .map
+        case .zoom(let isZoomed): zoom(isZoomed ?? !self.run.views.isZoomed)
         case .scroll(let lines):
             if shows(.log) { scrollLog(by: lines) } else { scrollValues(by: lines) }
         case .filterLog(let filter): filterLog(by: filter ?? nextLogFilter)
@@ -155,14 +163,14 @@ extension DashboardState {
     private mutating func select(_ action: SelectionAction) {
         switch action {
         case .move(let direction):
-            marksSelection = true
-            spread.followsSelection = true
-            selectedNode = neighbor(of: selectedNode, toward: direction)
+            run.selection.isMarked = true
+            run.views.spread.followsSelection = true
+            run.selection.node = neighbor(of: run.selection.node, toward: direction)
         case .node(let node):
-            marksSelection = true
-            spread.followsSelection = true
-            selectedNode = node
-            notice = "\(snapshot.names[node]) is selected"
+            run.selection.isMarked = true
+            run.views.spread.followsSelection = true
+            run.selection.node = node
+            notice = "\(run.cluster.snapshot.names[node]) is selected"
         case .toggleValue: toggleValue()
         case .follow(let value): follow(value)
         case .slowestValue: followSlowestValue()
@@ -174,13 +182,13 @@ extension DashboardState {
     private mutating func controlTime(_ action: TimeAction) -> Effect? {
         explainPace(after: action)
         switch action {
-        case .togglePause: playback = playback == .paused ? .playing : .paused
-        case .pause(let isPaused): playback = isPaused ? .paused : .playing
+        case .togglePause: run.clock.playback = run.clock.playback == .paused ? .playing : .paused
+        case .pause(let isPaused): run.clock.playback = isPaused ? .paused : .playing
         case .faster, .slower:
-            if action == .faster { speed.goFaster() } else { speed.goSlower() }
+            if action == .faster { run.clock.speed.goFaster() } else { run.clock.speed.goSlower() }
             preferences.hasAutomaticSpeed = false
         case .speed(let speed):
-            self.speed = speed
+            self.run.clock.speed = speed
             preferences.hasAutomaticSpeed = false
             notice = "speed \(speed.label)"
         case .stopAtMistake: toggleStop()
@@ -192,48 +200,42 @@ extension DashboardState {
         case .stepBack(nil) where stepsThroughUplink: return stepBackInUplink()
         case .step(let unit):
             preferences.stepUnit = unit ?? preferences.stepUnit
-            if let jumpTarget, case .time(let span) = stepUnit {
+            if let jumpTarget = run.clock.jumpTarget, case .time(let span) = stepUnit {
                 return seek(to: jumpTarget + span)
             }
-            playback = .paused
+            run.clock.playback = .paused
             return whileRunning(.step(stepUnit))
         case .stepBack(let unit):
-            playback = .paused
+            run.clock.playback = .paused
             preferences.stepUnit = unit ?? preferences.stepUnit
             return .stepBack(stepUnit)
-        case .skip(let span): return seek(to: (jumpTarget ?? now) + span)
+        case .skip(let span): return seek(to: (run.clock.jumpTarget ?? run.cluster.now) + span)
         case .seek(let instant): return seek(to: instant)
         case .goLive:
-            playback = .playing
-            keepPace()
-            return .seek(timeline.end)
+            run.clock.playback = .playing
+            run.clock.keepPace(with: run.cluster.realNodes)
+            return .seek(run.cluster.timeline.end)
         }
         return nil
     }
 
-    /// The instant at which an unfinished jump will pause; nil if there is no such jump.
-    private var jumpTarget: Instant? {
-        guard case .heading(let goal) = playback, goal.milestone == nil, !goal.resumesPlayback
-        else { return nil }
-        return goal.limit
-    }
-
     /// Shows `instant`, which may still lie in the future, and pauses there.
     mutating func seek(to instant: Instant) -> Effect? {
-        playback = .paused
-        guard instant > timeline.end else { return .seek(max(.zero, instant)) }
+        run.clock.playback = .paused
+        guard instant > run.cluster.timeline.end else { return .seek(max(.zero, instant)) }
         return whileRunning(.advance(Waypoint(limit: instant)))
     }
 
     private mutating func startRun(_ action: RunAction) -> Effect? {
         switch action {
-        case .again: return again(seed: snapshot.scenario.seed)
-        case .newSeed: return again(seed: snapshot.scenario.seed &+ 1)
+        case .again: return again(seed: run.cluster.snapshot.scenario.seed)
+        case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
         case .restart(let scenario): return .restart(scenario)
         case .toggleRace: return takeInput(.type("race "))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         case .intro:
-            mode = .intro(IntroMode())
+            run.mode = .intro(IntroMode())
+            run.cluster.rivals = []
             return .start([Intro.scene])
         case .play: return play()
         case .wave: return startWave()

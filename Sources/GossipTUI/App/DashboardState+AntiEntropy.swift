@@ -6,17 +6,19 @@ import Formats
 extension DashboardState {
     /// True if the next fault that loses values switches anti-entropy on.
     var awaitsAntiEntropy: Bool {
-        defersAntiEntropy && refusal(of: .clusterSettings) == nil
-            && !snapshot.scenario.broadcastProtocol.repairsLosses
-            && snapshot.scenario.acceptsDeferredAntiEntropy
+        run.experiment.defersAntiEntropy && refusal(of: .clusterSettings) == nil
+            && !run.cluster.snapshot.scenario.broadcastProtocol.repairsLosses
+            && run.cluster.snapshot.scenario.acceptsDeferredAntiEntropy
     }
 
     /// Returns the scenario to which a typed command applies. Setting the interval or the fan-out
     /// of deferred anti-entropy switches it on.
     func scenario(for words: [String]) -> Scenario {
         let tunes = !words.contains("gossip-mode") && Setting.chooseAntiEntropy(words)
-        guard awaitsAntiEntropy, tunes, words.first != "race" else { return snapshot.scenario }
-        return snapshot.scenario.withAntiEntropy
+        guard awaitsAntiEntropy, tunes, words.first != "race" else {
+            return run.cluster.snapshot.scenario
+        }
+        return run.cluster.snapshot.scenario.withAntiEntropy
     }
 }
 

@@ -4,108 +4,126 @@ import Engine
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters.
     mutating func updateState(from clusters: Clusters) {
-        let previous = snapshot.now
-        let demonstration = latestChange.demonstration
-        snapshot = clusters.first.snapshot(
-            columns: max(columns, demonstrationDepth), including: selectedValue)
+        let previous = run.cluster.snapshot.now
+        let demonstration = run.cluster.latestChange.demonstration
+        run.cluster.snapshot = clusters.first.snapshot(
+            columns: max(columns, demonstrationDepth), including: run.selection.followedValue)
         updateMode(from: clusters)
-        if clusters.rivals.isEmpty { topologies.update(from: clusters.first.history) }
-        latestChange = ChangeDetector(of: clusters.first, for: self).change
-        show(clusters.failure ?? (view == .statistics ? clusters.trial?.failure : nil))
+        if clusters.rivals.isEmpty {
+            run.experiment.topologies.update(from: clusters.first.history)
+        }
+        run.cluster.latestChange = ChangeDetector(of: clusters.first, for: self).change
+        show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
         // While playback is paused, a change of speed must not change the picture.
-        if playback != .paused || snapshot.now != previous || focus == nil {
-            pictureSpeed = speed
+        if run.clock.playback != .paused || run.cluster.snapshot.now != previous
+            || run.selection.focus == nil
+        {
+            run.clock.pictureSpeed = run.clock.speed
             moveFocus(after: demonstration)
         }
-        if selectedValue == nil { focus = mode.behavior.focus(in: self) }
-        if selectedValue != nil && !isValuePinned { selectedValue = focus ?? selectedValue }
+        if run.selection.followedValue == nil {
+            run.selection.focus = run.mode.behavior.focus(in: self)
+        }
+        if run.selection.followedValue != nil && !run.selection.isPinned {
+            run.selection.followedValue = run.selection.focus ?? run.selection.followedValue
+        }
 
-        details = clusters.first.details(for: self)
-        let printed = clusters.first.printedEntries(among: details.entries, for: self)
-        if printed != fileStatus.printed { fileStatus.printed = printed }
+        run.cluster.details = clusters.first.details(for: self)
+        let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
+        if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
         for rival in clusters.rivals {
-            let arrivals = shownValue.flatMap(rival.arrivals)
-            details.rivalArrivals.append(arrivals)
-            if mode.traits.isNarrated {
-                details.rivalMemberships.append(rival.history.run.membership)
+            let arrivals = run.selection.value.flatMap(rival.arrivals)
+            run.cluster.details.rivalArrivals.append(arrivals)
+            if run.mode.traits.isNarrated {
+                run.cluster.details.rivalMemberships.append(rival.history.run.membership)
             }
-            details.crossings.append(arrivals.flatMap(rival.crossing))
+            run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
         }
 
         updateForecasts(from: clusters)
-        timeline = clusters.timeline
+        run.cluster.timeline = clusters.timeline
         noteTourSteps()
     }
 
     /// The number of newest values that the snapshot needs for the demonstration. Under load, its
     /// value stays in the picture while many newer values begin.
     private var demonstrationDepth: Int {
-        guard let shown = latestChange.demonstration, let value = shown.value,
-            value == focus || shown.isBeingRepaired
+        guard let shown = run.cluster.latestChange.demonstration, let value = shown.value,
+            value == run.selection.focus || shown.isBeingRepaired
         else { return 0 }
-        return min(snapshot.valueCount - value.index + 128, 2_048)
+        return min(run.cluster.snapshot.valueCount - value.index + 128, 2_048)
     }
 
     /// Shows the `failure` of a protocol file, or none. A new failure selects its node.
     private mutating func show(_ failure: ProtocolFailure?) {
-        guard failure != fileStatus.failure else { return }
-        fileStatus.failure = failure
-        if let node = failure?.occasion?.node { (selectedNode, marksSelection) = (node, true) }
+        guard failure != run.cluster.fileStatus.failure else { return }
+        run.cluster.fileStatus.failure = failure
+        if let node = failure?.occasion?.node {
+            (run.selection.node, run.selection.isMarked) = (node, true)
+        }
     }
 
     /// Gives the mode its part of the clusters.
     private mutating func updateMode(from clusters: Clusters) {
-        let rivals = clusters.rivals.map { $0.snapshot(columns: columns, including: selectedValue) }
-        switch mode {
-        case .intro: break
-        case .playground(var playground):
-            playground.realNodes = clusters.first.realNodes(for: self)
-            mode = .playground(playground)
-        case .minimalRun(var minimal):
-            minimal.realNodes = clusters.first.realNodes(for: self)
-            mode = .minimalRun(minimal)
+        let rivals = clusters.rivals.map {
+            $0.snapshot(columns: columns, including: run.selection.followedValue)
+        }
+        // The placeholders of a chapter stay until its clusters have started.
+        if !rivals.isEmpty { run.cluster.rivals = rivals }
+        run.cluster.realNodes = clusters.first.realNodes(for: self)
+
+        switch run.mode {
+        case .intro, .playground, .minimalRun: break
         case .race(var racing):
             guard !rivals.isEmpty else { break }
             let runs = clusters.all
-            racing.race.rivals = rivals
             let faults = runs.flatMap(\.faultPeriods)
-            racing.race.course.follow([snapshot] + rivals, faults: faults) { side, value in
+            racing.race.course.follow([run.cluster.snapshot] + rivals, faults: faults) {
+                side, value in
                 runs[side].arrivals(of: value)
             }
-            mode = .race(racing)
+            run.mode = .race(racing)
         case .lesson(var lesson):
-            if !rivals.isEmpty { lesson.rivals = rivals }
-            lesson.shown.hasEnded = clusters.now >= lesson.shown.end || clusters.isOver || isFull
-            mode = .lesson(lesson)
+            lesson.shown.hasEnded =
+                clusters.now >= lesson.shown.end || clusters.isOver || run.cluster.isFull
+            run.mode = .lesson(lesson)
         }
     }
 
     /// Moves the focus to the value of a new demonstration, and then from value to value.
     private mutating func moveFocus(after previous: LatestChange.Demonstration?) {
         // The final picture of a run always has a value in focus, as has a lesson.
-        guard speed.isWatchable || mode.traits.isNarrated || snapshot.phase == .finished,
-            awaitedValue == nil
+        guard
+            run.clock.speed.isWatchable || run.mode.traits.isNarrated
+                || run.cluster.snapshot.phase == .finished,
+            run.cluster.awaitedValue == nil
         else {
-            focus = nil
+            run.selection.focus = nil
             return
         }
 
-        if let shown = latestChange.demonstration, let spread = snapshot.spread(of: shown.value) {
-            let isNew = shown != previous || focus == nil
-            let age = snapshot.now - max(shown.start, spread.acceptedAt)
+        if let shown = run.cluster.latestChange.demonstration,
+            let spread = run.cluster.snapshot.spread(of: shown.value)
+        {
+            let isNew = shown != previous || run.selection.focus == nil
+            let age = run.cluster.snapshot.now - max(shown.start, spread.acceptedAt)
             if shown.isBeingRepaired || (isNew && age < LatestChange.Demonstration.timeout) {
-                focus = spread.value
+                run.selection.focus = spread.value
             }
             if shown.isBeingRepaired { return }
         }
 
-        let shown = latestChange.demonstration.flatMap { $0.value == focus ? $0 : nil }
-        let path = details.arrivals.flatMap { $0.value == focus ? $0 : nil }
+        let shown = run.cluster.latestChange.demonstration.flatMap {
+            $0.value == run.selection.focus ? $0 : nil
+        }
+        let path = run.cluster.details.arrivals.flatMap {
+            $0.value == run.selection.focus ? $0 : nil
+        }
         let rest = shown?.readingTime ?? .seconds(1)
         let rule = Focus(
-            snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: speed.clusterTime(of: rest), asked: shown?.start)
-        focus = rule.following(focus)
+            snapshot: run.cluster.snapshot, lastArrival: path?.arrivals.last?.at,
+            rest: run.clock.speed.clusterTime(of: rest), asked: shown?.start)
+        run.selection.focus = rule.following(run.selection.focus)
     }
 }
 

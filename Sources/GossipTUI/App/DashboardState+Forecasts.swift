@@ -6,12 +6,14 @@ extension DashboardState {
 
     /// Looks ahead at the tree of the shown value, once for each value and after each command.
     mutating func updateForecasts(from clusters: Clusters) {
-        let previous = spread.forecasts
-        guard showsSpread, snapshot.nodeStates.count <= Self.maxForecastNodes else {
-            if !previous.isEmpty { spread.forecasts = [] }
+        let previous = run.views.spread.forecasts
+        guard run.views.showsSpread, run.cluster.snapshot.nodeStates.count <= Self.maxForecastNodes
+        else {
+            if !previous.isEmpty { run.views.spread.forecasts = [] }
             return
         }
-        spread.forecasts = zip(clusters.all, shownArrivals).enumerated().map { side, cluster in
+        run.views.spread.forecasts = zip(clusters.all, run.shownValue.arrivals).enumerated().map {
+            side, cluster in
             guard let actual = cluster.1 else { return nil }
             let (run, entries) = (cluster.0.history.run, cluster.0.history.entries)
             let commands = Array(entries.prefix { $0.moment <= run.moment })

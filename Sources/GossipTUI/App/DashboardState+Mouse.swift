@@ -19,7 +19,7 @@ extension DashboardState {
     /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> Effect? {
         // The selected node's set would take a row from the values under the pointer.
-        if value(at: mouse.point) == nil { marksSelection = true }
+        if value(at: mouse.point) == nil { run.selection.isMarked = true }
         if input.popup == .menu {
             pointInMenu(mouse)
             return nil
@@ -43,7 +43,7 @@ extension DashboardState {
         case .wheelDown: chooseParameter(1)
         case .drag, .release: break
         case .press where !box.area.contains(mouse.point): input.popup = .closed
-        case .press: parameter = box.parameter(at: mouse.point) ?? parameter
+        case .press: run.views.menuRow = box.parameter(at: mouse.point) ?? run.views.menuRow
         }
     }
 
@@ -57,15 +57,15 @@ extension DashboardState {
 
     private mutating func press(_ mouse: Mouse) -> Effect? {
         let node = node(at: mouse.point)
-        drag.node = node
-        selectedNode = node ?? selectedNode
-        if node != nil, showsSpread { spread.followsSelection = true }
+        run.selection.drag.node = node
+        run.selection.node = node ?? run.selection.node
+        if node != nil, run.views.showsSpread { run.views.spread.followsSelection = true }
         let isOnPicture = clusterArea?.contains(mouse.point) ?? false
-        drag.start = isOnPicture ? mouse : nil
+        run.selection.drag.start = isOnPicture ? mouse : nil
         guard node == nil else { return nil }
         if let moment = moment(at: mouse.point) { return seek(to: moment) }
         if let view = ScreenLayout(self).viewBar?.view(at: mouse.point) {
-            mainPane = view.mainPane
+            run.views.mainPane = view.mainPane
         } else if let value = value(at: mouse.point) {
             follow(value)
         }
@@ -74,35 +74,37 @@ extension DashboardState {
 
     /// Moves the end of the rubber band.
     private mutating func moveDrag(to mouse: Mouse) {
-        guard drag.node != nil, drag.start != nil, let area = clusterArea else { return }
+        guard run.selection.drag.node != nil, run.selection.drag.start != nil,
+            let area = clusterArea
+        else { return }
         let point = mouse.point.relative(to: area)
-        drag.pointer = point
-        drag.target = node(at: mouse.point)
+        run.selection.drag.pointer = point
+        run.selection.drag.target = node(at: mouse.point)
     }
 
     private mutating func release(_ mouse: Mouse) -> Effect? {
-        defer { drag = Drag() }
-        if drag.start?.point == mouse.point, let message = message(at: mouse.point) {
+        defer { run.selection.drag = Selection.Drag() }
+        if run.selection.drag.start?.point == mouse.point, let message = message(at: mouse.point) {
             return .message(.selectNumber(message.number))
         }
-        if showsSpread, let start = drag.start, start.point != mouse.point,
-            drag.node == nil || drag.node != node(at: mouse.point)
+        if run.views.showsSpread, let start = run.selection.drag.start, start.point != mouse.point,
+            run.selection.drag.node == nil || run.selection.drag.node != node(at: mouse.point)
         {
             return refuse("the spread has no links to edit: drag on the map")
         }
-        if let source = drag.node, let node = node(at: mouse.point) {
+        if let source = run.selection.drag.node, let node = node(at: mouse.point) {
             if source != node { return join(source, node) }
             // After the key that starts a link, a click chooses its other end.
-            if linkStart != nil { return markOrToggleLink() }
-            return switch mode.traits.click {
+            if run.selection.linkStart != nil { return markOrToggleLink() }
+            return switch run.mode.traits.click {
             // In the spread, a click shows the node's path, which a new value would replace.
-            case .broadcast: !showsSpread && canStartValue(at: node) ? broadcast() : nil
+            case .broadcast: !run.views.showsSpread && canStartValue(at: node) ? broadcast() : nil
             case .crash: change(.killOrRestart)
             case .nothing: nil
             }
         }
-        guard let start = drag.start?.point, start != mouse.point else { return nil }
-        if !mode.traits.cutsAcrossLinks {
+        guard let start = run.selection.drag.start?.point, start != mouse.point else { return nil }
+        if !run.mode.traits.cutsAcrossLinks {
             return refuse("start and end a drag on a node")
         }
         let links = linksCrossed(from: start, to: mouse.point)
@@ -113,7 +115,8 @@ extension DashboardState {
     /// Returns true if a click may broadcast at `node`: the node is running, and no history would
     /// be replaced.
     private func canStartValue(at node: NodeID) -> Bool {
-        !isPast && !isOver && snapshot.nodeStates[node.index] == .running
+        !run.cluster.isPast && !run.cluster.isOver
+            && run.cluster.snapshot.nodeStates[node.index] == .running
             && refusal(of: .cluster(.broadcast(at: nil))) == nil
     }
 
@@ -133,7 +136,7 @@ extension DashboardState {
 
     /// Returns the value at this place; nil if there is none.
     private func value(at point: Point) -> ValueID? {
-        guard view != .map || suspicionView == nil,
+        guard run.views.current != .map || run.suspicionView == nil,
             let area = slot(.values).map(PaneFrame.inside(of:)),
             area.contains(point)
         else { return nil }
@@ -142,7 +145,7 @@ extension DashboardState {
 
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.
     private func node(at point: Point) -> NodeID? {
-        guard !showsSpread else {
+        guard !run.views.showsSpread else {
             return spreads.lazy.compactMap { $0.node(at: point, in: $1) }.first
         }
         return pictures.lazy.compactMap { area, layout in
@@ -152,14 +155,14 @@ extension DashboardState {
 
     /// Returns the message that the map shows at this cell or beside it; nil if there is none.
     private func message(at point: Point) -> InFlightMessage? {
-        guard !showsSpread, let area = slot(.cluster)?.inner else { return nil }
+        guard !run.views.showsSpread, let area = slot(.cluster)?.inner else { return nil }
         return Screen(state: self).clusterPane(in: nil)
             .message(atColumn: point.column, row: point.row, in: area)
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.
     var pictures: [(area: Rect, layout: ClusterLayout)] {
-        zip(pictureAreas, snapshots).map { area, cluster in
+        zip(pictureAreas, run.cluster.snapshots).map { area, cluster in
             (area, ClusterLayout(cluster, columns: area.columns, rows: area.rows))
         }
     }
@@ -170,7 +173,7 @@ extension DashboardState {
     }
 
     private var pictureAreas: [Rect] {
-        guard case .race(let mode) = mode else { return clusterArea.map { [$0] } ?? [] }
+        guard case .race(let mode) = run.mode else { return clusterArea.map { [$0] } ?? [] }
         return RaceScreen(state: self, race: mode.race).pictures(in: ScreenLayout(self).body)
     }
 
@@ -191,7 +194,8 @@ extension DashboardState {
     /// The places of the nodes in that area.
     var clusterLayout: ClusterLayout {
         let area = clusterArea
-        return ClusterLayout(snapshot, columns: area?.columns ?? columns, rows: area?.rows ?? rows)
+        return ClusterLayout(
+            run.cluster.snapshot, columns: area?.columns ?? columns, rows: area?.rows ?? rows)
     }
 }
 
@@ -200,12 +204,15 @@ extension DashboardState {
     /// Handles a drag between two nodes. It adds a link if there is none, and removes an added
     /// link. Any other link is cut in both directions, or healed.
     mutating func join(_ source: NodeID, _ destination: NodeID) -> Effect? {
-        linkStart = nil
-        guard max(source, destination).index < snapshot.neighbors.count else { return nil }
+        run.selection.linkStart = nil
+        guard max(source, destination).index < run.cluster.snapshot.neighbors.count else {
+            return nil
+        }
         if let reason = refusal(of: .clusterSettings) { return refuse(reason) }
         let isOriginal =
-            mode.traits.drag == .cutOrLink && snapshot.hasLink(between: source, and: destination)
-            && !snapshot.overlay.hasAddedLink(between: source, and: destination)
+            run.mode.traits.drag == .cutOrLink
+            && run.cluster.snapshot.hasLink(between: source, and: destination)
+            && !run.cluster.snapshot.overlay.hasAddedLink(between: source, and: destination)
         return isOriginal
             ? cutOrHeal([Self.link(source, destination)]) : toggleLink(source, destination)
     }
@@ -213,9 +220,11 @@ extension DashboardState {
     /// Cuts the links, or heals them if all were cut that way.
     mutating func cutOrHeal(_ links: [LinkGroup]) -> Effect? {
         guard let first = links.first else { return nil }
-        let name = links.count == 1 ? snapshot.names.naming("\(first)") : "\(links.count) links"
+        let name =
+            links.count == 1
+            ? run.cluster.snapshot.names.naming("\(first)") : "\(links.count) links"
         let areCut = links.allSatisfy { link in
-            snapshot.faults.contains { fault in
+            run.cluster.snapshot.faults.contains { fault in
                 if case .cut(let cut) = fault { link.isSame(as: cut) } else { false }
             }
         }
@@ -238,11 +247,11 @@ extension DashboardState {
         }
         let (positions, pane) = (layout.positions, ClusterPane(self))
         var links: [LinkGroup] = []
-        for (index, destinations) in snapshot.neighbors.enumerated() {
+        for (index, destinations) in run.cluster.snapshot.neighbors.enumerated() {
             for destination in destinations where destination.index != index {
                 let isSecond =
                     destination.index < index
-                    && snapshot.neighbors[destination.index].contains(NodeID(index))
+                    && run.cluster.snapshot.neighbors[destination.index].contains(NodeID(index))
                 let link = (positions[index], positions[destination.index])
                 let isTouched = [start, end].contains { $0 == link.0 || $0 == link.1 }
                 guard !isSecond, !isTouched else { continue }

@@ -11,17 +11,19 @@ extension DashboardState {
             return setNotice(
                 "the search has stopped; \(keys.label(for: .pareto(.toggleSearch))) resumes it")
         }
-        if let obstacle = ParetoPlan.obstacle(for: snapshot.scenario) { return setNotice(obstacle) }
-        paretoSearch.search(for: snapshot.scenario)
-        mainPane = .tradeOff
+        if let obstacle = ParetoPlan.obstacle(for: run.cluster.snapshot.scenario) {
+            return setNotice(obstacle)
+        }
+        paretoSearch.search(for: run.cluster.snapshot.scenario)
+        run.views.mainPane = .tradeOff
     }
 
     /// Applies the chosen combination to the cluster, without a restart if possible.
     mutating func runCombination() -> Effect? {
         guard let choice = paretoSearch.choice else { return nil }
         // The cluster must be visible.
-        if !shows(.cluster) { view = .map }
-        let present = snapshot.scenario
+        if !shows(.cluster) { run.views.current = .map }
+        let present = run.cluster.snapshot.scenario
         let scenario = choice.scenario(from: present)
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
@@ -31,17 +33,17 @@ extension DashboardState {
         let name = choice.name.count + 60 <= columns ? choice.name : choice.label
         guard scenario != present else { return refuse("the cluster is \(name) already") }
         paretoSearch.made = scenario
-        if !isOver, let changes = scenario.liveChanges(from: present) {
+        if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
             notice = "the cluster is now \(name)\(load)\(back)"
             return .commands(changes.map(LiveCommand.change))
         }
-        reset(nodeCount: scenario.nodeCount)
+        run = run.next(scenario)
         notice = "a new run of \(name)\(load)\(back)"
         return .restart(scenario)
     }
 
     /// True if the cluster is a combination that the user has chosen, and not the user's own.
-    var isCombination: Bool { paretoSearch.made == snapshot.scenario }
+    var isCombination: Bool { paretoSearch.made == run.cluster.snapshot.scenario }
 }
 
 extension ParetoSearch.Combination {

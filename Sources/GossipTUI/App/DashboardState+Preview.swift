@@ -20,14 +20,14 @@ extension DashboardState {
         // The other changes may refer to nodes or runs that only the effect creates.
         input = next.input
         notice = next.notice
-        playback = next.playback
-        if action == .run(.play) { mode = next.mode }
+        run.clock.playback = next.run.clock.playback
+        if action == .run(.play) { run.mode = next.run.mode }
         return effect == .quit
     }
 
     /// Returns true if `key` makes the runs of the chapter on the screen needless.
     func leavesChapter(by key: Key) -> Bool {
-        guard case .lesson = mode else { return false }
+        guard case .lesson = run.mode else { return false }
         return action(for: key).map(LessonMode.leavesChapter) ?? false
     }
 }

@@ -3,23 +3,14 @@ import Formats
 
 /// Changes to the settings of protocol files.
 extension DashboardState {
-    /// The words that may follow `:set`, each with its present value: `fanout=3`.
-    var fileAssignments: [String] {
-        let settings = snapshots.compactMap(\.scenario.protocolFile).flatMap { file in
-            file.settings + (file.declarations?.settings ?? [])
-        }
-        var names = Set<String>()
-        return settings.filter { names.insert($0.name).inserted }.map { "\($0.name)=\($0.value)" }
-    }
-
     /// Returns the replay that `:set fanout=4` asks for; nil for any other `words`. In a race, it
     /// changes each file that has the settings.
     ///
     /// Throws a `ValidationError` if no file has them.
     mutating func replay(setting words: [String]) throws -> Effect? {
         let assignments = words.filter { $0 != Setting.assignments.name }
-        let scenarios = snapshots.map(\.scenario)
-        guard words.first == Setting.assignments.name, mode.traits.isUserRun,
+        let scenarios = run.cluster.snapshots.map(\.scenario)
+        guard words.first == Setting.assignments.name, run.mode.traits.isUserRun,
             !assignments.isEmpty, assignments.allSatisfy({ $0.contains("=") }),
             let first = scenarios.first(where: { $0.protocolFile != nil })
         else { return nil }
@@ -30,7 +21,7 @@ extension DashboardState {
             return nil
         }
         if changed.count > 1 {
-            try Contenders.checkFairness(of: changed, called: mode.behavior.clusterNames)
+            try Contenders.checkFairness(of: changed, called: run.mode.behavior.clusterNames)
         }
         notice = "replayed with \(assignments.joined(separator: " "))"
         return .replay(changed.map(\.protocolFile))
@@ -38,12 +29,12 @@ extension DashboardState {
 
     /// Discards everything that was derived from the runs before they got these protocol `files`.
     mutating func noteReplay(with files: [ProtocolFile?]) {
-        spread.forecasts = []
-        fileStatus.failure = nil
-        logBrowser = LogBrowser(filter: logBrowser.filter)
+        run.views.spread.forecasts = []
+        run.cluster.fileStatus.failure = nil
+        run.views.log = LogBrowser(filter: run.views.log.filter)
         _ = deselectMessage()
-        guard case .race(var racing) = mode else {
-            mode = .playground(PlaygroundMode())
+        guard case .race(var racing) = run.mode else {
+            run.mode = .playground(PlaygroundMode())
             return
         }
         let previous = racing.race.scenarios
@@ -54,7 +45,7 @@ extension DashboardState {
         }
         (racing.race.scenarios, racing.race.trials) = (scenarios, [])
         racing.race.course = RaceCourse(scenarios)
-        mode = .race(racing)
+        run.mode = .race(racing)
     }
 }
 
@@ -80,7 +71,7 @@ extension BroadcastProtocol {
 extension DashboardState {
     /// The unit of a step. Without values there are no waves, so a step ends at the next delivery.
     var stepUnit: StepUnit {
-        preferences.stepUnit == .wave && !snapshot.protocolState.hasValues
+        preferences.stepUnit == .wave && !run.cluster.snapshot.protocolState.hasValues
             ? .delivery : preferences.stepUnit
     }
 }

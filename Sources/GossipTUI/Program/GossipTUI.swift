@@ -99,11 +99,11 @@ struct GossipTUI: ParsableCommand {
         let isWritten = try output.write(
             hasIntro ? ClusterRun(Intro.scene) : run, speed: hasIntro ? .real : speed,
             configuration
-        ) { if hasIntro { $0.mode = .intro(IntroMode()) } }
+        ) { if hasIntro { $0.run.mode = .intro(IntroMode()) } }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.showNotice(warning) }
-            $0.state.defersAntiEntropy = defersAntiEntropy
+            $0.state.run.experiment.defersAntiEntropy = defersAntiEntropy
             if hasIntro { $0.begin(with: .run(.intro), speed: .real) }
         }
     }
@@ -133,8 +133,8 @@ struct GossipTUI: ParsableCommand {
         if try output.write(run, at: moment, speed: speed, configuration) { return }
         if !isExported { run.seek(to: .zero) }
         try screen.openDashboard(on: run, speed: speed, configuration) {
-            $0.state.playback = isExported ? .paused : .playing
-            $0.state.sessionEnd = isExported ? nil : session.end?.instant
+            $0.state.run.clock.playback = isExported ? .paused : .playing
+            $0.state.run.clock.sessionEnd = isExported ? nil : session.end?.instant
             $0.hint(session.notes)
         }
     }

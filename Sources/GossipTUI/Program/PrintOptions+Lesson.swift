@@ -55,14 +55,14 @@ private struct LessonPlayer {
     var frameCount: Int64 = 0
 
     mutating func play(_ body: Frame) {
-        guard case .lesson(var lesson) = model.state.mode else { return }
+        guard case .lesson(var lesson) = model.state.run.mode else { return }
         if let end, end > lesson.shown.stop, lesson.shown.chapter.question != nil {
             lesson.shown.answer(nil)
         }
         lesson.shown.hasReadIntroduction = true
-        model.state.mode = .lesson(lesson)
+        model.state.run.mode = .lesson(lesson)
         let stop = min(end ?? .distantFuture, lesson.shown.stop)
-        let step = model.state.speed.clusterTime(of: .microseconds(1_000_000 / rate))
+        let step = model.state.run.clock.speed.clusterTime(of: .microseconds(1_000_000 / rate))
         emit(body)
         while model.clusters.now < stop, !model.clusters.isOver {
             model.clusters.advance(to: min(stop, model.clusters.now + step))

@@ -94,15 +94,15 @@ struct PrintOptions: ParsableArguments {
             showing: runs[0], size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: .real)
         _ = state.start(race: scenarios, names: names)
-        state.speed = configuration.speed ?? state.speed
+        state.run.clock.speed = configuration.speed ?? state.run.clock.speed
         state.notice = nil
-        state.open(configuration.view ?? .map)
+        state.run.views.open(configuration.view ?? .map)
         var clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
-        if state.view == .statistics, case .race(var racing) = state.mode {
+        if state.run.views.current == .statistics, case .race(var racing) = state.run.mode {
             var trial = RaceTrial(racing.race.scenarios)
             trial.advance { true }
             racing.race.trials = trial.snapshots
-            state.mode = .race(racing)
+            state.run.mode = .race(racing)
             clusters.trial = trial
         }
         let end = at.map { .zero + $0 } ?? Self.defaultMoment
@@ -114,7 +114,7 @@ struct PrintOptions: ParsableArguments {
         let text = text(in: state.preferences.theme, still: still) { rate, body in
             last = state.race(clusters, until: end, rate: rate) { body(render($0), $1) }
         }
-        try finish(with: text, after: last.fileStatus.failure)
+        try finish(with: text, after: last.run.cluster.fileStatus.failure)
         return true
     }
 
@@ -181,7 +181,7 @@ extension DashboardState {
         var now = Instant.zero
         repeat {
             let elapsed = frame * 1_000_000 / rate
-            now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
+            now = min(end, .zero + self.run.clock.speed.clusterTime(of: .microseconds(elapsed)))
             if now < end { run.advance(to: now) }
             // The state keeps the value in focus from frame to frame.
             state.updateState(from: Clusters(now < end ? run : last))
@@ -203,19 +203,21 @@ extension DashboardState {
         var nextFrame = 0.0
         for step in Int64(0)... {
             let now = min(
-                end, .zero + speed.clusterTime(of: .microseconds(step * 1_000_000 / rate)))
+                end, .zero + run.clock.speed.clusterTime(of: .microseconds(step * 1_000_000 / rate))
+            )
             clusters.advance(to: now)
             if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
             state.updateState(from: clusters)
-            state.speed = state.mode.behavior.speed(in: state) ?? state.speed
+            state.run.clock.speed =
+                state.run.mode.behavior.speed(in: state) ?? state.run.clock.speed
 
-            let isLast = now == end || !state.isMoving
+            let isLast = now == end || !state.run.isMoving
             if frame >= nextFrame || isLast {
                 body(state, frame / Double(rate))
                 nextFrame += 1
             }
             if isLast { break }
-            frame += Double(speed.thousandths) / Double(state.speed.thousandths)
+            frame += Double(run.clock.speed.thousandths) / Double(state.run.clock.speed.thousandths)
         }
         return state
     }

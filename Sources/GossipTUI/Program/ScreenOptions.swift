@@ -187,7 +187,7 @@ extension Configuration {
         state.preferences.isForProjector = isForProjector
         state.preferences.challenge = challenge
         state.preferences.hasAutomaticSpeed = self.speed == nil
-        if let view { state.open(view) }
+        if let view { state.run.views.open(view) }
         return state
     }
 }

@@ -65,7 +65,7 @@ struct WatchRaceCommand: FirstWordCommand {
         let run = ClusterRun(scenarios[0].forRace)
         try screen.openDashboard(on: run, speed: .real, configuration) {
             $0.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
-            $0.state.open(configuration.view ?? .map)
+            $0.state.run.views.open(configuration.view ?? .map)
             let remarks =
                 [unused, contenders.ignoredCommandsNote].compactMap(\.self) + contenders.warnings
             guard !remarks.isEmpty else { return }

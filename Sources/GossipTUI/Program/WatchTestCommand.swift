@@ -41,7 +41,7 @@ struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
         try screen.openDashboard(
             on: ClusterRun(nodes), speed: .real, configuration
         ) {
-            $0.state.stopsAtMistake = stopAtMistake
+            $0.state.run.clock.stopsAtMistake = stopAtMistake
             $0.hint(options.notes)
         }
     }

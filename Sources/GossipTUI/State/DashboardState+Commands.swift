@@ -19,7 +19,7 @@ extension DashboardState {
             return cutInHalves()
         case .partition(let kind):
             input.popup = .closed
-            guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
+            guard run.cluster.snapshot.scenario.nodeCount <= kind.largestNodeCount else {
                 return refuse("this partition works with at most \(kind.largestNodeCount) nodes")
             }
             return change(by: [.partition(kind)], notice: kind.notice)
@@ -27,8 +27,8 @@ extension DashboardState {
             input.popup = .closed
             return change(by: [.heal], notice: "healed: all links work again")
         case .broadcast(let node):
-            marksSelection = true
-            selectedNode = node ?? selectedNode
+            run.selection.isMarked = true
+            run.selection.node = node ?? run.selection.node
             return broadcast()
         case .killOrRestart: return changeNode(kills: true)
         case .pauseOrResume: return changeNode(kills: false)
@@ -50,22 +50,22 @@ extension DashboardState {
     }
 
     mutating func broadcast() -> Effect? {
-        let name = snapshot.names[selectedNode]
-        let state = snapshot.nodeStates[selectedNode.index]
+        let name = run.cluster.snapshot.names[run.selection.node]
+        let state = run.cluster.snapshot.nodeStates[run.selection.node.index]
         if state == .down { return refuse("\(name) is down: it cannot broadcast") }
         return change(
-            by: [.broadcast(at: selectedNode)],
+            by: [.broadcast(at: run.selection.node)],
             notice: state == .paused
                 ? "\(name) is paused: the broadcast waits" : "broadcast at \(name)")
     }
 
     /// Kills or restarts the selected node if `kills` is true; otherwise pauses or resumes it.
     private mutating func changeNode(kills: Bool) -> Effect? {
-        marksSelection = true
-        let node = selectedNode
-        let name = snapshot.names[node]
+        run.selection.isMarked = true
+        let node = run.selection.node
+        let name = run.cluster.snapshot.names[node]
         let target = NodeTarget.nodes(.nodes(NodeSet([node])))
-        switch (kills, snapshot.nodeStates[node.index]) {
+        switch (kills, run.cluster.snapshot.nodeStates[node.index]) {
         case (true, .down):
             return change(by: [.restart(node)], notice: "\(name) restarts without any values")
         case (true, _):
@@ -82,7 +82,9 @@ extension DashboardState {
     /// Heals all partitions, or partitions the cluster in halves if there are none.
     private mutating func toggleCut() -> Effect? {
         let healing = healCommands
-        guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
+        guard !run.cluster.snapshot.blockedLinks.isEmpty,
+            !healing.isEmpty || run.cluster.snapshot.isHealable
+        else {
             return cutInHalves()
         }
         return change(
@@ -92,25 +94,27 @@ extension DashboardState {
 
     /// Partitions the cluster in halves, replacing any other partition.
     private mutating func cutInHalves() -> Effect? {
-        let (one, other) = snapshot.halves
+        let (one, other) = run.cluster.snapshot.halves
         guard !other.isEmpty else { return refuse("a single node has no links to cut") }
         let words =
             "partitioned: \(keys.label(for: .cluster(.toggleCut))) heals, "
             + "\(keys.label(for: .cluster(.openPartitionMenu))) for other partitions"
         let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
-        if snapshot.faults.contains(.cut(links)) { return refuse(words) }
+        if run.cluster.snapshot.faults.contains(.cut(links)) { return refuse(words) }
         return change(by: healCommands + [.strike(.cut(links))], notice: words)
     }
 
     /// The commands that heal the current partitions.
     private var healCommands: [LiveCommand] {
         // A random partition cannot be identified by its links.
-        let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
+        let isRandom = run.cluster.snapshot.faults.contains {
+            if case .partition = $0 { true } else { false }
+        }
         if isRandom { return [.heal] }
-        return snapshot.faults.compactMap { fault in
+        return run.cluster.snapshot.faults.compactMap { fault in
             guard case .cut(let links) = fault, links.isMutual,
                 case (.nodes(let one), .nodes(let other)) = (links.sources, links.destinations),
-                one.complement(nodeCount: snapshot.scenario.nodeCount) == other
+                one.complement(nodeCount: run.cluster.snapshot.scenario.nodeCount) == other
             else { return nil }
             return .healLinks(links)
         }
@@ -118,16 +122,19 @@ extension DashboardState {
 
     /// Switches to the next or the previous topology that allows this many nodes.
     private mutating func setTopology(offset: Int) -> Effect? {
-        let next = snapshot.scenario.topology(offset: offset, own: topologies.own)
-        let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
+        let next = run.cluster.snapshot.scenario.topology(
+            offset: offset, own: run.experiment.topologies.own)
+        let remark = run.cluster.snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         // A new run would only repeat the verdict or the result.
-        if snapshot.isTopologyUnused, hasOutcome || isOver {
+        if run.cluster.snapshot.isTopologyUnused, hasOutcome || run.cluster.isOver {
             return refuse("the topology has no effect\(remark)")
         }
 
         let commands: [LiveCommand] = [.change(.overlay(next))]
         // After the end of a run, the next topology gets a new run.
-        if isOver, realNodes == nil, mode.traits.demonstratesCommands { return .commands(commands) }
+        if run.cluster.isOver, run.cluster.realNodes == nil, run.mode.traits.demonstratesCommands {
+            return .commands(commands)
+        }
         return change(
             by: commands, notice: "topology \(next.title)\(remark)" + renamingNote(for: next))
     }
@@ -135,7 +142,7 @@ extension DashboardState {
     /// Cycles from immediate sending through longer and longer batches, beginning with the
     /// article's 50 ms. The shortest interval comes last.
     private mutating func cycleBatchInterval() -> Effect? {
-        let settings = snapshot.scenario.protocolFile?.declarations?.settings ?? []
+        let settings = run.cluster.snapshot.scenario.protocolFile?.declarations?.settings ?? []
         if let own = settings.first(where: { $0.name == "batch_interval" }) {
             return refuse("the file has its own batches: change them with :set \(own.name)=0.1")
         }
@@ -144,17 +151,21 @@ extension DashboardState {
         }
         let ladder: [TimeSpan] = [50, 100, 200, 500].map { .milliseconds($0) }
         let shortest = TimeSpan.milliseconds(20)
-        var next = snapshot.scenario.broadcastProtocol
+        var next = run.cluster.snapshot.scenario.broadcastProtocol
         let present = next.batching.interval ?? .zero
         let isAtEnd = present == shortest && !next.traits.sending.alwaysBatches
         let interval = isAtEnd ? nil : ladder.first { $0 > present } ?? shortest
-        if case .every(_, let sendsEmpty) = next.batching { sendsEmptyBatches = sendsEmpty }
-        next.batching = interval.map { .every($0, sendsEmpty: sendsEmptyBatches) } ?? .eager
+        if case .every(_, let sendsEmpty) = next.batching {
+            run.experiment.sendsEmptyBatches = sendsEmpty
+        }
+        next.batching =
+            interval.map { .every($0, sendsEmpty: run.experiment.sendsEmptyBatches) } ?? .eager
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
         let words =
             interval.map { "a batch every \($0.spaced)" } ?? "no batching: values are sent at once"
-        guard phase == .finished, hasOutcome, isSingleSimulation, mode.traits.demonstratesCommands,
-            snapshot.faults.isEmpty
+        guard run.cluster.phase == .finished, hasOutcome, run.cluster.isSingleSimulation,
+            run.mode.traits.demonstratesCommands,
+            run.cluster.snapshot.faults.isEmpty
         else {
             return change(by: commands, notice: words)
         }
@@ -183,21 +194,23 @@ extension DashboardState {
         let idle = commands.compactMap(idleNode)
         if let first = idle.first, idle.count == commands.count {
             return idle.count == 1
-                ? "\(snapshot.names[first.node]) is not \(first.word)"
+                ? "\(run.cluster.snapshot.names[first.node]) is not \(first.word)"
                 : "none of these nodes is \(first.word)"
         }
         if case .healLinks(let links)? = commands.first,
-            !snapshot.faults.contains(where: { $0.links.map(links.isSame) ?? false })
+            !run.cluster.snapshot.faults.contains(where: { $0.links.map(links.isSame) ?? false })
         {
-            return snapshot.names.naming("\(links)")
+            return run.cluster.snapshot.names.naming("\(links)")
                 + " has no fault to heal; :heal alone ends the faults of all links"
         }
-        if commands == [.heal], !snapshots.contains(where: \.isHealable) {
+        if commands == [.heal], !run.cluster.snapshots.contains(where: \.isHealable) {
             let advice = [
-                snapshot.faults.contains(where: \.isOfLinks)
+                run.cluster.snapshot.faults.contains(where: \.isOfLinks)
                     ? "faults of the scenario end by themselves" : nil,
-                snapshot.nodeStates.contains(.down) ? ":restart starts nodes that are down" : nil,
-                snapshot.nodeStates.contains(.paused) ? ":resume resumes paused nodes" : nil,
+                run.cluster.snapshot.nodeStates.contains(.down)
+                    ? ":restart starts nodes that are down" : nil,
+                run.cluster.snapshot.nodeStates.contains(.paused)
+                    ? ":resume resumes paused nodes" : nil,
             ]
             return (["there is nothing to heal"] + advice.compactMap(\.self))
                 .joined(separator: "; ")
@@ -210,7 +223,7 @@ extension DashboardState {
     private func idleNode(of command: LiveCommand) -> (node: NodeID, word: String)? {
         // In a race, it is enough if the command changes one of the clusters.
         let has = { (node: NodeID, state: NodeState) in
-            snapshots.contains { $0.nodeStates[node.index] == state }
+            run.cluster.snapshots.contains { $0.nodeStates[node.index] == state }
         }
         return switch command {
         case .restart(let node) where !has(node, .down): (node, "down")
@@ -230,14 +243,15 @@ extension DashboardState {
 
     /// Returns `effect`, or nil and a notice if the run is over.
     mutating func whileRunning(_ effect: Effect) -> Effect? {
-        if !isOver || mode.traits.commandsAreMoves { return effect }
-        if fileStatus.failure != nil {
+        if !run.cluster.isOver || run.mode.traits.commandsAreMoves { return effect }
+        if run.cluster.fileStatus.failure != nil {
             return refuse(
                 "the run has stopped at an error: save the file, or go back with "
                     + keys.label(for: .time(.stepBack(nil))))
         }
         let reason =
-            isFull ? "the limit of \(maxValues) values is reached" : "the run is over"
+            run.cluster.isFull
+            ? "the limit of \(run.cluster.maxValues) values is reached" : "the run is over"
         return refuse(
             "\(reason): \(keys.label(for: .run(.again))) runs it again, "
                 + "\(keys.label(for: .run(.newSeed))) with a new seed")

@@ -41,22 +41,17 @@ extension LatencyMeasure {
 extension DashboardState {
     var latencyMeasure: LatencyMeasure {
         // A challenge's limits do not apply to a partition, whose summary is about deliveries.
-        let isAboutPartition = latestChange.comparison?.isAboutPartition ?? false
+        let isAboutPartition = run.cluster.latestChange.comparison?.isAboutPartition ?? false
         let asked =
-            mode.traits.latencyMeasure ?? preferences.latencyMeasure
-            ?? (isAboutPartition ? .delivery : .standard(for: snapshot.scenario))
+            run.mode.traits.latencyMeasure ?? preferences.latencyMeasure
+            ?? (isAboutPartition ? .delivery : .standard(for: run.cluster.snapshot.scenario))
         // Without reads, there is only the latency that the stable latency estimates.
-        return asked == .stable && !hasReads ? .lastNode : asked
-    }
-
-    /// True if clients read, which stable latencies need.
-    private var hasReads: Bool {
-        realNodes != nil || snapshot.scenario.workload.isConcurrent
+        return asked == .stable && !run.cluster.hasReads ? .lastNode : asked
     }
 
     /// Shows `measure` in the histogram; nil for the next measure.
     mutating func showHistogram(of measure: LatencyMeasure?) {
-        let measures = LatencyMeasure.allCases.filter { $0 != .stable || hasReads }
+        let measures = LatencyMeasure.allCases.filter { $0 != .stable || run.cluster.hasReads }
         let next = measure ?? measures.element(1, after: latencyMeasure)
         preferences.latencyMeasure = next
         notice =

@@ -28,11 +28,12 @@ extension DashboardState {
         return switch (input.popup, key) {
         case (.commandLine(let line), _): line.action(for: key)
         case (_, .paste) where !isSearching: .input(.refusePaste)
-        case (_, .mouse(let mouse)): mode.behavior.action(for: mouse, in: self)
-        case (.closed, _), (.awaitingPartitionDigit, _): mode.behavior.action(for: key, in: self)
+        case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
+        case (.closed, _), (.awaitingPartitionDigit, _):
+            run.mode.behavior.action(for: key, in: self)
         // Only Ctrl-C ends the program while something is open.
         case _ where usual == .quit && !isSearching: key == .control("c") ? .quit : .close
-        case (.menu, _): Self.menuActions[key] ?? (mode.traits.hasMainKeys ? usual : nil)
+        case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? usual : nil)
         case (.help(let browser), _): browser.action(for: key, usually: usual)
         case (.partitionMenu, _): KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
         }
@@ -45,7 +46,7 @@ extension DashboardState {
         {
             return cut
         }
-        return view.definition.action(for: key, in: self)
+        return run.views.current.definition.action(for: key, in: self)
             ?? KeyMap.action(for: key, in: keys.watching)
     }
 }

@@ -50,15 +50,3 @@ extension LatestChange.Demonstration {
     /// The longest time for which the picture waits for the value, or turns to it.
     static let timeout = TimeSpan.seconds(1)
 }
-
-extension DashboardState {
-    /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
-    var awaitedValue: ValueSpread? {
-        guard let shown = latestChange.demonstration, shown.value == nil, let origin = shown.origin,
-            snapshot.now < shown.start + LatestChange.Demonstration.timeout
-        else { return nil }
-        return ValueSpread(
-            value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,
-            holders: NodeSet())
-    }
-}

@@ -61,27 +61,27 @@ struct FooterKeys {
 extension DashboardState {
     /// The footer of the current view and protocol.
     var usualFooter: FooterKeys {
-        var footer = view.definition.footer(in: self)
+        var footer = run.views.current.definition.footer(in: self)
         let next: [Action] = [.time(.togglePause), .menu(.open)]
-        if mainPane == .uplink {
+        if run.views.mainPane == .uplink {
             footer.actions =
                 [.view(.toggleUplink), .time(.togglePause)] + FooterKeys.steps + footer.actions
             footer = footer.calling(.view(.toggleUplink), "close")
-        } else if hasUplinks, view == .map || view == .nodes {
+        } else if run.cluster.hasUplinks, run.views.current == .map || run.views.current == .nodes {
             footer.actions = [.view(.toggleUplink)] + footer.actions
         }
         footer.actions = FooterKeys.first + footer.actions
         // The map is the first screen, where more keys would hide those that matter.
-        if view != .map {
+        if run.views.current != .map {
             footer.actions += KeyTable.ofViews.map(\.action) + next + FooterKeys.common
         }
-        if showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
-        if hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
-        if snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
+        if run.views.showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
+        if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
+        if run.cluster.snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
             footer = footer.calling(.cluster(.cycleBatchInterval), nil)
         }
         // Protocols that choose their own peers ignore the topology.
-        guard snapshot.isTopologyUnused else { return footer }
+        guard run.cluster.snapshot.isTopologyUnused else { return footer }
         return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
     }
 }

@@ -3,7 +3,7 @@ import Engine
 import Formats
 
 /// The user's choices about messages: the filter of the sequence diagram, and the selection.
-struct MessageBrowser: ViewState {
+struct MessageBrowser: Hashable {
     enum Scope: Hashable {
         /// The messages of the followed value, or all messages if there is none.
         case followedValue
@@ -102,40 +102,12 @@ extension MessageAction {
 }
 
 extension DashboardState {
-    /// The filter of the diagram now.
-    var messageFilter: MessageFilter {
-        switch messageBrowser.scope {
-        case .followedValue:
-            (messageBrowser.delayedValue ?? diagramValue).map(MessageFilter.value) ?? .all
-        case .all: .all
-        case .nodes(let nodes): .nodes(nodes)
-        case .inFlight: .inFlight
-        }
-    }
-
-    /// The value that the diagram follows. A protocol with a goal of its own goes on after a value
-    /// has reached all nodes.
-    private var diagramValue: ValueID? {
-        snapshot.scenario.broadcastProtocol.traits.goal == nil ? shownValue : selectedValue
-    }
-
-    /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
-    /// diagram follows it, unless a delayed message is selected.
-    var firstMessageRow: Int? {
-        isMoving && selectedMessage?.delay ?? .zero == .zero ? nil : messageBrowser.firstRow
-    }
-
     /// Keeps the selected message in the diagram, so that the user sees the effect of its delay.
     mutating func watchDelay() {
-        guard let record = selectedMessage else { return }
-        messageBrowser.firstRow = record.event
-        guard case .value(let value) = messageFilter else { return }
-        messageBrowser.delayedValue =
+        guard let record = run.selectedMessage else { return }
+        run.views.messages.firstRow = record.event
+        guard case .value(let value) = run.messageFilter else { return }
+        run.views.messages.delayedValue =
             record.content.carries(value) ? value : record.content.values.first
-    }
-
-    /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
-    var selectedMessage: MessageRecord? {
-        messageBrowser.selection == nil ? nil : details.messageWindow.selected
     }
 }

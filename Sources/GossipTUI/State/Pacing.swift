@@ -23,10 +23,12 @@ struct Pacing {
 
     /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
-        let isSlow = state.preferences.hasAutomaticSpeed && !state.speed.isReal
-        let followsRepair = isSlow && state.latestChange.demonstration?.isBeingRepaired == true
+        let isSlow = state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isReal
+        let followsRepair =
+            isSlow && state.run.cluster.latestChange.demonstration?.isBeingRepaired == true
         repairedValue =
-            followsRepair ? state.latestChange.healing?.pending.incomplete.last?.value : nil
+            followsRepair
+            ? state.run.cluster.latestChange.healing?.pending.incomplete.last?.value : nil
         readingStop = Self.readingStop(in: state)
     }
 
@@ -44,21 +46,25 @@ struct Pacing {
 
     /// Returns the exception that the screen names at the wall time `now`.
     func status(of state: DashboardState, at now: ContinuousClock.Instant) -> Status {
-        guard case .playground = state.mode, state.playback == .playing else { return .usual }
+        guard case .playground = state.run.mode, state.run.clock.playback == .playing else {
+            return .usual
+        }
         if isAutoPaused(at: now) { return .autoPaused }
-        return awaitsRepair(in: state.snapshot) ? .fastForward : .usual
+        return awaitsRepair(in: state.run.cluster.snapshot) ? .fastForward : .usual
     }
 
     // MARK: Pausing at a result
 
     /// A replay does not pause.
     private static func readingStop(in state: DashboardState) -> PlaybackStop? {
-        guard case .playground = state.mode, !state.isPast, state.sessionEnd == nil,
-            let shown = state.latestChange.demonstration, let margin = state.snapshot.settlingTime
+        guard case .playground = state.run.mode, !state.run.cluster.isPast,
+            state.run.clock.sessionEnd == nil,
+            let shown = state.run.cluster.latestChange.demonstration,
+            let margin = state.run.cluster.snapshot.settlingTime
         else { return nil }
 
         let stop: PlaybackStop?
-        if state.latestChange.comparesBatches {
+        if state.run.cluster.latestChange.comparesBatches {
             stop = stopAmongBatches(of: shown, in: state)
         } else if let time = shown.readingTime, let end = end(of: shown, in: state) {
             stop = PlaybackStop(
@@ -66,7 +72,7 @@ struct Pacing {
         } else {
             stop = nil
         }
-        return stop.flatMap { state.snapshot.now < $0.instant ? $0 : nil }
+        return stop.flatMap { state.run.cluster.snapshot.now < $0.instant ? $0 : nil }
     }
 
     /// Returns the moment at which a quarter of the nodes have sent their first batches, since a
@@ -75,11 +81,11 @@ struct Pacing {
     private static func stopAmongBatches(
         of shown: LatestChange.Demonstration, in state: DashboardState
     ) -> PlaybackStop? {
-        let scenario = state.snapshot.scenario
+        let scenario = state.run.cluster.snapshot.scenario
         let hop = scenario.network.meanLatencies.lowerBound
-        guard shown.start == state.latestChange.comparison?.id.start,
+        guard shown.start == state.run.cluster.latestChange.comparison?.id.start,
             let interval = scenario.broadcastProtocol.batching.interval, interval < hop,
-            let path = state.details.arrivals, path.value == shown.value,
+            let path = state.run.cluster.details.arrivals, path.value == shown.value,
             let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first
         else { return nil }
 
@@ -93,10 +99,12 @@ struct Pacing {
     private static func end(of shown: LatestChange.Demonstration, in state: DashboardState)
         -> Instant?
     {
-        guard state.latestChange.healing == nil else { return shown.agreement }
-        guard let path = state.details.arrivals, path.value == shown.value else { return nil }
+        guard state.run.cluster.latestChange.healing == nil else { return shown.agreement }
+        guard let path = state.run.cluster.details.arrivals, path.value == shown.value else {
+            return nil
+        }
 
-        let valueState = state.snapshot.valueStates.state(of: path.value)
+        let valueState = state.run.cluster.snapshot.valueStates.state(of: path.value)
         let isAtCut = shown.hasFilledItsSide && !valueState.isMoving
         return valueState == .complete || isAtCut ? path.arrivals.last?.at : nil
     }

@@ -131,7 +131,7 @@ extension String {
 
 extension DashboardState {
     /// The parameters of the menu.
-    var parameters: [Parameter] { mode.behavior.parameters(in: self) }
+    var parameters: [Parameter] { run.mode.behavior.parameters(in: self) }
 
     /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
     var usualParameters: [Parameter] {
@@ -139,16 +139,16 @@ extension DashboardState {
         return Parameter.allCases.filter { parameter in
             !["spreading", "repair"].contains(parameter.group)
                 && !["preset", "durable"].contains(parameter.name)
-                && (snapshot.answers == nil || parameter != .topology)
+                && (run.cluster.snapshot.answers == nil || parameter != .topology)
         }
     }
 
     /// The rows of the menu: the parameters that currently have an effect, and the selected
     /// parameter.
     var activeParameters: [Parameter] {
-        let hasInterval = snapshot.scenario.workload.valueInterval != nil
+        let hasInterval = run.cluster.snapshot.scenario.workload.valueInterval != nil
         return parameters.filter {
-            $0 == parameter
+            $0 == run.views.menuRow
                 || inactiveReason(of: $0) == nil && (hasInterval || $0.name != "value-interval")
         }
     }
@@ -156,12 +156,13 @@ extension DashboardState {
     /// Returns the value of `parameter` now.
     func value(of parameter: Parameter) -> String {
         switch parameter.name {
-        case "speed": return speed.label
-        case "view": return namedView.rawValue
+        case "speed": return run.clock.speed.label
+        case "view": return run.views.namedView.rawValue
         case "theme": return preferences.theme.rawValue
         case "glyphs": return glyphs.rawValue
         default:
-            guard let value = Setting.named(parameter.name)?.value(snapshot.scenario) else {
+            guard let value = Setting.named(parameter.name)?.value(run.cluster.snapshot.scenario)
+            else {
                 return ""
             }
             if case .flag(let isSet) = value { return isSet ? "on" : "off" }
@@ -171,19 +172,22 @@ extension DashboardState {
 
     /// Returns the value of `parameter` as the menu shows it.
     func phrase(of parameter: Parameter) -> String {
-        if parameter.name == "rate", case let workload = snapshot.scenario.workload,
+        if parameter.name == "rate", case let workload = run.cluster.snapshot.scenario.workload,
             workload.isPaced
         {
             return workload.valueInterval.map { "one every \($0.spaced)" }
-                ?? "\(snapshot.scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)") at a time"
+                ?? "\(run.cluster.snapshot.scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)") at a time"
         }
-        if parameter.name == "rest", snapshot.scenario.workload.valueInterval != nil {
+        if parameter.name == "rest", run.cluster.snapshot.scenario.workload.valueInterval != nil {
             return "none"
         }
-        if parameter.name == "dissemination", let file = snapshot.scenario.protocolFile {
+        if parameter.name == "dissemination", let file = run.cluster.snapshot.scenario.protocolFile
+        {
             return file.name
         }
-        if parameter.name == "dissemination", let name = snapshot.scenario.textbookGossipName {
+        if parameter.name == "dissemination",
+            let name = run.cluster.snapshot.scenario.textbookGossipName
+        {
             return name
         }
         return parameter.phrase(for: value(of: parameter))
@@ -194,7 +198,7 @@ extension DashboardState {
         switch parameter.name {
         case "theme": display.hasColor ? nil : "no colours here"
         case "glyphs": display.hasUnicode ? nil : "ASCII only"
-        default: Setting.named(parameter.name)?.inactiveReason(in: snapshot.scenario)
+        default: Setting.named(parameter.name)?.inactiveReason(in: run.cluster.snapshot.scenario)
         }
     }
 }

@@ -7,8 +7,6 @@ import Text
 struct Race: Hashable {
     /// The names of all clusters.
     var names: [String]
-    /// The latest snapshots of the clusters after the first.
-    var rivals: [ClusterSnapshot]
     /// The values that start in all clusters at the same moment.
     var course = RaceCourse()
     /// The scenarios of the load test.

@@ -2,7 +2,7 @@ import Drawing
 import Engine
 
 /// The choice between the map and the spread, and the forecasts that keep the spread steady.
-struct SpreadState: ViewState {
+struct SpreadState: Hashable {
     /// The arrivals that the shown value will have in one cluster.
     struct Forecast: Hashable {
         let arrivals: ValueArrivals
@@ -21,35 +21,9 @@ struct SpreadState: ViewState {
     var forecasts: [Forecast?] = []
     /// True if the path pane shows the path to the selected node, and not to the last node.
     var followsSelection = false
-
-    mutating func reset(nodeCount: Int) { (forecasts, followsSelection) = ([], false) }
 }
 
 extension ViewKind {
     /// The map view with the spread in place of the map.
     static let spread = ViewKind(named: "spread")
-}
-
-extension DashboardState {
-    var spread: SpreadState {
-        get { views[SpreadState.self] }
-        set { views[SpreadState.self] = newValue }
-    }
-
-    /// True if the screen shows the spread.
-    var showsSpread: Bool { view == .map && spread.isShown }
-
-    /// The view as the user calls it, which tells the spread from the map.
-    var namedView: ViewKind { showsSpread ? .spread : view }
-
-    /// Opens a view with all its panes.
-    mutating func open(_ named: ViewKind) {
-        if named == .map || named == .spread { spread.isShown = named == .spread }
-        view = named == .spread ? .map : named
-    }
-
-    /// Shows the spread, or the map again.
-    mutating func toggleSpread() {
-        if view == .map { spread.isShown.toggle() } else { open(.spread) }
-    }
 }

@@ -34,33 +34,37 @@ enum TourStep: CaseIterable, Hashable {
 extension DashboardState {
     /// True if the user plays with a simulated flood, as in the article.
     private var isOnTour: Bool {
-        guard case .playground = mode else { return false }
-        return realNodes == nil && snapshot.scenario.broadcastProtocol.rule.floods
-            && snapshot.scenario.nodeCount > 1
+        guard case .playground = run.mode else { return false }
+        return run.cluster.realNodes == nil
+            && run.cluster.snapshot.scenario.broadcastProtocol.rule.floods
+            && run.cluster.snapshot.scenario.nodeCount > 1
     }
 
     /// The step to suggest; nil if none is left, or if its key would do something else.
     var nextTourStep: TourStep? {
-        guard isOnTour, view == .map, !isOver, sessionEnd == nil else { return nil }
+        guard isOnTour, run.views.current == .map, !run.cluster.isOver, run.clock.sessionEnd == nil
+        else { return nil }
 
         let open = TourStep.allCases.filter { !preferences.seenSteps.contains($0) }
-        guard snapshot.blockedLinks.isEmpty else {
-            return open.contains(.healing) && snapshot.isHealable ? .healing : nil
+        guard run.cluster.snapshot.blockedLinks.isEmpty else {
+            return open.contains(.healing) && run.cluster.snapshot.isHealable ? .healing : nil
         }
         return open.first { step in
-            step != .healing && (step != .heap || snapshot.overlay == .grid)
+            step != .healing && (step != .heap || run.cluster.snapshot.overlay == .grid)
                 && keys.watching.contains { $0.action == step.action && !$0.keys.isEmpty }
         }
     }
 
     /// Notes the steps whose effects are on the screen, whichever command has caused them.
     mutating func noteTourSteps() {
-        if case .race = mode { preferences.seenSteps.insert(.race) }
+        if case .race = run.mode { preferences.seenSteps.insert(.race) }
         guard isOnTour else { return }
 
-        if snapshot.overlay == .heap { preferences.seenSteps.insert(.heap) }
-        if latestChange.comparison?.isAboutPartition == true { preferences.seenSteps.insert(.cut) }
-        if latestChange.healing != nil { preferences.seenSteps.insert(.healing) }
-        if snapshot.sendsBatches { preferences.seenSteps.insert(.batches) }
+        if run.cluster.snapshot.overlay == .heap { preferences.seenSteps.insert(.heap) }
+        if run.cluster.latestChange.comparison?.isAboutPartition == true {
+            preferences.seenSteps.insert(.cut)
+        }
+        if run.cluster.latestChange.healing != nil { preferences.seenSteps.insert(.healing) }
+        if run.cluster.snapshot.sendsBatches { preferences.seenSteps.insert(.batches) }
     }
 }

@@ -76,34 +76,3 @@ struct ValuePath: Hashable {
         hops.indices.max { hops[$0].times[part] < hops[$1].times[part] } ?? 0
     }
 }
-
-extension DashboardState {
-    /// True if the screen splits the hops of a path into their parts.
-    var showsHopTimes: Bool {
-        let scenario = snapshot.scenario
-        return scenario.hasSlowSenders && realNodes == nil
-            && scenario.broadcastProtocol.traits.goal == nil
-    }
-
-    /// True if the statistics count per delivery and per value, as studies of large values do, and
-    /// not per client operation, as Maelstrom does.
-    var measuresDeliveries: Bool {
-        let scenario = snapshot.scenario
-        guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
-        return showsHopTimes || scenario.workload.valueInterval != nil
-            || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
-    }
-
-    /// The value whose last node is explained, which is that of the headline; nil while the first
-    /// value is spreading.
-    var explainedValue: ValueID? {
-        let followsValues = selectedValue != nil || !snapshot.scenario.workload.isConcurrent
-        if followsValues, let finishedValue { return finishedValue }
-        let statistics = snapshot.statistics
-        let isFirst = statistics.propagation.count == 0
-        return isFirst
-            && statistics.slowestValue.map { snapshot.valueStates.state(of: $0).isUnderWay }
-                != false
-            ? nil : statistics.slowestValue
-    }
-}

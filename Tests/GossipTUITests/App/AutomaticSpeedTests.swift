@@ -33,19 +33,24 @@ import Testing
         var player = player()
         let states = play(&player, to: 13)
         for value in [ValueID(0), ValueID(1)] {
-            let spreading = states.filter { $0.snapshot.spread(of: value)?.holderCount ?? 25 < 25 }
+            let spreading = states.filter {
+                $0.run.cluster.snapshot.spread(of: value)?.holderCount ?? 25 < 25
+            }
             #expect(spreading.count > 20)
-            #expect(spreading.first?.snapshot.spread(of: value)?.holderCount == 1)
-            #expect(spreading.allSatisfy { $0.speed.label == "x0.1" && $0.focus == value })
+            #expect(spreading.first?.run.cluster.snapshot.spread(of: value)?.holderCount == 1)
+            #expect(
+                spreading.allSatisfy {
+                    $0.run.clock.speed.label == "x0.1" && $0.run.selection.focus == value
+                })
         }
-        #expect(states.count < 220 && player.state.speed == .real)
+        #expect(states.count < 220 && player.state.run.clock.speed == .real)
     }
 
     @Test func `A speed that the user chooses stays`() {
         var player = player()
         _ = play(&player, to: 1)
         player.press("+")
-        let labels = play(&player, to: 7).map(\.speed.label)
+        let labels = play(&player, to: 7).map(\.run.clock.speed.label)
         #expect(Set(labels) == ["x2"])
     }
 

@@ -135,18 +135,18 @@ extension ClusterRun {
         for line in [nil, "node-count 5"] {
             var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
             _ = state.apply(.selection(.toggleValue))
-            state.drag.node = NodeID(20)
-            state.selectedNode = NodeID(20)
-            state.valuesBrowser.end = 40
-            (state.logBrowser.offset, state.logBrowser.end) = (60, 4_000)
-            let effect = line.map { state.run($0) } ?? state.apply(.run(.again))
+            state.run.selection.drag.node = NodeID(20)
+            state.run.selection.node = NodeID(20)
+            state.run.views.values.end = 40
+            (state.run.views.log.offset, state.run.views.log.end) = (60, 4_000)
+            let effect = line.map { state.runCommand($0) } ?? state.apply(.run(.again))
             guard case .restart = effect else { return #expect(Bool(false), "no new run") }
             #expect(
-                state.selectedValue == nil && state.valuesBrowser.end == nil
-                    && state.logBrowser.offset == 0
-                    && state.logBrowser.end == nil)
-            #expect(state.drag.node == nil && state.focus == nil)
-            #expect(state.selectedNode == NodeID(line == nil ? 20 : 4))
+                state.run.selection.followedValue == nil && state.run.views.values.end == nil
+                    && state.run.views.log.offset == 0
+                    && state.run.views.log.end == nil)
+            #expect(state.run.selection.drag.node == nil && state.run.selection.focus == nil)
+            #expect(state.run.selection.node == NodeID(line == nil ? 20 : 4))
         }
     }
 
@@ -162,9 +162,9 @@ extension ClusterRun {
         snapshot.loseValues(87)
         let words = "87 values were lost at a cut"
         var state = Scene.state(snapshot, columns: 120, rows: 40)
-        state.view = .statistics
+        state.run.views.current = .statistics
         #expect(render(state).text.contains(words))
-        state.view = .map
+        state.run.views.current = .map
         let projected = render(state).text
         #expect(projected.contains("only values that reached"))
         #expect(!projected.contains("values reach every node within"))

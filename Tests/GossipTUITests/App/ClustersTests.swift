@@ -37,13 +37,13 @@ import Testing
     func `The last picture of a fast run shows how a value spread`() throws {
         var clusters = race(recovery: 2, 2)
         var state = DashboardState(snapshot: Scene.quiet(), columns: 120, rows: 40)
-        state.speed = try #require(Speed.all.last)
+        state.run.clock.speed = try #require(Speed.all.last)
         _ = clusters.advance(to: Waypoint(limit: .zero + .seconds(1))) { true }
         state.updateState(from: clusters)
-        #expect(state.focus == nil && state.arrivalMaps[0] == nil)
+        #expect(state.run.selection.focus == nil && state.run.shownValue.arrivalMaps[0] == nil)
         _ = clusters.advance(to: Waypoint(limit: .zero + .seconds(60))) { true }
         state.updateState(from: clusters)
-        #expect(state.focus != nil && state.arrivalMaps[0] != nil)
+        #expect(state.run.selection.focus != nil && state.run.shownValue.arrivalMaps[0] != nil)
     }
 
     @Test func neitherIsFarAheadWhenTimeIsUp() throws {

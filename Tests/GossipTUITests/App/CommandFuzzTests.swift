@@ -20,11 +20,11 @@ struct CommandFuzzTests {
         var player = Player(ClusterRun(Scenario.opening), columns: 100, rows: 30)
         var typed: [String] = []
         for _ in 0..<40 {
-            let nodeCount = player.state.snapshot.scenario.nodeCount
+            let nodeCount = player.state.run.cluster.snapshot.scenario.nodeCount
             let line = TypedLine.random(nodeCount: nodeCount, &random)
             typed.append(line.text)
             var state = player.state
-            let effect = state.run(line.text)
+            let effect = state.runCommand(line.text)
             player.type(line.text)
             if line.isWrong == true {
                 let answer = player.state.notice ?? line.text
@@ -32,7 +32,8 @@ struct CommandFuzzTests {
             }
             if line.isWrong == false {
                 #expect(throws: Never.self, "seed \(seed): \(typed)") {
-                    try TypedCommand.action(in: line.text, over: player.state.snapshot.scenario)
+                    try TypedCommand.action(
+                        in: line.text, over: player.state.run.cluster.snapshot.scenario)
                 }
             }
             for _ in 0..<random.integer(below: 4) { player.press(random.pick(Self.keys)) }

@@ -23,7 +23,7 @@ import Testing
         for index in [0, 4, 7, 24] {
             for right in 0...2 {
                 #expect(state.apply(mouse(.press, index, right: right)) == nil)
-                #expect(state.selectedNode == NodeID(index))
+                #expect(state.run.selection.node == NodeID(index))
                 let release = mouse(.release, index, right: right)
                 #expect(
                     state.apply(release) == .commands([.broadcast(at: NodeID(index))]))
@@ -33,14 +33,15 @@ import Testing
 
     @Test func aClickChangesNeitherThePastNorARunThatIsOver() {
         for change in [
-            { (state: inout DashboardState) in state.timeline.isLive = false },
-            { $0.snapshot.phase = .finished }, { $0.snapshot.nodeStates[7] = .down },
+            { (state: inout DashboardState) in state.run.cluster.timeline.isLive = false },
+            { $0.run.cluster.snapshot.phase = .finished },
+            { $0.run.cluster.snapshot.nodeStates[7] = .down },
         ] {
             var state = state
             change(&state)
             _ = state.apply(mouse(.press, 7))
             #expect(state.apply(mouse(.release, 7)) == nil)
-            #expect(state.selectedNode == NodeID(7) && state.notice == nil)
+            #expect(state.run.selection.node == NodeID(7) && state.notice == nil)
         }
     }
 
@@ -50,7 +51,7 @@ import Testing
         var heap = Scenario()
         heap.topology = .line
         _ = state.start(race: [Scenario(), heap], names: ["grid", "line"])
-        state.race?.rivals[0].scenario = heap
+        state.run.cluster.rivals[0].scenario = heap
         state.notice = nil
         // The last node stands in another place of the line than of the grid.
         let lines = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -62,7 +63,7 @@ import Testing
         }
         try #require(positions.count == 2)
         for position in positions {
-            state.selectedNode = NodeID(0)
+            state.run.selection.node = NodeID(0)
             func act(_ action: Mouse.Gesture) -> Effect? {
                 state.apply(
                     .point(Mouse(action: action, column: position.column, row: position.row)))
@@ -77,7 +78,7 @@ import Testing
         }
         // The timeline is still there.
         let click = Mouse(action: .press, column: columns / 2, row: rows - 2)
-        state.timeline.end = state.now
+        state.run.cluster.timeline.end = state.run.cluster.now
         guard case .seek? = state.apply(.point(click)) else {
             Issue.record("a click on the time line goes there")
             return
@@ -111,10 +112,10 @@ import Testing
 
     @Test func aClickBesideAllNodesChangesNothing() {
         var state = state
-        let before = state.selectedNode
+        let before = state.run.selection.node
         for (column, row) in [(100, 5), (0, 0), (119, 39), (5, 38)] {
             _ = state.apply(.point(Mouse(action: .press, column: column, row: row)))
-            #expect(state.selectedNode == before)
+            #expect(state.run.selection.node == before)
         }
     }
 
@@ -136,7 +137,7 @@ import Testing
         var state = state
         let link = LinkGroup(
             from: .nodes(NodeSet([NodeID(12)])), to: .nodes(NodeSet([NodeID(7)])), isMutual: true)
-        state.snapshot.faults = [.cut(link)]
+        state.run.cluster.snapshot.faults = [.cut(link)]
         _ = state.apply(mouse(.press, 7))
         guard case .commands(let commands) = state.apply(mouse(.release, 12)),
             case .healLinks(let healed) = commands.first
@@ -190,7 +191,7 @@ import Testing
         let pane = ValuesPane(state)
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
         _ = state.apply(.point(Mouse(action: .press, column: point.column, row: point.row)))
-        #expect(state.selectedValue == ValueID(1_239))
+        #expect(state.run.selection.followedValue == ValueID(1_239))
     }
 
     @Test func theWheelScrollsWhatIsUnderIt() throws {
@@ -203,16 +204,16 @@ import Testing
                 .point(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
         }
         wheel(.wheelUp, values)
-        #expect(state.valuesBrowser.end == state.snapshot.valueCount - 3)
+        #expect(state.run.views.values.end == state.run.cluster.snapshot.valueCount - 3)
         wheel(.wheelDown, values)
-        #expect(state.valuesBrowser.end == nil)
+        #expect(state.run.views.values.end == nil)
         wheel(.wheelUp, details)
-        #expect(state.logBrowser.offset == 0)
-        state.view = .log
+        #expect(state.run.views.log.offset == 0)
+        state.run.views.current = .log
         wheel(.wheelUp, details)
-        #expect(state.logBrowser.offset == 3)
+        #expect(state.run.views.log.offset == 3)
         wheel(.wheelDown, details)
-        #expect(state.logBrowser.offset == 0)
+        #expect(state.run.views.log.offset == 0)
     }
 
     @Test func theHelpAndALineAreDeafToTheMouse() {

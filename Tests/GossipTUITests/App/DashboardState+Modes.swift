@@ -4,20 +4,24 @@ import Search
 
 /// Short ways to read and to set up the state of a mode.
 extension DashboardState {
-    var isIntro: Bool { mode == .intro(IntroMode()) }
+    var isIntro: Bool { run.mode == .intro(IntroMode()) }
 
     /// The race; nil in other modes. Setting it starts or ends the mode.
     var race: Race? {
-        get { if case .race(let mode) = mode { mode.race } else { nil } }
-        set { mode = newValue.map { .race(RaceMode(race: $0)) } ?? .playground(PlaygroundMode()) }
+        get { if case .race(let mode) = run.mode { mode.race } else { nil } }
+        set {
+            run.mode = newValue.map { .race(RaceMode(race: $0)) } ?? .playground(PlaygroundMode())
+        }
     }
 
     /// The playground's state; a new one in other modes. Setting it enters the playground.
     var playground: PlaygroundMode {
-        get { if case .playground(let mode) = mode { mode } else { PlaygroundMode() } }
-        set { mode = .playground(newValue) }
+        get { if case .playground(let mode) = run.mode { mode } else { PlaygroundMode() } }
+        set { run.mode = .playground(newValue) }
     }
 
     /// The minimal run if it is on the screen; nil otherwise.
-    var minimalRun: MinimalRun? { if case .minimalRun(let mode) = mode { mode.run } else { nil } }
+    var minimalRun: MinimalRun? {
+        if case .minimalRun(let mode) = run.mode { mode.run } else { nil }
+    }
 }

@@ -58,15 +58,15 @@ struct DashboardStateTests {
             guard case .commands(let commands) = state.apply(.cluster(.nextTopology)),
                 case .change(let change)? = commands.first
             else { break }
-            change.apply(to: &state.snapshot.scenario)
-            seen.append(state.snapshot.scenario.overlay)
+            change.apply(to: &state.run.cluster.snapshot.scenario)
+            seen.append(state.run.cluster.snapshot.scenario.overlay)
         }
         #expect(seen.contains(.heap) && !seen.contains(.total))
     }
 
     @Test func aRingOfTooManyNodesIsRefused() {
         var state = state()
-        state.snapshot.scenario.nodeCount = 5_001
+        state.run.cluster.snapshot.scenario.nodeCount = 5_001
         #expect(state.apply(.cluster(.partition(.majoritiesRing))) == nil)
         #expect(state.notice == "this partition works with at most 5000 nodes")
     }
@@ -75,10 +75,11 @@ struct DashboardStateTests {
         var state = state()
         #expect(state.apply(.cluster(.nextTopology)) == .commands([.change(.topology(.heap))]))
         #expect(state.notice == "topology heap")
-        state.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
+        state.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
+            fanout: 3)
         #expect(state.apply(.cluster(.nextTopology)) != nil)
         #expect(state.notice?.hasSuffix(": the nodes do not use its links") == true)
-        var last = state.snapshot.scenario
+        var last = state.run.cluster.snapshot.scenario
         last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
         #expect(
             state.apply(.cluster(.previousTopology)) == .commands([.change(.overlay(last.overlay))])
@@ -102,8 +103,8 @@ struct DashboardStateTests {
                 let command = commands.first
             else { break }
             run.apply(command)
-            state.snapshot = run.snapshot(columns: 80)
-            seen.append(state.snapshot.scenario.broadcastProtocol.batching.interval)
+            state.run.cluster.snapshot = run.snapshot(columns: 80)
+            seen.append(state.run.cluster.snapshot.scenario.broadcastProtocol.batching.interval)
         }
         let ladder: [TimeSpan?] = [50, 100, 200, 500, 20].map { .milliseconds($0) }
         #expect(seen == ladder + [nil])
@@ -125,7 +126,7 @@ struct DashboardStateTests {
         }
         #expect(changed.batching == .every(.milliseconds(100), sendsEmpty: true))
         // The next interval depends on the current one, whatever has set it.
-        state.snapshot.scenario.broadcastProtocol.batching =
+        state.run.cluster.snapshot.scenario.broadcastProtocol.batching =
             .every(.milliseconds(200), sendsEmpty: false)
         guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let longer))? = commands.first
@@ -141,7 +142,7 @@ struct DashboardStateTests {
         var run = ClusterRun(Scenario.opening)
         var state = state()
         run.apply(.change(.topology(.tree4)))
-        state.snapshot = run.snapshot(columns: 80)
+        state.run.cluster.snapshot = run.snapshot(columns: 80)
         var expected = Scenario.opening
         expected.topology = .tree4
         #expect(state.apply(.run(.again)) == .restart(expected))
@@ -152,9 +153,9 @@ struct DashboardStateTests {
     @Test func steppingPauses() {
         var state = state()
         #expect(state.apply(.time(.step(nil))) == .step(.wave))
-        #expect(state.playback == .paused)
+        #expect(state.run.clock.playback == .paused)
         _ = state.apply(.time(.togglePause))
-        #expect(state.playback == .playing)
+        #expect(state.run.clock.playback == .playing)
     }
 
     @Test func aFinishedRunIsOnlyRestarted() {
@@ -163,7 +164,7 @@ struct DashboardStateTests {
         var run = ClusterRun(scenario)
         run.advance(to: Instant(microseconds: 60_000_000))
         var state = state(scenario)
-        state.snapshot = run.snapshot(columns: 80)
+        state.run.cluster.snapshot = run.snapshot(columns: 80)
         #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
         #expect(state.notice?.contains("R runs it again") == true)
         #expect(state.apply(.run(.again)) == .restart(scenario))
@@ -174,21 +175,21 @@ struct DashboardStateTests {
         let broadcast = Effect.commands([.broadcast(at: NodeID(12))])
         #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
         #expect(state.notice == "broadcast at n12")
-        state.snapshot.nodeStates[12] = .paused
+        state.run.cluster.snapshot.nodeStates[12] = .paused
         #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
         #expect(state.notice == "n12 is paused: the broadcast waits")
-        state.snapshot.nodeStates[12] = .down
+        state.run.cluster.snapshot.nodeStates[12] = .down
         #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
         #expect(state.notice == "n12 is down: it cannot broadcast")
     }
 
     @Test func theSelectionMovesOverTheGridAsItIsDrawn() {
         var state = state()
-        #expect(state.selectedNode == NodeID(12))
+        #expect(state.run.selection.node == NodeID(12))
         _ = state.apply(.selection(.move(.right)))
-        #expect(state.selectedNode == NodeID(13))
+        #expect(state.run.selection.node == NodeID(13))
         _ = state.apply(.selection(.move(.up)))
-        #expect(state.selectedNode == NodeID(8))
+        #expect(state.run.selection.node == NodeID(8))
     }
 
     @Test func speedsStayOnTheirLadder() {
@@ -218,7 +219,7 @@ struct DashboardStateTests {
         #expect((state.input.popup, state.notice) == (.closed, "topology ring"))
         #expect(try type("quit", in: &state) == .quit)
         #expect(try type("speed x100", in: &state) == nil)
-        #expect(state.speed.label == "x100")
+        #expect(state.run.clock.speed.label == "x100")
         #expect(try type("labyrinth", in: &state) == nil)
         #expect(state.notice?.contains("no command 'labyrinth'") == true)
         #expect(state.input.history == ["topology ring", "quit", "speed x100", "labyrinth"])
@@ -226,12 +227,12 @@ struct DashboardStateTests {
 
     @Test func aSmallerClusterHasASelectedNode() throws {
         var state = state()
-        state.selectedNode = NodeID(24)
+        state.run.selection.node = NodeID(24)
         guard case .restart(let scenario) = try type("node-count 4", in: &state) else {
             return #expect(Bool(false), "no new run")
         }
         #expect(scenario.nodeCount == 4)
-        #expect(state.selectedNode == NodeID(3))
+        #expect(state.run.selection.node == NodeID(3))
         #expect(state.notice?.hasSuffix("gossip-fanout is reduced to 3") == true)
     }
 
@@ -245,9 +246,9 @@ struct DashboardStateTests {
             #expect(try type(line, in: &state) == nil)
             #expect(state.notice?.contains(reason) == true, "\(line): \(state.notice ?? "")")
         }
-        state.snapshot.nodeStates[4] = .paused
+        state.run.cluster.snapshot.nodeStates[4] = .paused
         #expect(try type("resume", in: &state) != nil)
-        state.snapshot.nodeStates[4] = .down
+        state.run.cluster.snapshot.nodeStates[4] = .down
         #expect(try type("restart n3-n5", in: &state) != nil)
     }
 
@@ -266,13 +267,13 @@ struct DashboardStateTests {
 
     @Test func theSelectedNodeIsKilledAndPausedAndBroughtBack() {
         var state = state()
-        let node = state.selectedNode
+        let node = state.run.selection.node
         let group = NodeTarget.nodes(.nodes(NodeSet([node])))
         #expect(state.apply(.cluster(.killOrRestart)) == .commands([.strike(.kill(group))]))
         #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.strike(.pause(group))]))
-        state.snapshot.nodeStates[node.index] = .paused
+        state.run.cluster.snapshot.nodeStates[node.index] = .paused
         #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.resume(node)]))
-        state.snapshot.nodeStates[node.index] = .down
+        state.run.cluster.snapshot.nodeStates[node.index] = .down
         #expect(state.apply(.cluster(.killOrRestart)) == .commands([.restart(node)]))
         #expect(state.apply(.cluster(.pauseOrResume)) == nil)
         #expect(state.notice == "\(node) is down: it cannot be paused")

@@ -11,13 +11,13 @@ import Testing
 struct DeferredAntiEntropyTests {
     private func player() -> Player {
         var player = Player(Scenario.playground.withoutAntiEntropy)
-        player.state.defersAntiEntropy = true
+        player.state.run.experiment.defersAntiEntropy = true
         player.wait(4)
         return player
     }
 
     private func gossip(of player: Player) -> AntiEntropy? {
-        player.state.snapshot.scenario.broadcastProtocol.antiEntropy
+        player.state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy
     }
 
     @Test(arguments: [
@@ -62,7 +62,7 @@ struct DeferredAntiEntropyTests {
         var player = player()
         player.wait(6)
         player.press("t")
-        #expect(player.state.snapshot.spread(of: ValueID(0))?.holderCount == 25)
+        #expect(player.state.run.cluster.snapshot.spread(of: ValueID(0))?.holderCount == 25)
     }
 
     @Test func `Setting its interval switches it on`() {

@@ -17,7 +17,9 @@ struct DemonstrationTests {
         player.clusters.startValue(at: NodeID(0))
         _ = player.clusters.advance(to: Waypoint(limit: .zero + .seconds(6))) { true }
         player.state.updateState(from: player.clusters)
-        let ages = (0..<nodeCount).compactMap { player.state.arrivalMaps[0]?.age(at: $0) }
+        let ages = (0..<nodeCount).compactMap {
+            player.state.run.shownValue.arrivalMaps[0]?.age(at: $0)
+        }
         #expect(ages.count * 4 > nodeCount * 3 && ages.allSatisfy((0..<6).contains), "\(ages)")
     }
 
@@ -32,11 +34,11 @@ struct DemonstrationTests {
         var player = Player(Scenario.playground.seeded(seed))
         for (index, key) in keys.enumerated() {
             player.wait(random.integer(below: 25))
-            let previous = player.state.snapshot
+            let previous = player.state.run.cluster.snapshot
             player.press(key)
             // A request may wait behind a message for 100 ms.
             player.wait(5 + random.integer(below: 5))
-            let snapshot = player.state.snapshot
+            let snapshot = player.state.run.cluster.snapshot
             let step = "seed \(seed), key \(index) of \(keys.map(\.label).joined())"
             guard let value = player.value else {
                 Issue.record("there is no value on the map: \(step)")
@@ -44,7 +46,7 @@ struct DemonstrationTests {
             }
             let isNew = value.acceptedAt >= previous.now
             switch key {
-            case "b": #expect(isNew && value.origin == player.state.selectedNode, "\(step)")
+            case "b": #expect(isNew && value.origin == player.state.run.selection.node, "\(step)")
             case "t": #expect(isNew && snapshot.overlay != previous.overlay, "\(step)")
             default:
                 if previous.blockedLinks.isEmpty {
@@ -54,7 +56,7 @@ struct DemonstrationTests {
                     #expect(snapshot.blockedLinks.isEmpty && wasStopped ?? isNew, "\(step)")
                 }
             }
-            #expect(player.state.arrivalMaps[0]?.value == value.value, "\(step)")
+            #expect(player.state.run.shownValue.arrivalMaps[0]?.value == value.value, "\(step)")
         }
     }
 
@@ -73,7 +75,7 @@ struct DemonstrationTests {
         player.press("p")
         #expect(player.value?.value == stopped.value)
         player.wait(60)
-        #expect(player.state.snapshot.spread(of: stopped.value)?.holderCount == 25)
+        #expect(player.state.run.cluster.snapshot.spread(of: stopped.value)?.holderCount == 25)
     }
 
     @Test(.needsOptimizedEngine, arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
@@ -89,7 +91,7 @@ struct DemonstrationTests {
             player.wait(20 + Int(seed) * 3)
             player.press("p")
             player.wait(10 + Int(seed) * 5)
-            let previous = player.state.snapshot
+            let previous = player.state.run.cluster.snapshot
             player.press("p")
             #expect(
                 player.value.flatMap { previous.spread(of: $0.value) }.map { $0.holderCount < 25 }
@@ -107,7 +109,7 @@ struct DemonstrationTests {
         player.press("p")
         #expect(try #require(player.value).acceptedAt < start)
         player.wait(120)
-        #expect(player.state.snapshot.recentValues.contains { $0.holderCount == 25 })
+        #expect(player.state.run.cluster.snapshot.recentValues.contains { $0.holderCount == 25 })
     }
 
     @Test func theOpeningStartsInTheCornerAndItsCommandRepeatsIt() throws {
@@ -136,7 +138,7 @@ struct DemonstrationTests {
             var player = Player()
             player.press("p")
             player.press(second)
-            #expect(player.state.snapshot.faults.count == kinds)
+            #expect(player.state.run.cluster.snapshot.faults.count == kinds)
             // Later, the digit has its own meaning again.
             #expect(player.state.action(for: "3") == .view(.show(.value)))
         }
@@ -146,7 +148,7 @@ struct DemonstrationTests {
         var player = Player()
         player.wait(40)
         player.press("V")
-        #expect(player.state.isValuePinned)
+        #expect(player.state.run.selection.isPinned)
         let start = player.now
         player.press("b")
         player.wait(5)
@@ -155,14 +157,15 @@ struct DemonstrationTests {
 
     @Test func judgedRunsGetNoMoreRequestsThanTheyHave() {
         var player = Player(Preset.maelstromGrid.scenario)
-        player.state.speed = .real
+        player.state.run.clock.speed = .real
         player.wait(10)
         player.press("t")
         #expect(player.clusters.first.history.entries.isEmpty)
         player.wait(2)
         #expect(
             player.value.map {
-                $0.acceptedAt >= player.state.latestChange.demonstration?.start ?? .distantFuture
+                $0.acceptedAt >= player.state.run.cluster.latestChange.demonstration?.start
+                    ?? .distantFuture
             }
                 ?? false)
     }
@@ -170,10 +173,10 @@ struct DemonstrationTests {
     @Test func whileAFinishedValueRestsItsLinksShine() {
         var player = Player()
         player.wait(10)
-        #expect(player.state.followed == nil)
+        #expect(player.state.run.shownValue.drawnPath == nil)
         // From the corner, the first value takes 3.2 s at this speed.
         player.wait(24)
-        #expect(player.state.followed?.value == player.value?.value)
+        #expect(player.state.run.shownValue.drawnPath?.value == player.value?.value)
     }
 
     @Test func anotherSpeedDoesNotChangeAPictureThatIsPaused() {
@@ -185,7 +188,7 @@ struct DemonstrationTests {
         }
         let previous = picture(player)
         for _ in 0..<6 { player.press("+") }
-        #expect(player.state.speed.label == "x20" && picture(player) == previous)
+        #expect(player.state.run.clock.speed.label == "x20" && picture(player) == previous)
     }
 
     @Test func everyValueIsSeenFromItsBirth() {
@@ -197,6 +200,6 @@ struct DemonstrationTests {
             seen[value.value] = min(seen[value.value] ?? 25, value.holderCount)
         }
         #expect(seen.count > 6 && seen.values.allSatisfy { $0 <= 5 })
-        #expect(seen.count == player.state.snapshot.valueCount)
+        #expect(seen.count == player.state.run.cluster.snapshot.valueCount)
     }
 }

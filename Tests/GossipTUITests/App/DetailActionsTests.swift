@@ -20,78 +20,82 @@ import Testing
 
     @Test func aValueIsFollowedAndLetGo() {
         var state = state()
-        let newest = state.snapshot.recentValues.last?.value
+        let newest = state.run.cluster.snapshot.recentValues.last?.value
         _ = state.apply(.selection(.toggleValue))
-        #expect(state.selectedValue == newest && state.view == .map)
+        #expect(state.run.selection.followedValue == newest && state.run.views.current == .map)
         _ = state.apply(.selection(.olderValue))
-        #expect(state.selectedValue?.index == newest.map { $0.index - 1 })
+        #expect(state.run.selection.followedValue?.index == newest.map { $0.index - 1 })
         for _ in 0..<3 { _ = state.apply(.selection(.newerValue)) }
-        #expect(state.selectedValue == newest)
+        #expect(state.run.selection.followedValue == newest)
         _ = state.apply(.selection(.toggleValue))
-        #expect(state.selectedValue == nil)
-        state.snapshot.recentValues = []
+        #expect(state.run.selection.followedValue == nil)
+        state.run.cluster.snapshot.recentValues = []
         _ = state.apply(.selection(.toggleValue))
-        #expect(state.selectedValue == nil && state.notice == "no value yet")
+        #expect(state.run.selection.followedValue == nil && state.notice == "no value yet")
     }
 
     @Test func aSmallerClusterHasNoLogOfANodeThatIsGone() {
         var state = state()
-        _ = state.run("log faults n24")
-        #expect(state.logBrowser.filter.node == NodeID(24))
-        _ = state.run("node-count 20 gossip-mode none")
-        #expect(state.logBrowser.filter.node == nil && state.logBrowser.filter.words == "faults")
+        _ = state.runCommand("log faults n24")
+        #expect(state.run.views.log.filter.node == NodeID(24))
+        _ = state.runCommand("node-count 20 gossip-mode none")
+        #expect(
+            state.run.views.log.filter.node == nil && state.run.views.log.filter.words == "faults")
     }
 
     @Test func nodesAndLinksAreBroughtBackApart() {
         var state = state()
-        #expect(state.run("heal") == nil)
+        #expect(state.runCommand("heal") == nil)
         #expect(state.notice == "there is nothing to heal")
         #expect(state.apply(.cluster(.heal)) == nil && state.notice == "there is nothing to heal")
-        state.snapshot.nodeStates[3] = .down
-        state.snapshot.nodeStates[7] = .paused
-        state.snapshot.faults = [
+        state.run.cluster.snapshot.nodeStates[3] = .down
+        state.run.cluster.snapshot.nodeStates[7] = .paused
+        state.run.cluster.snapshot.faults = [
             .kill(.nodes(.nodes(NodeSet([NodeID(3)])))),
             .pause(.nodes(.nodes(NodeSet([NodeID(7)])))),
         ]
-        #expect(state.run("heal") == nil)
+        #expect(state.runCommand("heal") == nil)
         #expect(state.notice?.contains(":restart starts nodes that are down; :resume") == true)
-        #expect(state.run("restart") == .commands([.restart(NodeID(3))]))
-        #expect(state.run("resume") == .commands([.resume(NodeID(7))]))
-        state.snapshot.faults.append(.partition(.one))
-        #expect(state.run("heal") == nil)
+        #expect(state.runCommand("restart") == .commands([.restart(NodeID(3))]))
+        #expect(state.runCommand("resume") == .commands([.resume(NodeID(7))]))
+        state.run.cluster.snapshot.faults.append(.partition(.one))
+        #expect(state.runCommand("heal") == nil)
         #expect(state.notice?.contains("end by themselves") == true)
-        state.snapshot.isHealable = true
-        #expect(state.run("heal") == .commands([.heal]))
+        state.run.cluster.snapshot.isHealable = true
+        #expect(state.runCommand("heal") == .commands([.heal]))
         #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
     }
 
     @Test func theSlowestValueIsFollowed() {
         var state = state()
-        state.view = .statistics
+        state.run.views.current = .statistics
         #expect(state.action(for: "V") == .selection(.slowestValue))
-        state.snapshot.statistics.slowestValue = nil
+        state.run.cluster.snapshot.statistics.slowestValue = nil
         _ = state.apply(.selection(.slowestValue))
-        #expect(state.selectedValue == nil && state.notice == "no value has reached every node yet")
-        let slowest = state.snapshot.recentValues[2].value
-        state.snapshot.statistics.slowestValue = slowest
-        _ = state.run("value slowest").flatMap { _ in state.apply(.selection(.slowestValue)) }
-        #expect(state.selectedValue == slowest && state.mainPane == .value)
+        #expect(
+            state.run.selection.followedValue == nil
+                && state.notice == "no value has reached every node yet")
+        let slowest = state.run.cluster.snapshot.recentValues[2].value
+        state.run.cluster.snapshot.statistics.slowestValue = slowest
+        _ = state.runCommand("value slowest").flatMap { _ in state.apply(.selection(.slowestValue))
+        }
+        #expect(state.run.selection.followedValue == slowest && state.run.views.mainPane == .value)
     }
 
     @Test func theFilterOfTheLogGoesRoundAndKeepsItsNode() {
         var state = state()
-        state.logBrowser.filter.node = NodeID(3)
+        state.run.views.log.filter.node = NodeID(3)
         var words: [String] = []
         for _ in LogFilter.ladder {
             _ = state.apply(.view(.filterLog(nil)))
-            words.append(state.logBrowser.filter.words)
+            words.append(state.run.views.log.filter.words)
         }
         #expect(
             words == [
                 "faults n3", "changes n3", "operations n3", "values n3", "messages n3",
                 "losses n3", "all n3",
             ])
-        #expect(state.mainPane == .log)
+        #expect(state.run.views.mainPane == .log)
     }
 
     @Test func theLengthOfAStepGoesRound() {
@@ -105,19 +109,19 @@ import Testing
     @Test func pagesScrollTheLogWhereItIsShownAndElseTheValues() {
         var state = state()
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.valuesBrowser.end == state.snapshot.valueCount - 10)
+        #expect(state.run.views.values.end == state.run.cluster.snapshot.valueCount - 10)
         _ = state.apply(.view(.scroll(20)))
-        #expect(state.valuesBrowser.end == nil)
-        state.mainPane = .log
-        state.details.eventCount = 5_000
+        #expect(state.run.views.values.end == nil)
+        state.run.views.mainPane = .log
+        state.run.cluster.details.eventCount = 5_000
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.logBrowser.offset == 10 && state.valuesBrowser.end == nil)
+        #expect(state.run.views.log.offset == 10 && state.run.views.values.end == nil)
         // From here on the log stays where it is, even if more events come.
-        state.details.eventCount = 6_000
+        state.run.cluster.details.eventCount = 6_000
         _ = state.apply(.view(.scroll(-10)))
-        #expect(state.logBrowser.offset == 20 && state.logBrowser.end == 5_000)
+        #expect(state.run.views.log.offset == 20 && state.run.views.log.end == 5_000)
         _ = state.apply(.view(.scroll(40)))
-        #expect(state.logBrowser.offset == 0 && state.logBrowser.end == nil)
+        #expect(state.run.views.log.offset == 0 && state.run.views.log.end == nil)
     }
 
     @Test func theDetailsTakeTheWholeScreenAndGiveItBack() {
@@ -167,11 +171,11 @@ import Testing
 @Suite struct FullRunTests {
     @Test func aRunThatIsFullIsPausedAndSaysSo() {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        state.snapshot.valueCount = state.maxValues - 1
-        #expect(!state.isOver)
+        state.run.cluster.snapshot.valueCount = state.run.cluster.maxValues - 1
+        #expect(!state.run.cluster.isOver)
         #expect(state.apply(.time(.step(nil))) == .step(.wave))
-        state.snapshot.valueCount += 1
-        #expect(state.isOver)
+        state.run.cluster.snapshot.valueCount += 1
+        #expect(state.run.cluster.isOver)
         #expect(render(state).text.contains("R again · N new seed  value limit reached"))
         #expect(state.apply(.time(.step(nil))) == nil)
         #expect(state.notice?.hasSuffix("R runs it again, N with a new seed") == true)
@@ -181,7 +185,7 @@ import Testing
     @Test func theMoreNodesTheFewerValues() {
         let few = Scene.state(Scene.quiet(nodeCount: 25), columns: 80, rows: 24)
         let many = Scene.state(Scene.quiet(nodeCount: 1_000), columns: 80, rows: 24)
-        #expect(few.maxValues > 1_500_000)
-        #expect((50_000..<2_000_000).contains(many.maxValues))
+        #expect(few.run.cluster.maxValues > 1_500_000)
+        #expect((50_000..<2_000_000).contains(many.run.cluster.maxValues))
     }
 }

@@ -23,7 +23,9 @@ import Testing
             #expect(!player.state.outcomes.contains { $0.word.dropFirst(3) == "PASSED" })
         }
         player.play(to: .zero + .seconds(60))
-        #expect(player.state.isOver && !player.state.outcomes.contains { $0.status == .kept })
+        #expect(
+            player.state.run.cluster.isOver
+                && !player.state.outcomes.contains { $0.status == .kept })
         for challenge in BroadcastChallenge.withLimits {
             #expect(
                 challenge.result(of: [ChallengeEvidence(player.clusters.first.report)]).verdict

@@ -35,41 +35,46 @@ struct EditingTests {
         #expect(render(player.state).text.contains("release to link n0 and n24"))
         #expect(!render(player.state).cells(styled: .addedLink).isEmpty)
         point(.release, at: 24, &player)
-        #expect(player.state.snapshot.overlay.name == "grid+n0-n24")
+        #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
         #expect(
-            player.state.linkDraft == nil && player.state.latestChange.demonstration?.origin != nil)
+            player.state.run.selection.linkDraft == nil
+                && player.state.run.cluster.latestChange.demonstration?.origin != nil)
         drag(24, 0, &player)
-        #expect(player.state.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.overlay == .grid)
         drag(0, 1, &player)
-        #expect(player.state.snapshot.overlay == .grid && player.state.snapshot.faults.count == 1)
+        #expect(
+            player.state.run.cluster.snapshot.overlay == .grid
+                && player.state.run.cluster.snapshot.faults.count == 1)
     }
 
     @Test func `The table compares an edited grid with the grid`() {
         var player = self.player()
         drag(0, 24, &player)
         #expect(render(player.state).text.contains("grid + 1 link"))
-        let longest = player.state.topologies.rows.last?.profile.hops?.longest
+        let longest = player.state.run.experiment.topologies.rows.last?.profile.hops?.longest
         #expect(longest?.origin == NodeID(4) && longest?.farthest == NodeID(20))
         drag(4, 20, &player)
         #expect(render(player.state).text.contains("grid + 2 links beats grid"))
-        #expect(player.state.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
+        #expect(player.state.run.experiment.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
     }
 
     @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {
         var player = self.player()
         player.type("link n0 n24")
-        #expect(player.state.latestChange.demonstration?.origin == NodeID(0))
+        #expect(player.state.run.cluster.latestChange.demonstration?.origin == NodeID(0))
         player.wait(5)
         let times: [TimeSpan] =
-            player.state.latestChange.topologies?.sides.compactMap { $0.profile.floods.first?.time }
+            player.state.run.cluster.latestChange.topologies?.sides.compactMap {
+                $0.profile.floods.first?.time
+            }
             ?? []
         #expect(times.count == 2 && times[0] < .milliseconds(500) && times[1] > .milliseconds(700))
         player.type("link n4 n20")
         #expect(
-            player.state.latestChange.demonstration?.origin == NodeID(4)
-                && player.state.latestChange.topologies != nil)
+            player.state.run.cluster.latestChange.demonstration?.origin == NodeID(4)
+                && player.state.run.cluster.latestChange.topologies != nil)
         player.type("seek 0.05")
-        #expect(player.state.latestChange.topologies == nil)
+        #expect(player.state.run.cluster.latestChange.topologies == nil)
         #expect(!render(player.state).text.contains("beats"))
     }
 
@@ -90,29 +95,32 @@ struct EditingTests {
         for key: Key in ["a", .right, .down] { player.press(key) }
         #expect(player.state.linkPrompt == "press a to link n12 and n18; Esc cancels")
         player.press(.escape)
-        #expect(player.state.linkPrompt == nil && player.state.snapshot.overlay == .grid)
+        #expect(
+            player.state.linkPrompt == nil && player.state.run.cluster.snapshot.overlay == .grid)
         for key: Key in ["a", .left, .up, "a", "a", .left, "a"] { player.press(key) }
-        #expect(player.state.snapshot.neighbors[12].sorted() == [7, 13, 17, 18].map(NodeID.init))
+        #expect(
+            player.state.run.cluster.snapshot.neighbors[12].sorted()
+                == [7, 13, 17, 18].map(NodeID.init))
         player.type("seek 0")
-        #expect(player.state.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.overlay == .grid)
     }
 
     @Test func `An edit of nodes repeats the value, gets a row, and can be undone`() throws {
         var player = self.player()
         let origin = try #require(player.value?.origin)
         player.press("A")
-        #expect(player.state.snapshot.neighbors.last == [NodeID(12)])
+        #expect(player.state.run.cluster.snapshot.neighbors.last == [NodeID(12)])
         #expect(
-            player.state.selectedNode == NodeID(25)
-                && player.state.latestChange.demonstration?.origin == origin)
-        #expect(player.state.topologies.rows.first?.profile.linkCount == 40)
-        #expect(player.state.topologies.rows.last?.profile.linkCount == 41)
+            player.state.run.selection.node == NodeID(25)
+                && player.state.run.cluster.latestChange.demonstration?.origin == origin)
+        #expect(player.state.run.experiment.topologies.rows.first?.profile.linkCount == 40)
+        #expect(player.state.run.experiment.topologies.rows.last?.profile.linkCount == 41)
         player.type("select n3")
         player.press("X")
-        #expect(player.state.snapshot.names[NodeID(3)] == "n4")
+        #expect(player.state.run.cluster.snapshot.names[NodeID(3)] == "n4")
         player.press("u")
         player.press("u")
-        #expect(player.state.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.overlay == .grid)
     }
 
     @Test(arguments: ["a", "A", "X"] as [Character])
@@ -136,7 +144,7 @@ struct EditingTests {
         other.type("save \(path)")
         #expect(other.state.notice?.contains("exists already") == true)
         let graph = try TopologyGraph.read(file: path).0
-        #expect(graph.neighbors == player.state.snapshot.neighbors.map { $0.sorted() })
+        #expect(graph.neighbors == player.state.run.cluster.snapshot.neighbors.map { $0.sorted() })
         let positions = graph.positions.compactMap(\.self)
         try #require(positions.count == 25)
         #expect(positions[0].y == positions[4].y && positions[0].y > positions[20].y)

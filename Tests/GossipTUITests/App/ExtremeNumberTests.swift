@@ -32,7 +32,7 @@ import Text
             player.play(to: player.now + .seconds(1))
             for view in ViewKind.named {
                 var state = player.state
-                state.open(view)
+                state.run.views.open(view)
                 #expect(render(state).text.contains("push-sum"))
             }
         }

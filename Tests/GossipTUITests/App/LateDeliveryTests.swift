@@ -13,8 +13,8 @@ struct LateDeliveryTests {
     /// Takes turns for half a minute at most. Returns true if playback is then auto-paused.
     private static func waits(_ player: inout Player, after key: Key? = nil) -> Bool {
         if let key { player.takeTurn(pressing: key) }
-        for _ in 0..<600 where player.state.pacing != .autoPaused { player.takeTurn() }
-        return player.state.pacing == .autoPaused
+        for _ in 0..<600 where player.state.run.clock.pacing != .autoPaused { player.takeTurn() }
+        return player.state.run.clock.pacing == .autoPaused
     }
 
     @Test(arguments: ["flood", "acked-flood", "plumtree", "gossipsub"])
@@ -30,7 +30,7 @@ struct LateDeliveryTests {
         player.press("p")
         for _ in 0..<100 where player.value?.holderCount != 25 { player.play(for: 50) }
         #expect(try player.histogramHeadings()[1].contains(" 10 late"))
-        #expect(player.state.details.arrivals?.lateNodes.count == 10)
+        #expect(player.state.run.cluster.details.arrivals?.lateNodes.count == 10)
     }
 
     @Test(.needsOptimizedEngine)
@@ -62,7 +62,8 @@ struct LateDeliveryTests {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
-        let maximum = player.state.latestChange.comparison?.before.timely(.delivery).maximum
+        let maximum = player.state.run.cluster.latestChange.comparison?.before.timely(.delivery)
+            .maximum
         // Without the cut, the maximum of this run is 937 ms.
         #expect(try #require(maximum) < .seconds(1))
     }
@@ -89,10 +90,10 @@ struct LateDeliveryTests {
             Scenario.playground.withoutAntiEntropy, columns: columns, rows: columns == 80 ? 24 : 40)
         player.press("p")
         for key: Key in ["t", "T", "t", "t", "t", "t", "t", "t"] {
-            let previous = player.state.snapshot.drawnOverlay
+            let previous = player.state.run.cluster.snapshot.drawnOverlay
             player.press(key)
             for share in stride(from: 0.0, through: 1, by: 0.1) {
-                player.state.transition = LayoutTransition(from: previous, share: share)
+                player.state.run.views.transition = LayoutTransition(from: previous, share: share)
                 #expect(render(player.state).text.contains("2 parts"))
             }
         }
@@ -119,7 +120,7 @@ struct LateDeliveryTests {
             player.takeTurn(pressing: key)
             for _ in 0..<160 {
                 player.takeTurn()
-                #expect(player.state.pacing == .usual)
+                #expect(player.state.run.clock.pacing == .usual)
             }
         }
     }
@@ -129,7 +130,8 @@ struct LateDeliveryTests {
         player.play(for: 2_000)
         player.press("t")
         player.play(for: 20_000)
-        #expect(player.state.snapshot.valueCount == 1 && player.value?.holderCount == 25)
+        #expect(
+            player.state.run.cluster.snapshot.valueCount == 1 && player.value?.holderCount == 25)
         let headings = try player.histogramHeadings()
         #expect(headings.allSatisfy { $0.hasSuffix(" ms") })
         #expect(try player.text(of: .comparison).contains("not for push"))
@@ -163,9 +165,9 @@ struct LateDeliveryTests {
         player.press("1")
         #expect(render(player.state).text.contains("Rewind with :seek 3."))
         player.type("seek 3")
-        #expect(player.state.details.messageWindow.rows.count >= 2)
+        #expect(player.state.run.cluster.details.messageWindow.rows.count >= 2)
 
-        player.state.view = .map
+        player.state.run.views.current = .map
         player.type("seek 1")
         #expect(render(player.state).text.contains("No node has value 82."))
     }

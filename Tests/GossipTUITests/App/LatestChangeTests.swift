@@ -10,7 +10,7 @@ import Testing
 struct LatestChangeTests {
     private static func player(columns: Int = 80, rows: Int = 24) -> Player {
         var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
-        player.state.defersAntiEntropy = true
+        player.state.run.experiment.defersAntiEntropy = true
         player.play(to: .zero + .seconds(1))
         return player
     }
@@ -104,11 +104,11 @@ struct LatestChangeTests {
     func `The keys for topologies come back to the user's graph`(line: String) {
         var player = Self.player()
         player.type(line)
-        let own = player.state.snapshot.neighbors
+        let own = player.state.run.cluster.snapshot.neighbors
         player.press("t")
-        #expect(player.state.snapshot.neighbors != own)
+        #expect(player.state.run.cluster.snapshot.neighbors != own)
         player.press("T")
-        #expect(player.state.snapshot.neighbors == own)
+        #expect(player.state.run.cluster.snapshot.neighbors == own)
     }
 
     @Test func `The intro ends in the running grid`() {
@@ -116,6 +116,6 @@ struct LatestChangeTests {
         player.model.begin(with: .run(.intro), speed: .real)
         player.play(to: Intro.end)
         let state = player.model.update(DashboardInput()).state
-        #expect(state.snapshot.scenario.nodeCount == 25 && state.isMoving)
+        #expect(state.run.cluster.snapshot.scenario.nodeCount == 25 && state.run.isMoving)
     }
 }

@@ -21,13 +21,13 @@ struct MessageViewTests {
     @Test func `A selected message shows its JSON, its times and its new values`() throws {
         var player = try player()
         player.type("message 0")
-        let record = try #require(player.state.selectedMessage)
+        let record = try #require(player.state.run.selectedMessage)
         let json = #"{"src":"\#(record.source)","dest":"\#(record.destination)","#
         #expect(screen(player).contains(json + #""body":{"type":"gossip","messages":[0]}}"#))
         #expect(screen(player).contains("arrived after"))
         #expect(screen(player).contains("new to \(record.destination): {0}"))
         player.press(.escape)
-        #expect(player.state.selectedMessage == nil)
+        #expect(player.state.run.selectedMessage == nil)
     }
 
     @Test func `Push-sum shows all shares, and a rumour that is pushed again has not waited`()
@@ -41,33 +41,33 @@ struct MessageViewTests {
             player.press(.up)
             return player
         }
-        #expect(try watch("push-sum").state.messageFilter == .all)
+        #expect(try watch("push-sum").state.run.messageFilter == .all)
         let text = screen(try watch("rumor"))
         #expect(text.contains("before sending") && !text.contains("waited"), "\(text)")
     }
 
     @Test func `Keys, the wheel and clicks move the selection`() throws {
         var player = try player()
-        let rows = player.state.details.messageWindow.rows.map(\.event)
+        let rows = player.state.run.cluster.details.messageWindow.rows.map(\.event)
         player.press(.up)
-        #expect(player.state.messageBrowser.selection == rows.last)
+        #expect(player.state.run.views.messages.selection == rows.last)
         player.press(.up)
-        #expect(player.state.messageBrowser.selection == rows[rows.count - 2])
+        #expect(player.state.run.views.messages.selection == rows[rows.count - 2])
         player.press(.pageUp)
-        #expect(player.state.messageBrowser.selection == rows[0])
+        #expect(player.state.run.views.messages.selection == rows[0])
         let area = MessagesPane(state: player.state).parts(
             of: try #require(player.state.messagesArea)
         ).rows
         player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
-        #expect(player.state.messageBrowser.selection == rows[3])
+        #expect(player.state.run.views.messages.selection == rows[3])
         player.press(.mouse(Mouse(action: .press, column: area.column, row: area.row + 1)))
-        #expect(player.state.messageBrowser.selection == rows[1])
+        #expect(player.state.run.views.messages.selection == rows[1])
     }
 
     @Test func `Dropping a message that has arrived branches the run, and can be undone`() throws {
         var player = try player()
         player.type("message 2")
-        let (record, now) = (try #require(player.state.selectedMessage), player.now)
+        let (record, now) = (try #require(player.state.run.selectedMessage), player.now)
         player.press("d")
         #expect(player.now == record.sentAt && screen(player).contains("dropped by you"))
         player.play(to: now)
@@ -90,7 +90,7 @@ struct MessageViewTests {
         player.type("message 0")
         player.press("W")
         player.play(to: .zero + .milliseconds(900))
-        #expect(player.state.messageFilter == .value(ValueID(0)))
+        #expect(player.state.run.messageFilter == .value(ValueID(0)))
         let lines = screen(player).split(separator: "\n")
         let row = try #require(lines.firstIndex { $0.contains("delayed") && $0.contains("▰") })
         let bars = lines.map { line in line.count { $0 == "▰" } }
@@ -120,14 +120,16 @@ struct MessageViewTests {
     func `A wrong command says what would be right`(line: String, words: String) throws {
         var player = try player()
         player.type(line)
-        #expect(player.state.notice?.contains(words) == true && !player.state.hasPreviousRun)
+        #expect(
+            player.state.notice?.contains(words) == true && !player.state.run.cluster.hasPreviousRun
+        )
     }
 
     @Test(arguments: [
         ("drop 0@0.4", "message 0 has already arrived"), ("drop 99@0 end@0.4", "no message 99"),
     ])
     func `A line that names a wrong message is refused`(line: String, words: String) throws {
-        let session = try Session(doing: line, in: try player().state.snapshot.scenario)
+        let session = try Session(doing: line, in: try player().state.run.cluster.snapshot.scenario)
         let error = #expect(throws: (any Error).self) { try session.checkMessageCommands() }
         #expect(error.map { "\($0)".contains(words) } == true)
     }

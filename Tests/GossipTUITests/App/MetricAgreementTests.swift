@@ -56,7 +56,7 @@ struct MetricAgreementTests {
         player.play(to: .zero + .seconds(30))
         var race = RaceTrial([scenario, scenario])
         race.advance { true }
-        let (screen, contender) = (player.state.snapshot, race.snapshots[1])
+        let (screen, contender) = (player.state.run.cluster.snapshot, race.snapshots[1])
         for metric in Metric.all {
             let comment: Comment = "\(metric.name) with \(options)"
             let expected = lesson[metric]
@@ -82,7 +82,7 @@ struct MetricAgreementTests {
         let lesson = try Self.lesson(options, until: 2)
         var player = Player(try Self.scenario(options))
         player.play(to: .zero + .seconds(2))
-        let snapshot = player.state.snapshot
+        let snapshot = player.state.run.cluster.snapshot
         for metric in Self.shown {
             #expect(snapshot[metric] == lesson[metric], "\(metric.name) with \(options)")
         }

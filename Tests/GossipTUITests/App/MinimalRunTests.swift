@@ -15,10 +15,10 @@ import Testing
         var snapshot = ClusterSnapshot.example(.grid, nodeCount: 5)
         snapshot.phase = .finished
         var state = DashboardState(snapshot: snapshot, columns: 120, rows: 40)
-        state.playground.realNodes = RealNodes(
+        state.run.cluster.realNodes = RealNodes(
             title: ["broadcast", "node.py"], isRecording: false)
-        state.playground.realNodes?.hasFailed = hasFailed
-        state.playground.realNodes?.verdict = Outcome(
+        state.run.cluster.realNodes?.hasFailed = hasFailed
+        state.run.cluster.realNodes?.verdict = Outcome(
             hasFailed ? "INVALID" : "VALID", "lost values.", hasFailed ? .broken : .kept)
         return state
     }
@@ -49,7 +49,7 @@ import Testing
 
     @Test func `The command does the same as the key`() {
         var state = state()
-        #expect(state.run("shortest") == nil)
+        #expect(state.runCommand("shortest") == nil)
         #expect(state.playground.shrinking.isSearching)
         #expect(TypedCommand.candidates(after: "shor") == ["shortest"])
     }
@@ -129,7 +129,7 @@ import Testing
 
     @Test func `The end is in sight when the run is over`() {
         var state = Scene.minimalRun(columns: 80, rows: 24)
-        state.snapshot.phase = .finished
+        state.run.cluster.snapshot.phase = .finished
         #expect(render(state).text.contains("./counter.py"))
     }
 
@@ -170,11 +170,12 @@ import Testing
         for (now, stop) in [(0, 161_999), (161_999, 167_999), (167_999, 227_999)]
             as [(Int64, Int64)]
         {
-            state.snapshot.now = Instant(microseconds: now)
-            #expect(state.mode.behavior.nextStop(in: state)?.instant == Instant(microseconds: stop))
+            state.run.cluster.snapshot.now = Instant(microseconds: now)
+            #expect(
+                state.run.mode.behavior.nextStop(in: state)?.instant == Instant(microseconds: stop))
         }
         _ = state.apply(.time(.faster))
-        #expect(state.mode.behavior.nextStop(in: state)?.instant == nil)
+        #expect(state.run.mode.behavior.nextStop(in: state)?.instant == nil)
     }
 
     @Test func `The command of a simulated run repeats it on the dashboard`() throws {
@@ -192,21 +193,22 @@ import Testing
 
     @Test func `Quiet time after the clients have stopped is skipped`() {
         var state = Scene.minimalRun(columns: 120, rows: 40)
-        #expect(state.mode.behavior.shortcut(in: state) == nil)
-        state.snapshot.phase = .recovering
-        state.snapshot.now = .zero + .milliseconds(510)
+        #expect(state.run.mode.behavior.shortcut(in: state) == nil)
+        state.run.cluster.snapshot.phase = .recovering
+        state.run.cluster.snapshot.now = .zero + .milliseconds(510)
         // It slows down again before the next line.
         let end = Instant(microseconds: 10_480_999)
         #expect(
-            state.mode.behavior.shortcut(in: state) == Waypoint(limit: end, resumesPlayback: true))
-        state.snapshot.now = .zero + .milliseconds(10_490)
-        #expect(state.mode.behavior.shortcut(in: state) == nil)
-        state.snapshot.now = .zero + .milliseconds(10_520)
+            state.run.mode.behavior.shortcut(in: state)
+                == Waypoint(limit: end, resumesPlayback: true))
+        state.run.cluster.snapshot.now = .zero + .milliseconds(10_490)
+        #expect(state.run.mode.behavior.shortcut(in: state) == nil)
+        state.run.cluster.snapshot.now = .zero + .milliseconds(10_520)
         #expect(
-            state.mode.behavior.shortcut(in: state)
+            state.run.mode.behavior.shortcut(in: state)
                 == Waypoint(limit: .distantFuture, resumesPlayback: true))
-        state.playback = .paused
-        #expect(state.mode.behavior.shortcut(in: state) == nil)
+        state.run.clock.playback = .paused
+        #expect(state.run.mode.behavior.shortcut(in: state) == nil)
     }
 
     @Test func `R repeats the user's own run, and u and Esc return to it`() {

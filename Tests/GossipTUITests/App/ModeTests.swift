@@ -28,19 +28,21 @@ import Testing
     @Test func `A race that is left for a lesson comes back as a race`() {
         var player = Player()
         player.type("race heap")
-        let race = player.state.mode
+        let race = player.state.run.mode
         player.press("L")
         #expect(player.state.lesson != nil && player.state.race == nil)
         player.press(.escape)
-        #expect(player.state.mode == race)
+        #expect(player.state.run.mode == race)
         player.press(.escape)
-        #expect(player.state.mode == .playground(PlaygroundMode()) && player.state.rivals.isEmpty)
+        #expect(
+            player.state.run.mode == .playground(PlaygroundMode())
+                && player.state.run.cluster.rivals.isEmpty)
     }
 
     @Test func `A command in the minimal run continues in the playground, which still knows it`() {
         var state = Scene.minimalRun(columns: 120, rows: 40)
-        state.mode.behavior.noteCommand(in: &state)
-        #expect(state.minimalRun == nil && state.realNodes != nil)
+        state.run.mode.behavior.noteCommand(in: &state)
+        #expect(state.minimalRun == nil && state.run.cluster.realNodes != nil)
         #expect(state.apply(.run(.shrink)) == .showMinimalRun(.example))
     }
 
@@ -53,14 +55,9 @@ import Testing
         #expect(panes.allSatisfy { $0 == $1.view })
     }
 
-    @Test
-    func `The state of a view equals its initial value until it is changed, and after a reset`() {
-        var states = ViewStates()
-        states[LogBrowser.self] = LogBrowser()
-        #expect(states == ViewStates())
-        states[LogBrowser.self].offset = 3
-        #expect(states != ViewStates() && ViewStates() != states)
-        states.reset(nodeCount: 5)
-        #expect(states == ViewStates())
+    @Test func `A new run starts at the end of the log`() {
+        var views = ViewState()
+        views.log.offset = 3
+        #expect(views != ViewState() && views.next(nodeCount: 5) == ViewState())
     }
 }

@@ -24,7 +24,7 @@ import Text
     /// Returns the effect of `line`, typed in the command line.
     private func effect(of line: String, in state: DashboardState) throws -> Effect {
         var state = state
-        let effect = state.run(line)
+        let effect = state.runCommand(line)
         return try #require(effect)
     }
 
@@ -117,40 +117,40 @@ import Text
 
     @Test func keysChooseAndChange() throws {
         var state = state()
-        #expect(state.parameter == .topology)
+        #expect(state.run.views.menuRow == .topology)
         #expect(try press([.right], in: &state) == effect(of: "topology line", in: state))
         #expect(press(["j", .down], in: &state) == nil)
-        #expect(state.parameter == .named("rate"))
+        #expect(state.run.views.menuRow == .named("rate"))
         #expect(try press([.left], in: &state) == effect(of: "rate 50", in: state))
         #expect(press([.pageUp, .up], in: &state) == nil)
-        #expect(state.parameter == Parameter.allCases.first)
+        #expect(state.run.views.menuRow == Parameter.allCases.first)
         #expect(press(Parameter.allCases.map { _ in .down }, in: &state) == nil)
-        #expect(state.parameter == Parameter.allCases.last)
+        #expect(state.run.views.menuRow == Parameter.allCases.last)
         #expect(press([.escape], in: &state) == nil)
         #expect(!state.input.popup.isOpen)
         #expect(press([.enter], in: &state) == nil)
         #expect(state.input.popup == .menu)
         #expect(press(["q"], in: &state) == nil && !state.input.popup.isOpen)
         _ = press([.enter], in: &state)
-        #expect(press([" "], in: &state) == nil && state.playback == .paused)
+        #expect(press([" "], in: &state) == nil && state.run.clock.playback == .paused)
         #expect(press([.control("c")], in: &state) == .quit)
     }
 
     @Test func aFlagIsSwitchedAndAParameterWithoutMeaningSaysWhy() throws {
         var state = state()
-        state.parameter = .named("send-empty-batches")
+        state.run.views.menuRow = .named("send-empty-batches")
         #expect(press([.right], in: &state) == nil)
         #expect(state.notice == "send-empty-batches has no effect now: no batches")
-        state.snapshot.scenario.broadcastProtocol.batching =
+        state.run.cluster.snapshot.scenario.broadcastProtocol.batching =
             .every(.milliseconds(50), sendsEmpty: false)
         #expect(try press([.right], in: &state) == effect(of: "send-empty-batches", in: state))
-        state.parameter = .named("gossip-relay")
+        state.run.views.menuRow = .named("gossip-relay")
         #expect(try press([.left], in: &state) == effect(of: "no-gossip-relay", in: state))
     }
 
     @Test func enterOpensTheCommandLineForAnExactValue() throws {
         var state = state()
-        state.parameter = .named("rate")
+        state.run.views.menuRow = .named("rate")
         _ = press([.enter], in: &state)
         #expect(state.input.popup.commandLine != nil)
         #expect(state.input.popup.commandLine?.text == "rate ")
@@ -162,7 +162,7 @@ import Text
 
     @Test func theChosenLineHasItsNeighboursBesideIt() {
         var state = state()
-        state.parameter = .named("node-count")
+        state.run.views.menuRow = .named("node-count")
         let canvas = render(state)
         let lines = canvas.text.split(separator: "\n").map(String.init)
         #expect(lines.contains { $0.contains("node-count           16 ‹ 25 › 36 restarts") })
@@ -180,7 +180,7 @@ import Text
             var state = state()
             (state.display.columns, state.display.rows) = (columns, rows)
             for parameter in Parameter.allCases {
-                state.parameter = parameter
+                state.run.views.menuRow = parameter
                 #expect(render(state).text.contains(parameter.label), "\(columns)x\(rows)")
             }
         }
@@ -206,13 +206,13 @@ import Text
             ]
         }
         #expect(press(click(menu, row), in: &state) == nil)
-        #expect(state.parameter == .named("dissemination"))
+        #expect(state.run.views.menuRow == .named("dissemination"))
         #expect(
             try press([.right], in: &state) == effect(of: "dissemination infect-and-die", in: state)
         )
         #expect(
             press([.mouse(Mouse(action: .wheelUp, column: menu, row: row))], in: &state) == nil)
-        #expect(state.parameter == .named("nemesis"))
+        #expect(state.run.views.menuRow == .named("nemesis"))
         #expect(press(click(30, 30), in: &state) == nil)
         #expect(!state.input.popup.isOpen)
     }

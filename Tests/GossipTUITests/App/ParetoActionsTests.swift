@@ -13,7 +13,7 @@ import Testing
     /// Returns a state with the front on the screen.
     private func choosing() -> DashboardState {
         var state = state()
-        (state.paretoSearch, state.mainPane) = (.example, .tradeOff)
+        (state.paretoSearch, state.run.views.mainPane) = (.example, .tradeOff)
         return state
     }
 
@@ -24,8 +24,8 @@ import Testing
     @Test func `F opens the tab and searches, and stops the search`() {
         var state = state()
         #expect(press("F", in: &state) == nil)
-        #expect(state.mainPane == .tradeOff && state.paretoSearch.isSearching)
-        #expect(state.view == .statistics)
+        #expect(state.run.views.mainPane == .tradeOff && state.paretoSearch.isSearching)
+        #expect(state.run.views.current == .statistics)
         #expect(press("F", in: &state) == nil)
         #expect(!state.paretoSearch.isSearching && state.notice?.contains("F resumes it") == true)
     }
@@ -48,7 +48,8 @@ import Testing
         #expect(state.action(for: .left) == .menu(.change(-1)))
         state.input.popup = .closed
         for hide in [
-            { $0.view = .log }, { $0.view = .map }, { $0.paretoSearch = ParetoSearch() },
+            { $0.run.views.current = .log }, { $0.run.views.current = .map },
+            { $0.paretoSearch = ParetoSearch() },
             { $0.display.rows = 4 },
         ] as [(inout DashboardState) -> Void] {
             var other = state
@@ -60,7 +61,7 @@ import Testing
 
     @Test func `Enter turns the running cluster into the chosen combination`() throws {
         var state = choosing()
-        state.snapshot.scenario.workload.rate = 2
+        state.run.cluster.snapshot.scenario.workload.rate = 2
         let choice = try #require(state.paretoSearch.choice)
         let effect = press(.enter, in: &state)
         #expect(
@@ -72,9 +73,9 @@ import Testing
                 ]))
         let notice = "the cluster is now tree4, 100 ms, at 100 requests/s; u brings yours back"
         #expect(state.notice == notice && !state.isCombination)
-        state.snapshot.scenario.topology = .tree4
-        state.snapshot.scenario.workload.rate = 100
-        state.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
+        state.run.cluster.snapshot.scenario.topology = .tree4
+        state.run.cluster.snapshot.scenario.workload.rate = 100
+        state.run.cluster.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
         #expect(state.isCombination)
         #expect(press("u", in: &state) == .popRun())
         #expect(press(.enter, in: &state) == nil)
@@ -83,16 +84,16 @@ import Testing
 
     @Test func `A cluster of another size, or one that is over, starts again`() {
         var state = choosing()
-        state.snapshot.phase = .finished
-        var wanted = state.snapshot.scenario
+        state.run.cluster.snapshot.phase = .finished
+        var wanted = state.run.cluster.snapshot.scenario
         (wanted.topology, wanted.broadcastProtocol) = (
             .tree4, BroadcastProtocol(batching: .every(.milliseconds(100), sendsEmpty: false))
         )
         #expect(press(.enter, in: &state) == .restart(wanted))
         #expect(state.notice == "a new run of tree4, 100 ms; u brings yours back")
-        #expect(state.mainPane == .tradeOff)
+        #expect(state.run.views.mainPane == .tradeOff)
         state = choosing()
-        state.snapshot = Scene.busy(nodeCount: 100)
+        state.run.cluster.snapshot = Scene.busy(nodeCount: 100)
         let screen = render(state).text
         #expect(screen.contains("best for 25 nodes") && screen.contains("now, 100 nodes"))
         guard case .restart(let scenario) = press(.enter, in: &state) else {
@@ -104,22 +105,22 @@ import Testing
 
     @Test func `The search is about the cluster on the screen, and Enter changes it`() throws {
         var state = state()
-        state.snapshot.scenario = try #require(NamedScenario.named("memberlist-lan"))
+        state.run.cluster.snapshot.scenario = try #require(NamedScenario.named("memberlist-lan"))
         _ = press("F", in: &state)
-        #expect(state.paretoSearch.plan.isAbout(state.snapshot.scenario))
+        #expect(state.paretoSearch.plan.isAbout(state.run.cluster.snapshot.scenario))
         state.paretoSearch = try ParetoSearchTests.finished()
         let choice = try #require(state.paretoSearch.choice)
         let spreading = choice.scenario.broadcastProtocol
         #expect(press(.enter, in: &state) == .commands([.change(.broadcastProtocol(spreading))]))
         #expect(state.notice == "the cluster is now \(choice.name); u brings yours back")
         #expect(!state.isCombination)
-        state.snapshot.scenario.broadcastProtocol = spreading
+        state.run.cluster.snapshot.scenario.broadcastProtocol = spreading
         #expect(state.isCombination)
     }
 
     @Test func `A huge cluster has no search, and the reason is on the screen`() {
         var state = state()
-        state.snapshot.scenario.nodeCount = 5_000
+        state.run.cluster.snapshot.scenario.nodeCount = 5_000
         #expect(press("F", in: &state) == nil)
         #expect(!state.paretoSearch.isSearching && state.notice?.contains("1,000 nodes") == true)
     }

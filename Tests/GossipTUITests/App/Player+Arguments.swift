@@ -18,7 +18,7 @@ extension Player {
         let scenario = try options.given.typed(true).interactiveScenario(base: .playground)
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
-        state.defersAntiEntropy = defers
+        state.run.experiment.defersAntiEntropy = defers
     }
 
     /// Opens the dashboard at the end of a `--do` line.
@@ -47,7 +47,8 @@ extension Player {
     var orangeNodes: NodeSet {
         guard let frame = ScreenLayout(state).frame(of: .cluster) else { return NodeSet() }
         let area = ClusterPane.pictureArea(in: frame.inner)
-        let layout = ClusterLayout(state.snapshot, columns: area.columns, rows: area.rows)
+        let layout = ClusterLayout(
+            state.run.cluster.snapshot, columns: area.columns, rows: area.rows)
         let canvas = render(state)
         let lateStyles = Style.heard.suffix(ArrivalColor.late.count)
 

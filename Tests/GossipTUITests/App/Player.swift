@@ -36,7 +36,7 @@ struct Player {
     var now: Instant { clusters.now }
 
     /// The value on the map; nil for none.
-    var value: ValueSpread? { state.snapshot.spread(of: state.shownValue) }
+    var value: ValueSpread? { state.run.cluster.snapshot.spread(of: state.run.selection.value) }
 
     /// Returns the lines of a pane with its title, without borders and bars.
     func lines(of pane: PaneKind) throws -> [String] {
@@ -81,7 +81,7 @@ struct Player {
     mutating func wait(_ tenths: Int) {
         for start in stride(from: 0, to: tenths, by: 2) {
             let frame = TimeSpan.milliseconds(Int64(min(2, tenths - start)) * 100)
-            play(to: now + state.speed.clusterTime(of: frame))
+            play(to: now + state.run.clock.speed.clusterTime(of: frame))
         }
     }
 }

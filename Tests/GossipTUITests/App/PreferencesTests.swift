@@ -16,7 +16,9 @@ struct PreferencesTests {
         #expect(chosen.theme != initial.theme && chosen.glyphs != initial.glyphs)
         #expect(!chosen.usesMouse && chosen.latencyScale != initial.latencyScale)
         player.press("u")
-        #expect(player.state.notice == "back to your cluster" && player.state.speed == .opening)
+        #expect(
+            player.state.notice == "back to your cluster"
+                && player.state.run.clock.speed == .opening)
         #expect(player.state.preferences == chosen && player.state.columns == 90)
         #expect(player.state.input.history == history)
     }

@@ -106,9 +106,10 @@ import Testing
             player.play(for: 500)
             player.press("t")
             player.play(for: 1_500)
-            #expect(player.state.fileStatus.failure == nil)
+            #expect(player.state.run.cluster.fileStatus.failure == nil)
             #expect(
-                player.value?.holderCount == 25 && player.state.details.arrivals?.lastHopCount == 4)
+                player.value?.holderCount == 25
+                    && player.state.run.cluster.details.arrivals?.lastHopCount == 4)
         }
     }
 
@@ -134,7 +135,7 @@ import Testing
     @Test(.needsOptimizedEngine)
     func `The guide's tree is laid out and cut as a tree`() throws {
         var player = try Player(options: "--protocol tree.py")
-        #expect(player.state.snapshot.drawnOverlay.outline == .tree(5))
+        #expect(player.state.run.cluster.snapshot.drawnOverlay.outline == .tree(5))
         #expect(render(player.state).text.hasPrefix(" GossipTUI  tree5 · tree.py"))
 
         player.play(for: 500)
@@ -156,7 +157,7 @@ import Testing
         let children = "[(2 * self.id + k) % self.node_count for k in (1, 2)]"
         try open(Self.flood(to: children, setsLinks: setsLinks)) { player in
             player.play(for: 2_000)
-            #expect(player.state.snapshot.drawnOverlay == .heap)
+            #expect(player.state.run.cluster.snapshot.drawnOverlay == .heap)
         }
     }
 
@@ -164,7 +165,7 @@ import Testing
         // A star around the last node.
         let peers = "list(range(24)) if self.id == 24 else [24]"
         try open(Self.flood(to: peers, setsLinks: true)) { player in
-            #expect(player.state.snapshot.drawnOverlay.title == "tree")
+            #expect(player.state.run.cluster.snapshot.drawnOverlay.title == "tree")
         }
     }
 
@@ -172,7 +173,9 @@ import Testing
         try open(Self.flood(to: "self.pick(range(self.node_count), 6)")) { player in
             player.play(for: 1_000)
             player.press("t")
-            #expect(player.state.latestChange.comparison == nil && !player.state.hasPreviousRun)
+            #expect(
+                player.state.run.cluster.latestChange.comparison == nil
+                    && !player.state.run.cluster.hasPreviousRun)
             #expect(player.state.notice == "topology heap: the nodes do not use its links")
         }
     }

@@ -28,7 +28,7 @@ struct RaceCourseTests {
                 if isDone(state) { return }
                 let end = min(
                     player.now + .milliseconds(10),
-                    state.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
+                    state.run.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
                 _ = player.model.clusters.advance(to: Waypoint(limit: end)) { true }
                 if let origin = player.model.state.beginHeat(in: player.clusters) {
                     player.clusters.startValue(at: origin)
@@ -40,11 +40,11 @@ struct RaceCourseTests {
 
         var heats: [RaceCourse.Heat] { state.race?.course.heats ?? [] }
         var outcomes: [RaceCourse.Outcome] {
-            state.race?.course.outcomes(at: state.now) ?? []
+            state.race?.course.outcomes(at: state.run.cluster.now) ?? []
         }
         /// The longest commentary on the current value.
         var sentence: String {
-            state.race.flatMap { RaceCommentary(race: $0, own: state.snapshot).texts.first } ?? ""
+            state.race.flatMap { RaceCommentary(race: $0, in: state.run.cluster).texts.first } ?? ""
         }
 
         var text: String { render(state).text }
@@ -133,7 +133,9 @@ struct RaceCourseTests {
         for (columns, rows) in [(120, 40), (80, 24), (160, 50)] {
             var stage = gridAgainstHeap(columns: columns, rows: rows)
             try stage.play { $0.race?.course.heats.first?.runs[1].time != nil }
-            try stage.play { [end = stage.state.now + .milliseconds(50)] in $0.now >= end }
+            try stage.play { [end = stage.state.run.cluster.now + .milliseconds(50)] in
+                $0.run.cluster.now >= end
+            }
             let picture = render(stage.state)
             let corners = picture.cells(styled: .informed).filter { $0.row == 1 }
             let gridEnd = try #require(picture.row(1).map(\.glyph).firstIndex(of: "╮"))
@@ -199,24 +201,24 @@ struct RaceCourseTests {
         var stage = gridAgainstHeap(columns: 80, rows: 24)
         stage.player.state.preferences.hasAutomaticSpeed = true
         var turnCount = 0
-        while stage.state.isMoving, turnCount < 2_000 {
+        while stage.state.run.isMoving, turnCount < 2_000 {
             stage.player.takeTurn()
             turnCount += 1
-            if stage.heats.count <= 2 { #expect(stage.state.speed.thousandths == 100) }
+            if stage.heats.count <= 2 { #expect(stage.state.run.clock.speed.thousandths == 100) }
         }
         #expect((50...65).contains(turnCount / 20) && stage.heats.count == 25)
         try Golden.expect(render(stage.state), matches: "race-80x24")
 
         // At a fixed speed, the same values start at the same times.
         var fixed = gridAgainstHeap()
-        try fixed.play { $0.playback == .paused }
+        try fixed.play { $0.run.clock.playback == .paused }
         #expect(fixed.heats.map(\.start) == stage.heats.map(\.start))
 
         for key: Key in [" ", "b"] {
             var next = stage
             next.player.takeTurn(pressing: key)
             for _ in 0..<10 { next.player.takeTurn() }
-            #expect(next.heats.count == 26 && next.state.speed.thousandths == 100)
+            #expect(next.heats.count == 26 && next.state.run.clock.speed.thousandths == 100)
         }
     }
 
@@ -225,7 +227,7 @@ struct RaceCourseTests {
         stage.player.state.preferences.hasAutomaticSpeed = true
         stage.player.type("speed 2")
         for _ in 0..<100 { stage.player.takeTurn() }
-        #expect(stage.heats.count > 4 && stage.state.speed.thousandths == 2_000)
+        #expect(stage.heats.count > 4 && stage.state.run.clock.speed.thousandths == 2_000)
     }
 
     /// The fault begins before or after the heap has finished, and may outlast several values.
@@ -239,14 +241,14 @@ struct RaceCourseTests {
         fault: String, end: String, start: Int64, length: Int64
     ) throws {
         var stage = gridAgainstHeap()
-        try stage.play { $0.now >= .zero + .milliseconds(start) }
+        try stage.play { $0.run.cluster.now >= .zero + .milliseconds(start) }
         stage.player.type(fault)
-        try stage.play { $0.now >= .zero + .milliseconds(start + 50) }
+        try stage.play { $0.run.cluster.now >= .zero + .milliseconds(start + 50) }
         #expect(stage.sentence.hasSuffix("n0 will run again.") && !stage.text.contains("max"))
 
-        try stage.play { $0.now >= .zero + .milliseconds(start + length) }
+        try stage.play { $0.run.cluster.now >= .zero + .milliseconds(start + length) }
         stage.player.type(end)
-        try stage.play { $0.playback == .paused }
+        try stage.play { $0.run.clock.playback == .paused }
         #expect(try stage.histogram(0) == [400: 1, 500: 4, 600: 8, 700: 8, 800: 4])
         #expect(stage.text.contains("heap was first 20 times, grid once, with 4 ties."))
     }
@@ -255,7 +257,7 @@ struct RaceCourseTests {
     func `No later fault changes the result of a lap`(command: String) throws {
         var stage = gridAgainstHeap()
         stage.player.type("cut n24|*")
-        try stage.play { $0.playback == .paused }
+        try stage.play { $0.run.clock.playback == .paused }
         stage.player.type(command)
         try stage.play { $0.race?.course.heats.count == 26 }
         #expect(stage.text.ranges(of: " 25 incomplete").count == 2 && stage.outcomes.isEmpty)
@@ -288,10 +290,12 @@ struct RaceCourseTests {
     {
         var stage = gridAgainstHeap()
         stage.player.model.perform(.cluster(.cutInHalves))
-        let sides = stage.state.snapshots.map(\.sides)
+        let sides = stage.state.run.cluster.snapshots.map(\.sides)
         #expect(sides.map { sides in sides.count { $0 == sides[0] } } == [10, 10])
         try stage.play { $0.race?.course.heats.count == 1 }
-        try stage.play { [end = stage.state.now + .milliseconds(600)] in $0.now >= end }
+        try stage.play { [end = stage.state.run.cluster.now + .milliseconds(600)] in
+            $0.run.cluster.now >= end
+        }
         #expect(
             stage.sentence
                 == "it was lost at a cut in both. A race with --gossip-mode push sends lost values again."
@@ -306,11 +310,11 @@ struct RaceCourseTests {
     @Test func `Going back takes the score back, and forward again`() throws {
         var stage = gridAgainstHeap()
         try stage.play { $0.race?.course.heats.count == 4 }
-        let (now, outcomes) = (stage.state.now, stage.outcomes)
+        let (now, outcomes) = (stage.state.run.cluster.now, stage.outcomes)
         #expect(outcomes.count == 3)
         stage.player.model.perform(.time(.seek(stage.heats[1].start + .milliseconds(50))))
         #expect(stage.heats.count == 2 && stage.outcomes == Array(outcomes.prefix(1)))
-        #expect(stage.state.mode.behavior.nextStop(in: stage.state)?.instant == nil)
+        #expect(stage.state.run.mode.behavior.nextStop(in: stage.state)?.instant == nil)
         stage.player.model.perform(.time(.seek(now)))
         #expect(stage.outcomes == outcomes)
     }

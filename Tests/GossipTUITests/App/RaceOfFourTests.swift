@@ -57,7 +57,7 @@ struct RaceOfFourTests {
         ])
     func `Every size can be drawn, also with statistics`(words: [String]) throws {
         var state = try race(words).state
-        let snapshots = state.snapshots
+        let snapshots = state.run.cluster.snapshots
         state.race?.trials = snapshots
         for (columns, rows) in [(1, 1), (59, 20), (60, 20), (110, 30), (160, 50)] {
             (state.display.columns, state.display.rows) = (columns, rows)
@@ -74,7 +74,8 @@ struct RaceOfFourTests {
         let state = try race(["push", "pull"]).state
         let heat = try #require(state.race?.course.heats.first)
         let curves = RaceCurves(
-            names: ["", ""], clusters: state.snapshots, paths: state.shownArrivals)
+            names: ["", ""], clusters: state.run.cluster.snapshots,
+            paths: state.run.shownValue.arrivals)
         for (run, curve) in zip(heat.runs, curves.curves) {
             let last = try #require(curve.points.last)
             #expect(

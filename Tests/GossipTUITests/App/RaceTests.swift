@@ -14,9 +14,9 @@ import Testing
     /// Returns the statistics of a race against a rival that is faster but needs more messages.
     private func racing(columns: Int = 120, rows: Int = 40) throws -> DashboardState {
         var state = state(columns: columns, rows: rows)
-        _ = state.run("race heap")
+        _ = state.runCommand("race heap")
         state.notice = nil
-        state.view = .statistics
+        state.run.views.current = .statistics
         var rival = Scene.busy()
         rival.scenario.topology = .heap
         var latencies = LatencyHistogram()
@@ -24,7 +24,7 @@ import Testing
         rival.statistics.propagation = latencies
         rival.statistics.stable = latencies
         rival.statistics.traffic.serverSendCount = 45_100
-        state.race?.rivals[0] = rival
+        state.run.cluster.rivals[0] = rival
         state.race?.trials = [Scene.busy(), rival]
         return state
     }
@@ -32,23 +32,23 @@ import Testing
     // MARK: Rivals
 
     @Test func aTopologyAPresetOrOptionsMakeARival() throws {
-        let present = state().snapshot.scenario
+        let present = state().run.cluster.snapshot.scenario
         var heap = present
         heap.topology = .heap
         var state = state()
-        #expect(state.run("race heap") != nil)
+        #expect(state.runCommand("race heap") != nil)
         #expect(state.race?.scenarios == [present, heap])
         #expect(state.race?.names == ["grid", "heap"])
         heap.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         state = self.state()
-        #expect(state.run("race topology heap batch-interval 50ms") != nil)
+        #expect(state.runCommand("race topology heap batch-interval 50ms") != nil)
         #expect(state.race?.scenarios == [present, heap])
         #expect(state.race?.names == ["grid flood", "heap batches every 50 ms"])
         state = self.state()
-        #expect(state.run("race") != nil)
+        #expect(state.runCommand("race") != nil)
         #expect(state.race?.names == ["grid", "heap"])
         state = self.state()
-        #expect(state.run("race blog-heap") != nil)
+        #expect(state.runCommand("race blog-heap") != nil)
         let preset = state.race?.scenarios.last
         #expect(preset?.topology == .heap && preset?.seed == present.seed)
     }
@@ -64,7 +64,7 @@ import Testing
     ])
     func whatIsNoRaceSaysWhy(line: String, reason: String) {
         var state = state()
-        #expect(state.run(line) == nil)
+        #expect(state.runCommand(line) == nil)
         #expect(state.race == nil)
         #expect(state.notice?.contains(reason) == true, "\(state.notice ?? "")")
     }
@@ -85,10 +85,10 @@ import Testing
         var state = try racing()
         #expect(state.apply(.cluster(.nextTopology)) == nil)
         #expect(state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
-        #expect(state.run("batch-interval 50ms") == nil)
-        state.race?.rivals[0].isHealable = true
+        #expect(state.runCommand("batch-interval 50ms") == nil)
+        state.run.cluster.rivals[0].isHealable = true
         #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
-        #expect(state.run("kill n3")?.isCommands == true)
+        #expect(state.runCommand("kill n3")?.isCommands == true)
         #expect(state.apply(.run(.newSeed)) != nil)
         let seed = Scene.busy().scenario.seed + 1
         #expect(state.race?.scenarios.map(\.seed) == [seed, seed])
@@ -152,7 +152,7 @@ import Testing
     }
 
     @Test func clustersAreToldApartInWhateverRoomThereIs() throws {
-        let snapshot = try racing().snapshot
+        let snapshot = try racing().run.cluster.snapshot
         func short(_ names: [String], within columns: Int) -> [String] {
             RaceTable(names: names, snapshots: [snapshot, snapshot]).shortNames(within: columns)
         }
@@ -191,7 +191,7 @@ import Testing
 
     @Test func whatStartsARunAnewStartsBothAnew() throws {
         var state = try racing()
-        #expect(state.run("seed 7") != nil)
+        #expect(state.runCommand("seed 7") != nil)
         #expect(state.race?.scenarios.map(\.seed) == [7, 7])
         #expect(state.race?.scenarios.map(\.topology) == [.grid, .heap])
         #expect(state.race?.names == ["grid", "heap"])
@@ -237,7 +237,7 @@ import Testing
 
     @Test func aDifferenceBelowThePrecisionIsNone() throws {
         var state = try racing()
-        let statistics = state.snapshot.statistics
+        let statistics = state.run.cluster.snapshot.statistics
         state.race?.trials[1].statistics = statistics
         state.race?.trials[1].statistics.traffic.serverSendCount += 200
         #expect(render(state).text.contains("no leader yet"))

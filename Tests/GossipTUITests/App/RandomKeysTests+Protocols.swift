@@ -111,18 +111,19 @@ private struct LatenessAudit {
         let run = player.clusters.first.history.run
         let commands = player.clusters.first.session.arguments?.shellCommand ?? ""
         let note: Comment = "\(commands)\n\(render(player.state).text)"
-        let paths = (0..<player.state.snapshot.valueCount).compactMap {
+        let paths = (0..<player.state.run.cluster.snapshot.valueCount).compactMap {
             run.arrivals(of: ValueID($0))
         }
         for path in paths { checkCuts(of: run, against: path, note) }
         checkMap(of: player, note)
 
-        guard let comparison = player.state.latestChange.comparison else { return }
+        guard let comparison = player.state.run.cluster.latestChange.comparison else { return }
         let hasOwnPast = comparison.isAboutPartition || run.latestSettingsChange != nil
         let headings = try player.histogramHeadings()
         for (index, side) in [comparison.before, comparison.since].enumerated()
         where index == 1 || hasOwnPast {
-            let values = side.period.values.clamped(to: 0..<player.state.snapshot.valueCount)
+            let values = side.period.values.clamped(
+                to: 0..<player.state.run.cluster.snapshot.valueCount)
             let figure = checkHeading(
                 headings[index], of: paths.filter { values.contains($0.value.index) },
                 in: comparison, isSince: index == 1, note)
@@ -165,15 +166,18 @@ private struct LatenessAudit {
     private mutating func checkMap(of player: Player, _ note: Comment) {
         let state = player.state
         let hasOwnColors =
-            state.suspicionView != nil
-            || state.snapshot.protocolState.markings.contains(where: \.hasColors)
-        guard let path = state.shownArrivals[0], !hasOwnColors, state.awaitedValue == nil else {
+            state.run.suspicionView != nil
+            || state.run.cluster.snapshot.protocolState.markings.contains(where: \.hasColors)
+        guard let path = state.run.shownValue.arrivals[0], !hasOwnColors,
+            state.run.cluster.awaitedValue == nil
+        else {
             return
         }
 
         // The ends of the message that crossed the cut have a colour of their own.
         let crossing =
-            state.snapshot.blockedLinks.isEmpty ? state.details.crossing(inCluster: 0) : nil
+            state.run.cluster.snapshot.blockedLinks.isEmpty
+            ? state.run.cluster.details.crossing(inCluster: 0) : nil
         let ends = NodeSet([crossing?.node, crossing?.source].compactMap(\.self))
         let orange = player.orangeNodes
         #expect(orange.union(ends) == path.lateNodes.union(ends), note)

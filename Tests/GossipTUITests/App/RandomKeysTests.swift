@@ -48,19 +48,19 @@ struct RandomKeysTests {
         var random = RandomStream(seed: seed, purpose: .faults)
         let size = [(80, 24), (120, 40), (160, 50)][Int(seed % 3)]
         var player = Player(load.scenario.seeded(seed), columns: size.0, rows: size.1)
-        player.state.defersAntiEntropy = load != .challenge
+        player.state.run.experiment.defersAntiEntropy = load != .challenge
         player.state.preferences.latencyMeasure = .delivery
         player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
         let frames = ScreenLayout(player.state).slots.map(\.frame)
 
         var outcomes: [String] = []
-        for _ in 0..<6 where player.state.phase == .operating {
+        for _ in 0..<6 where player.state.run.cluster.phase == .operating {
             let key: Key = ["t", "p", "p", "i"][random.integer(below: 4)]
             let earlier = player.clusters.first.session
             player.press(key)
             for limit in [400, [300, 1_500, 4_000][random.integer(below: 3)]] {
                 player.play(to: player.now + .milliseconds(Int64(1 + random.integer(below: limit))))
-                guard player.state.phase == .operating else { break }
+                guard player.state.run.cluster.phase == .operating else { break }
                 var audit = try Audit(player, seed: seed)
                 try audit.check(after: key, earlier: earlier)
                 #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
@@ -92,11 +92,11 @@ private struct Audit {
 
     mutating func check(after key: Key, earlier: Session) throws {
         // A setting that was changed during a cut is compared after the repair.
-        let change = player.state.latestChange
+        let change = player.state.run.cluster.latestChange
         if key == "p", change.comparison?.isAboutPartition == false {
             let cut = try #require(replay.cut)
             #expect(replay.settings.last?.instant ?? .zero >= cut.mark.instant, note)
-            #expect(player.state.snapshot.blockedLinks.isEmpty, note)
+            #expect(player.state.run.cluster.snapshot.blockedLinks.isEmpty, note)
             return try check(after: change.comparesBatches ? "i" : "t", earlier: earlier)
         }
 
@@ -104,7 +104,7 @@ private struct Audit {
             let cut = try #require(replay.cut)
             try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark))
             try checkHistogram(1, of: replay.part(from: cut.mark), includesLate: true)
-            return try player.state.snapshot.blockedLinks.isEmpty
+            return try player.state.run.cluster.snapshot.blockedLinks.isEmpty
                 ? checkHealing() : checkPartition(cut.links)
         }
 
@@ -141,7 +141,7 @@ private struct Audit {
     private mutating func checkHistogram(
         _ index: Int, of part: ReplayedRun.Part, includesLate: Bool = false
     ) throws -> Double? {
-        let comparison = try #require(player.state.latestChange.comparison)
+        let comparison = try #require(player.state.run.cluster.latestChange.comparison)
         let shown = index == 0 ? comparison.before : comparison.since
         var expected = LatencyHistogram()
         for latency in part.latencies(late: false) { expected.record(latency) }
@@ -234,7 +234,9 @@ private struct Audit {
     /// Checks that the value on the map does not exceed the maximum of its period.
     private func checkCaption(of part: ReplayedRun.Part, maximum: Double?) {
         guard let maximum,
-            part.paths.contains(where: { $0.arrivals == player.state.details.arrivals?.arrivals })
+            part.paths.contains(where: {
+                $0.arrivals == player.state.run.cluster.details.arrivals?.arrivals
+            })
         else { return }
         #expect(number(/have value \d+ after (\d+) ms/, in: canvas.text) ?? 0 <= maximum, note)
     }
@@ -260,7 +262,9 @@ private struct Audit {
         #expect(answer.hasPrefix(title), note)
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
-        guard replay.previous != nil, player.state.snapshot.blockedLinks.isEmpty else { return }
+        guard replay.previous != nil, player.state.run.cluster.snapshot.blockedLinks.isEmpty else {
+            return
+        }
         for path in parts[0].paths where path.acceptedAt >= replay.healing?.instant ?? .zero {
             #expect(
                 path.arrivals.count == 25
@@ -298,7 +302,7 @@ private struct Audit {
         outcomes.append("partition")
         #expect(answer.hasPrefix("partitioned for"), note)
         guard let value = number(/have value (\d+)/, in: answer) else {
-            return #expect(player.state.snapshot.valueCount == 0, note)
+            return #expect(player.state.run.cluster.snapshot.valueCount == 0, note)
         }
         let holders = replay.run.arrivals(of: ValueID(Int(value)))?.arrivals.map(\.node) ?? []
         for side in [links.sources, links.destinations] {

@@ -17,8 +17,10 @@ struct RunStackTests {
     }
 
     private func isHome(_ player: Player) -> Bool {
-        player.state.snapshot.overlay == .ring && player.state.snapshot.scenario.nodeCount == 25
-            && player.state.lesson == nil && player.state.race == nil && !player.state.isPast
+        player.state.run.cluster.snapshot.overlay == .ring
+            && player.state.run.cluster.snapshot.scenario.nodeCount == 25
+            && player.state.lesson == nil && player.state.race == nil
+            && !player.state.run.cluster.isPast
     }
 
     @Test(arguments: ["wave", "lesson", "race", "again", "node-count 9", "past"])
@@ -32,10 +34,12 @@ struct RunStackTests {
             player.press("b")
         default: player.type(line)
         }
-        #expect(player.state.hasPreviousRun && (line == "again" || player.now < now))
+        #expect(player.state.run.cluster.hasPreviousRun && (line == "again" || player.now < now))
         player.press("u")
-        #expect(isHome(player) || line == "past" && player.state.isPast)
-        #expect(player.state.notice == "back to your cluster" && !player.state.hasPreviousRun)
+        #expect(isHome(player) || line == "past" && player.state.run.cluster.isPast)
+        #expect(
+            player.state.notice == "back to your cluster"
+                && !player.state.run.cluster.hasPreviousRun)
         player.press("u")
         #expect(player.state.notice?.contains("no previous run") == true)
     }
@@ -50,7 +54,7 @@ struct RunStackTests {
         player.press(.right)
         #expect(player.state.lesson?.index == 1)
         player.press(.escape)
-        #expect(player.state.lesson == nil && player.state.snapshot.scenario == .wave)
+        #expect(player.state.lesson == nil && player.state.run.cluster.snapshot.scenario == .wave)
         player.press(.escape)
         #expect(isHome(player))
     }
@@ -67,7 +71,7 @@ struct RunStackTests {
         var player = player()
         player.model.teach(.first, chapter: 3)
         player.press("u")
-        #expect(player.state.lesson == nil && player.state.snapshot.overlay == .grid)
-        #expect(!player.state.hasPreviousRun)
+        #expect(player.state.lesson == nil && player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(!player.state.run.cluster.hasPreviousRun)
     }
 }

@@ -58,9 +58,9 @@ struct ScreenAgreementTests {
 
     @Test func `The messages of a partition are counted while it lasts`() throws {
         var player = try Self.player("\(Self.cutGrid) end@30")
-        let cost = try #require(player.state.snapshot.settled(.messagesPerValue))
+        let cost = try #require(player.state.run.cluster.snapshot.settled(.messagesPerValue))
         #expect(cost == player.clusters.first.report.traffic.messagesPerBroadcast)
-        player.state.view = .statistics
+        player.state.run.views.current = .statistics
         #expect(try player.text(of: .traffic).contains("78.5 messages per operation"))
     }
 
@@ -86,7 +86,7 @@ struct ScreenAgreementTests {
         var scenario = Scenario.playground.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
-        player.state.defersAntiEntropy = true
+        player.state.run.experiment.defersAntiEntropy = true
         for (key, tenths) in [("t", 50), ("p", 30), ("p", 120), ("i", 20)] as [(Key, Int)] {
             player.press(key)
             player.wait(tenths)
@@ -110,15 +110,18 @@ struct ScreenAgreementTests {
         player.wait(10)
         player.press("t")
         #expect(
-            player.state.snapshot.overlay == .heap && player.state.latestChange.comparison == nil)
+            player.state.run.cluster.snapshot.overlay == .heap
+                && player.state.run.cluster.latestChange.comparison == nil)
     }
 
     @Test(.needsOptimizedEngine)
     func `The parts of a cost add up`() throws {
         let player = try Self.player("end@40", in: NamedScenario.blogHeapBatched.scenario)
-        let cost = try #require(Cost(player.state.snapshot))
+        let cost = try #require(Cost(player.state.run.cluster.snapshot))
         #expect(cost.text == "15.9")
-        let text = drawn(TrafficPane(snapshot: player.state.snapshot), columns: 80, rows: 5).text
+        let text = drawn(
+            TrafficPane(snapshot: player.state.run.cluster.snapshot), columns: 80, rows: 5
+        ).text
         #expect(text.contains("█ 7.1 useful  ▒ 2.8 redundant  ░ 5.9 empty  ✗ 0.1 undelivered"))
     }
 

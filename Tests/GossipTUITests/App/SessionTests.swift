@@ -86,8 +86,8 @@ import Testing
 
     private func screen(of run: ClusterRun) -> String {
         var state = Scene.state(run.snapshot(columns: 120), columns: 120, rows: 40)
-        state.timeline = run.timeline
-        state.details = run.details(for: state)
+        state.run.cluster.timeline = run.timeline
+        state.run.cluster.details = run.details(for: state)
         return render(state).text
     }
 

@@ -13,8 +13,8 @@ import Text
 
     private func scene(isLive: Bool = true) -> DashboardState {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        state.timeline = Timeline(end: seconds(isLive ? 12 : 20), isLive: isLive)
-        state.snapshot.now = seconds(12)
+        state.run.cluster.timeline = Timeline(end: seconds(isLive ? 12 : 20), isLive: isLive)
+        state.run.cluster.snapshot.now = seconds(12)
         return state
     }
 
@@ -29,16 +29,16 @@ import Text
         #expect(effect(of: "]") == .seek(seconds(13)))
         #expect(effect(of: "{") == .seek(seconds(2)))
         #expect(effect(of: "}") == .advance(Waypoint(limit: seconds(22))))
-        #expect(state.playback == .paused)
+        #expect(state.run.clock.playback == .paused)
         #expect(effect(of: "0") == .seek(seconds(20)))
-        #expect(state.playback == .playing)
-        state.snapshot.now = seconds(4)
+        #expect(state.run.clock.playback == .playing)
+        state.run.cluster.snapshot.now = seconds(4)
         #expect(effect(of: "{") == .seek(.zero))
         #expect(effect(of: ",") == .stepBack(.wave))
-        #expect(state.playback == .paused)
+        #expect(state.run.clock.playback == .paused)
         state = scene()
         #expect(effect(of: "]") == .advance(Waypoint(limit: seconds(13))))
-        state.snapshot.phase = .finished
+        state.run.cluster.snapshot.phase = .finished
         #expect(effect(of: "]") == nil)
         #expect(state.notice?.contains("the run is over") == true)
     }
@@ -46,7 +46,7 @@ import Text
     @Test func aKeyDuringAJumpAddsToItsTarget() {
         func effect(of action: TimeAction, heading goal: Waypoint) -> Effect? {
             var state = scene()
-            state.playback = .heading(goal)
+            state.run.clock.playback = .heading(goal)
             return state.apply(.time(action))
         }
         let jump = Waypoint(limit: seconds(15))
@@ -62,14 +62,14 @@ import Text
 
     @Test func linesSeekToo() {
         var state = scene(isLive: false)
-        #expect(state.run("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
-        #expect(state.run("seek 120s") == .advance(Waypoint(limit: seconds(120))))
-        #expect(state.run("seek live") == .seek(seconds(20)))
-        #expect(state.run("back 50ms") == .stepBack(.time(.milliseconds(50))))
+        #expect(state.runCommand("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
+        #expect(state.runCommand("seek 120s") == .advance(Waypoint(limit: seconds(120))))
+        #expect(state.runCommand("seek live") == .seek(seconds(20)))
+        #expect(state.runCommand("back 50ms") == .stepBack(.time(.milliseconds(50))))
         #expect(state.preferences.stepUnit == .time(.milliseconds(50)))
-        #expect(state.run("back") == .stepBack(.time(.milliseconds(50))))
+        #expect(state.runCommand("back") == .stepBack(.time(.milliseconds(50))))
         for line in ["seek", "seek now", "seek 1s 2s", "back tomorrow"] {
-            #expect(state.run(line) == nil)
+            #expect(state.runCommand(line) == nil)
             #expect(state.notice?.isEmpty == false, "\(line)")
         }
     }
@@ -110,10 +110,10 @@ import Text
             .changed(.topology(.heap)), .changed(.rate(3)),
             .nodes(NodeSet([NodeID(1)]), .paused),
         ]
-        state.timeline.marks = events.enumerated().map { index, event in
+        state.run.cluster.timeline.marks = events.enumerated().map { index, event in
             NumberedEvent(number: index, instant: seconds(Int64(2 * index + 1)), event: event)
         }
-        state.timeline.broadcasts = [seconds(19)]
+        state.run.cluster.timeline.broadcasts = [seconds(19)]
         let row = render(state).text.split(separator: "\n")[38]
         let signs = row.drop { $0 != "◀" }.dropFirst().prefix { $0 != "▶" }.filter {
             !"━─".contains($0)
@@ -129,7 +129,7 @@ import Text
         var run = ClusterRun(scenario)
         run.advance(to: seconds(8))
         var state = Scene.state(run.snapshot(columns: 120), columns: 120, rows: 40)
-        let statistics = state.snapshot.statistics
+        let statistics = state.run.cluster.snapshot.statistics
         run.seek(to: seconds(3))
         #expect(!run.timeline.isLive && run.timeline.end == seconds(8))
         #expect(run.details(for: state).earlierRun == nil)
@@ -141,8 +141,8 @@ import Text
         run.advance(to: seconds(6))
         let isAnother = run.apply(.heal)
         #expect(!isAnother && run.details(for: state).earlierRun == earlier)
-        state.snapshot = run.snapshot(columns: 120)
-        state.details = run.details(for: state)
+        state.run.cluster.snapshot = run.snapshot(columns: 120)
+        state.run.cluster.details = run.details(for: state)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700"))
@@ -160,7 +160,7 @@ import Text
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
             _ = run.apply(.change(.broadcastProtocol(batched)))
             run.advance(to: seconds(3))
-            let before = Player(run).state.latestChange.comparison?.before
+            let before = Player(run).state.run.cluster.latestChange.comparison?.before
             #expect(
                 before?.period.deliveries.count == 24 * (before?.valueCount ?? 0)
                     && before?.period.values.contains(0) == true)
@@ -207,7 +207,7 @@ struct SlowFrameTests {
         for _ in 0..<3_200 / frame {
             _ = model.update(DashboardInput(elapsed: .milliseconds(frame)))
         }
-        #expect(model.state.actualSpeed?.withTwoDecimals == (isSlow ? "0.09" : nil))
+        #expect(model.state.run.clock.actualSpeed?.withTwoDecimals == (isSlow ? "0.09" : nil))
         #expect(model.state.notice == (isSlow ? "optimize it" : nil))
     }
 }

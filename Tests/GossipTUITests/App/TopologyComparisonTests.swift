@@ -20,10 +20,11 @@ struct TopologyComparisonTests {
 
     /// Lets time pass until the value on the map has reached every node.
     private static func finish(_ player: inout Player) -> TimeSpan? {
-        for _ in 0..<200 where player.value?.holderCount != player.state.snapshot.liveCount {
+        for _ in 0..<200
+        where player.value?.holderCount != player.state.run.cluster.snapshot.liveCount {
             player.play(to: player.now + .milliseconds(50))
         }
-        return player.state.details.arrivals?.duration
+        return player.state.run.cluster.details.arrivals?.duration
     }
 
     @Test(arguments: LongTests.sample(0..<12, oneIn: 3))
@@ -35,7 +36,7 @@ struct TopologyComparisonTests {
         player.press("t")
         let time = try #require(Self.finish(&player))
         #expect(player.value?.origin == NodeID(0) && abs(time.inMilliseconds - 400) < 15)
-        #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
+        #expect(player.state.run.cluster.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
         // The argument stays while values from other origins spread.
         for _ in 0..<3 {
             let text = try player.text(of: .comparison)
@@ -62,14 +63,17 @@ struct TopologyComparisonTests {
         var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
         player.play(to: .zero + .milliseconds(130 * Int64(index)))
         player.model.perform(.cluster(.commands([.change(.overlay(new))])))
-        guard let comparison = player.state.latestChange.topologies, let origin = comparison.origin
+        guard let comparison = player.state.run.cluster.latestChange.topologies,
+            let origin = comparison.origin
         else {
-            let rows = player.state.topologies.rows
+            let rows = player.state.run.experiment.topologies.rows
             return #expect(old == new || rows.contains { $0.profile.diameter == nil })
         }
         let time = try #require(Self.finish(&player))
         let present = try #require(
-            comparison.sides.first { $0.overlay == player.state.snapshot.scenario.overlay })
+            comparison.sides.first {
+                $0.overlay == player.state.run.cluster.snapshot.scenario.overlay
+            })
         #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
         #expect(abs(time.inMilliseconds - 100 * Double(present.newNodesPerHop.count)) < 30)
         #expect(comparison.sides.allSatisfy { $0.newNodesPerHop.reduce(1, +) == 16 })
@@ -103,7 +107,9 @@ struct TopologyComparisonTests {
         let (stop, value) = (try #require(player.model.pacing.readingStop), player.value)
         player.play(to: stop.instant)
         #expect(stop.readingTime == .seconds(6) && player.value == value)
-        #expect(player.model.pacing.readingStop == nil && player.state.snapshot.messages.isEmpty)
+        #expect(
+            player.model.pacing.readingStop == nil
+                && player.state.run.cluster.snapshot.messages.isEmpty)
     }
 
     @Test(
@@ -123,8 +129,8 @@ struct TopologyComparisonTests {
         player.type("resume")
         player.type("rate 0")
         player.play(to: player.now + .seconds(60))
-        #expect(player.state.snapshot.valueCount > 0)
-        #expect(player.state.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
+        #expect(player.state.run.cluster.snapshot.valueCount > 0)
+        #expect(player.state.run.cluster.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
     }
 
     @Test(.needsOptimizedEngine, arguments: [5, 60])
@@ -133,7 +139,8 @@ struct TopologyComparisonTests {
         player.play(to: .zero + .seconds(seconds))
         player.press("t")
         let value = try #require(player.value)
-        #expect([0, 4, 20, 24].contains(value.origin.index) && player.state.hasPreviousRun)
+        #expect(
+            [0, 4, 20, 24].contains(value.origin.index) && player.state.run.cluster.hasPreviousRun)
         #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
         player.play(to: .zero + .seconds(60))
         var scenario = Preset.maelstromGrid.scenario
@@ -156,7 +163,9 @@ struct TopologyComparisonTests {
         player.press("t")
         let text = try player.text(of: .comparison)
         #expect(text.contains("Computed without faults") == isFault, "\(text)")
-        #expect(player.state.latestChange.topologies?.origin == NodeID(line == "kill n0" ? 4 : 0))
+        #expect(
+            player.state.run.cluster.latestChange.topologies?.origin
+                == NodeID(line == "kill n0" ? 4 : 0))
     }
 
     @Test func `Esc and other experiments bring the usual panes back`() {
@@ -173,11 +182,12 @@ struct TopologyComparisonTests {
     @Test func `The plot has every origin once, at any width`() throws {
         var player = Self.player(.line)
         player.model.perform(.cluster(.commands([.change(.overlay(.heap))])))
-        let comparison = try #require(player.state.latestChange.topologies)
+        let comparison = try #require(player.state.run.cluster.latestChange.topologies)
         for columns in 20...70 {
             let plot = try #require(
                 OriginPlot(
-                    comparison, in: player.state.snapshot.scenario, glyphs: .ascii, columns: columns
+                    comparison, in: player.state.run.cluster.snapshot.scenario, glyphs: .ascii,
+                    columns: columns
                 ))
             let lines = plot.lines(depth: 25)
             #expect(lines.allSatisfy { $0.columns <= columns })

@@ -72,7 +72,9 @@ struct TopologyTableTests {
     func `Rows follow the settings, and survive a seek, a restart and its undoing`() {
         var player = player(pressing: ["t"])
         let times = { (player: Player) in
-            player.state.topologies.rows.map { $0.profile.worstLatency?.inMilliseconds }
+            player.state.run.experiment.topologies.rows.map {
+                $0.profile.worstLatency?.inMilliseconds
+            }
         }
         player.wait(4)
         player.type("latency 10")
@@ -82,17 +84,22 @@ struct TopologyTableTests {
         player.type("node-count 16")
         #expect(times(player) == [180, 120])
         player.press("u")
-        #expect(times(player) == [240, 150] && player.state.topologies.current == 1)
+        #expect(times(player) == [240, 150] && player.state.run.experiment.topologies.current == 1)
         player.type("seek 0")
-        #expect(times(player) == [800, 500] && player.state.topologies.current == 0)
+        #expect(times(player) == [800, 500] && player.state.run.experiment.topologies.current == 0)
     }
 
     @Test func `A replayed session has the same rows`() {
         let player = player(pressing: ["t", "t", "T"])
         let replay = Player(ClusterRun(player.clusters.first.session))
-        #expect(replay.state.topologies.rows == player.state.topologies.rows)
-        #expect(replay.state.topologies.current == 1)
-        #expect(replay.state.latestChange.topologies?.sides.map(\.overlay) == [.heap, .ring])
+        #expect(
+            replay.state.run.experiment.topologies.rows
+                == player.state.run.experiment.topologies.rows)
+        #expect(replay.state.run.experiment.topologies.current == 1)
+        #expect(
+            replay.state.run.cluster.latestChange.topologies?.sides.map(\.overlay) == [
+                .heap, .ring,
+            ])
     }
 
     @Test func `A large graph is searched from a few origins only`() {
@@ -104,8 +111,8 @@ struct TopologyTableTests {
 
     @Test func `The key that ends the intro also leads to the heap`() {
         var player = Player()
-        player.state.mode = .intro(IntroMode())
+        player.state.run.mode = .intro(IntroMode())
         player.press("t")
-        #expect(player.state.topologies.rows.map(\.overlay) == [.grid, .heap])
+        #expect(player.state.run.experiment.topologies.rows.map(\.overlay) == [.grid, .heap])
     }
 }

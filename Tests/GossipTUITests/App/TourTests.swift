@@ -11,7 +11,7 @@ struct TourTests {
     private func newcomer(columns: Int = 120, rows: Int = 40, seed: UInt64 = 42) -> Player {
         var player = Player(
             Scenario.playground.withoutAntiEntropy.seeded(seed), columns: columns, rows: rows)
-        player.state.defersAntiEntropy = true
+        player.state.run.experiment.defersAntiEntropy = true
         player.state.preferences.hasAutomaticSpeed = true
         return player
     }
@@ -21,10 +21,10 @@ struct TourTests {
     private func finish(_ key: Key, _ player: inout Player) throws -> [Pacing.Status] {
         player.takeTurn(pressing: key)
         var turns: [Pacing.Status] = []
-        while player.state.pacing != .autoPaused {
+        while player.state.run.clock.pacing != .autoPaused {
             try #require(turns.count < 4_000)
             player.takeTurn()
-            turns.append(player.state.pacing)
+            turns.append(player.state.run.clock.pacing)
         }
         return turns
     }
@@ -66,8 +66,8 @@ struct TourTests {
         player.wait(40 * Int(seed))
         try finish("p", &player)
 
-        #expect(player.state.snapshot.valueStates.incomplete.isEmpty)
-        let crossing = try #require(player.state.latestChange.healing?.crossing)
+        #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
+        let crossing = try #require(player.state.run.cluster.latestChange.healing?.crossing)
         let layout = player.state.clusterLayout
         let map = try map(of: player)
         #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))
@@ -77,7 +77,7 @@ struct TourTests {
                 map.cells(styled: .crossing, .crossingEnd).contains(where: surroundings.contains),
                 "\(map.text)")
         }
-        #expect(player.state.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
+        #expect(player.state.run.shownValue.arrivalMaps[0]?.mark(at: crossing.node.index) == "++")
     }
 
     @Test(.needsOptimizedEngine)
@@ -90,7 +90,9 @@ struct TourTests {
             var healing = player
             healing.play(to: .zero + .milliseconds(milliseconds))
             try finish("p", &healing)
-            #expect(healing.state.snapshot.valueStates.incomplete.isEmpty, "\(milliseconds)")
+            #expect(
+                healing.state.run.cluster.snapshot.valueStates.incomplete.isEmpty, "\(milliseconds)"
+            )
         }
     }
 
@@ -120,7 +122,7 @@ struct TourTests {
                     && !text.contains("tree4"))
 
             player.press(.enter)
-            #expect(player.state.mode.behavior.clusterNames == names)
+            #expect(player.state.run.mode.behavior.clusterNames == names)
             #expect(render(player.state).text.contains("→14 →16 →18"))
         }
     }
@@ -139,7 +141,7 @@ struct TourTests {
     @Test func `A preset from the menu runs in real time`() {
         var player = newcomer()
         for key in [.enter, .up, .right, .escape, "t"] as [Key] { player.press(key) }
-        #expect(player.state.hasOutcome && player.state.speed == .real)
+        #expect(player.state.hasOutcome && player.state.run.clock.speed == .real)
     }
 
     @Test(arguments: ["t", "p", "i", "?", .control("i")] as [Key])

@@ -81,32 +81,33 @@ struct ArrivalMapTests {
     @Test func `Values that wait for a batch at every node are not late`() throws {
         var state = Scene.watched(columns: 120, rows: 40)
         let node = NodeID(12)
-        let start = try #require(state.details.arrivals).acceptedAt
-        state.details.arrivals = ValueArrivals(
+        let start = try #require(state.run.cluster.details.arrivals).acceptedAt
+        state.run.cluster.details.arrivals = ValueArrivals(
             of: ValueID(1_235),
             [
                 ValueArrivals.Arrival(node: NodeID(0), at: start),
                 ValueArrivals.Arrival(node: node, at: start + .seconds(2)),
             ])
         // The scale doubles twice, to 3.2 s.
-        #expect(state.arrivalMaps[0]?.age(at: node.index) == 4)
+        #expect(state.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 4)
         // The same is true of the other cluster in a race.
         var race = state
-        race.race = Race(names: ["grid", "batches"], rivals: [state.snapshot])
-        race.race?.rivals[0].scenario.broadcastProtocol.batching = .every(
+        race.race = Race(names: ["grid", "batches"])
+        race.run.cluster.rivals = [state.run.cluster.snapshot]
+        race.run.cluster.rivals[0].scenario.broadcastProtocol.batching = .every(
             .milliseconds(500), sendsEmpty: false)
-        #expect(race.arrivalMaps[0]?.age(at: node.index) == 5)
-        state.snapshot.scenario.broadcastProtocol.batching = .every(
+        #expect(race.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 5)
+        state.run.cluster.snapshot.scenario.broadcastProtocol.batching = .every(
             .milliseconds(500), sendsEmpty: false)
-        #expect(state.arrivalMaps[0]?.age(at: node.index) == 5)
+        #expect(state.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 5)
     }
 
     @Test(arguments: [24, 40])
     func `The maps of a race share one legend in colour`(rows: Int) {
         var state = Scene.watched(columns: 80, rows: rows)
         _ = state.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
-        state.focus = ValueID(1_235)
-        state.details.rivalArrivals = [state.details.arrivals]
+        state.run.selection.focus = ValueID(1_235)
+        state.run.cluster.details.rivalArrivals = [state.run.cluster.details.arrivals]
         let canvas = render(state)
         let scale = canvas.cells(styled: .heard5)
         #expect(!scale.isEmpty && scale.allSatisfy { $0.column < 40 })

@@ -39,7 +39,8 @@ struct BatchPictureTests {
             let shown = arcs(drawn.filter { $0 >= 0 }.map { picture.messages[Int($0)] })
             #expect(shown.count >= 30 && shown.count == Set(shown).count)
             #expect(
-                Set(shown) == Set(arcs(player.state.snapshot.messages)), "\(picture.canvas.text)")
+                Set(shown) == Set(arcs(player.state.run.cluster.snapshot.messages)),
+                "\(picture.canvas.text)")
             if size.columns == 120 { #expect(picture.canvas.text.count { $0 == "[" } >= 8) }
         }
     }

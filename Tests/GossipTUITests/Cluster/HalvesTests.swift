@@ -58,16 +58,21 @@ struct HalvesTests {
         for keys: [Key] in [["3"], ["3", "3"], ["1", "3"], ["5", "3"], ["3", "4", "3"]] {
             var run = ClusterRun(Scenario())
             let state = Self.press(keys, on: &run)
-            #expect(state.snapshot.faults.count == 1 && Set(state.snapshot.sides).count == 2)
+            #expect(
+                state.run.cluster.snapshot.faults.count == 1
+                    && Set(state.run.cluster.snapshot.sides).count == 2)
         }
         var run = ClusterRun(Scenario())
-        #expect(Self.press(["3", "5"], on: &run).snapshot.faults == [.partition(.majority)])
+        #expect(
+            Self.press(["3", "5"], on: &run).run.cluster.snapshot.faults == [.partition(.majority)])
     }
 
     @Test func healingEndsTheCut() {
         var run = ClusterRun(Scenario())
         let state = Self.press(["3", "0"], on: &run)
-        #expect(state.snapshot.faults.isEmpty && state.snapshot.blockedLinks.isEmpty)
+        #expect(
+            state.run.cluster.snapshot.faults.isEmpty
+                && state.run.cluster.snapshot.blockedLinks.isEmpty)
     }
 
     @Test(.needsOptimizedEngine)

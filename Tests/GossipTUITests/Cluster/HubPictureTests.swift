@@ -28,7 +28,7 @@ struct HubPictureTests {
 
         player.type("kill n0")
         player.play(to: .zero + .seconds(5))
-        let hub = try #require(player.state.snapshot.protocolState.center)
+        let hub = try #require(player.state.run.cluster.snapshot.protocolState.center)
         #expect(hub != NodeID(0) && player.state.clusterLayout.positions[hub.index] == middle)
         #expect(try linkedNodes(of: hub.index, player).count == 24)
         #expect(render(player.state).text.contains("*\(hub)"))
@@ -40,7 +40,8 @@ struct HubPictureTests {
         player.type("cut n0-n12|n13-n24")
         player.play(to: .zero + .seconds(8))
 
-        let hubs = player.state.snapshot.protocolState.marking(about: nil)?.groups.first?.nodes
+        let hubs = player.state.run.cluster.snapshot.protocolState.marking(about: nil)?.groups
+            .first?.nodes
         let other = try #require(hubs?.first { $0.index > 12 }).index
         #expect(hubs?.count == 2)
         #expect(try linkedNodes(of: 0, player) == Array(1...12))

@@ -21,10 +21,10 @@ import Text
     @Test func `A dense topology has lines only to the mesh of the selected node`() throws {
         let state = try Self.player().state
         let pane = Screen(state: state).clusterPane(in: nil)
-        let mesh = try #require(state.details.nodeReport?.links)
+        let mesh = try #require(state.run.cluster.details.nodeReport?.links)
         let area = Rect(columns: 72, rows: 33)
         let lined = (0..<25).map(NodeID.init).filter {
-            pane.line(from: state.selectedNode, to: $0, inPicture: area) != nil
+            pane.line(from: state.run.selection.node, to: $0, inPicture: area) != nil
         }
         #expect(lined == mesh)
         #expect(pane.line(from: mesh[0], to: mesh[1], inPicture: area) == nil)
@@ -36,7 +36,7 @@ import Text
         let state = try Self.player(nodeCount: 300).state
         var canvas = Canvas(columns: 72, rows: 33)
         Screen(state: state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
-        let count = try #require(state.details.nodeReport?.links).count
+        let count = try #require(state.run.cluster.details.nodeReport?.links).count
         #expect(canvas.text.count { $0 == "m" } == count)
         #expect(canvas.text.count { $0 == "p" } == 20 - count)
     }
@@ -44,7 +44,7 @@ import Text
     @Test func `The node pane lists the mesh and the other peers once`() throws {
         var player = try Self.player()
         player.press("2")
-        let count = try #require(player.state.details.nodeReport?.links).count
+        let count = try #require(player.state.run.cluster.details.nodeReport?.links).count
         let text = render(player.state).text
         #expect(text.contains("mesh of \(count): ") && text.contains("\(20 - count) other peers: "))
         #expect(!text.contains("sends to") && !text.contains("│ mesh n"))
@@ -55,14 +55,14 @@ import Text
         player.play(to: .zero + .seconds(6))
         let text = render(player.state).text
         #expect(text.contains("s silent") && text.contains(" 0 "), "\(text)")
-        #expect(player.state.arrivalMaps[0] != nil)
+        #expect(player.state.run.shownValue.arrivalMaps[0] != nil)
     }
 
     @Test(.needsOptimizedEngine)
     func `Lazy gossip is not called anti-entropy`() throws {
         var player = try Self.player("d 1")
         player.play(to: .zero + .seconds(9))
-        #expect(player.state.arrivalMaps[0]?.repairedNodes.isEmpty == false)
+        #expect(player.state.run.shownValue.arrivalMaps[0]?.repairedNodes.isEmpty == false)
         player.state.display.columns = 200
         let legend = HelpOverlay.lines(of: ClusterLegend(player.state).entries, width: 100)
         let text = render(player.state).text + legend.map(plain).joined()
@@ -71,15 +71,15 @@ import Text
 
     @Test func `Only GossipSub has its settings in the menu, and no fault adds anti-entropy`() {
         var player = Player(Scenario.playground.withoutAntiEntropy)
-        player.state.defersAntiEntropy = true
+        player.state.run.experiment.defersAntiEntropy = true
         let hasSettings = { (player: Player) in
             player.state.activeParameters.contains { $0.name == "d-lazy" }
         }
         #expect(!hasSettings(player))
         player.type("dissemination gossipsub")
         player.press("p")
-        #expect(hasSettings(player) && !player.state.snapshot.blockedLinks.isEmpty)
-        #expect(player.state.snapshot.scenario.broadcastProtocol.antiEntropy == nil)
+        #expect(hasSettings(player) && !player.state.run.cluster.snapshot.blockedLinks.isEmpty)
+        #expect(player.state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy == nil)
         player.type("dissemination flood")
         #expect(!hasSettings(player) && player.state.awaitsAntiEntropy)
     }
@@ -90,14 +90,14 @@ import Text
         var player = Player(scenario)
         player.play(to: .zero + .milliseconds(150))
         player.press("t")
-        #expect(player.state.snapshot.overlay != scenario.overlay)
-        #expect(player.state.snapshot.scenario.workload.valueInterval == .seconds(2))
+        #expect(player.state.run.cluster.snapshot.overlay != scenario.overlay)
+        #expect(player.state.run.cluster.snapshot.scenario.workload.valueInterval == .seconds(2))
     }
 
     @Test func `A protocol can be named as a rival`() throws {
         var player = try Self.player()
         player.type("race flood")
-        #expect(player.state.mode.behavior.clusterNames == ["gossipsub", "flood"])
-        #expect(player.state.snapshots.map(\.hasMesh) == [true, false])
+        #expect(player.state.run.mode.behavior.clusterNames == ["gossipsub", "flood"])
+        #expect(player.state.run.cluster.snapshots.map(\.hasMesh) == [true, false])
     }
 }

@@ -150,7 +150,7 @@ struct TileGridTests {
                     Mouse(
                         action: .press, column: area.column + point.column,
                         row: area.row + point.row)))
-            #expect(state.clusterLayout.positions[state.selectedNode.index] == point)
+            #expect(state.clusterLayout.positions[state.run.selection.node.index] == point)
         }
     }
 

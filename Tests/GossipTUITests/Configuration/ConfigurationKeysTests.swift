@@ -138,7 +138,7 @@ struct ConfigurationKeysTests {
         #expect(help.contains("Partitions, after C"))
         #expect(help.contains("help ── Backspace closes"))
         state.input.popup = .closed
-        state.snapshot.phase = .finished
+        state.run.cluster.snapshot.phase = .finished
         #expect(render(state).text.contains("1 again · Ctrl-N new seed"))
         _ = state.apply(.time(.step(nil)))
         #expect(state.notice == "the run is over: 1 runs it again, Ctrl-N with a new seed")

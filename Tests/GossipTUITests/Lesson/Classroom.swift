@@ -22,7 +22,7 @@ struct Classroom {
 
     var state: DashboardState { player.state }
 
-    var stage: ChapterState.Stage? { state.lesson?.stage(at: state.now) }
+    var stage: ChapterState.Stage? { state.lesson?.stage(at: state.run.cluster.now) }
 
     var text: String { render(state).text }
 

@@ -47,10 +47,12 @@ import Testing
             """
         var room = Classroom(try Lesson(source, name: "mine.md"))
         // Two hops from a corner of the grid reach 1 + 2 + 3 nodes.
-        #expect(room.state.now == .zero + .milliseconds(5_250) && room.text.contains("6 of 25"))
-        #expect(room.state.selectedNode == NodeID(3) && room.state.marksSelection)
+        #expect(
+            room.state.run.cluster.now == .zero + .milliseconds(5_250)
+                && room.text.contains("6 of 25"))
+        #expect(room.state.run.selection.node == NodeID(3) && room.state.run.selection.isMarked)
         room.press("n")
-        #expect(room.state.now == .zero && !room.state.marksSelection)
+        #expect(room.state.run.cluster.now == .zero && !room.state.run.selection.isMarked)
     }
 
     @Test func `A puzzle follows the chapter that prepares it, and has no number`() {

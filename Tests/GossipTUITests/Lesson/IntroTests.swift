@@ -59,13 +59,13 @@ import Testing
     @Test func anyKeyEndsTheOpeningWithTheClusterForFreePlay() {
         var opening = Scene.state(
             Intro.scene.snapshot(at: .seconds(2)), columns: 80, rows: 24)
-        opening.mode = .intro(IntroMode())
+        opening.run.mode = .intro(IntroMode())
         let mouse = Mouse(action: .press, column: 3, row: 3)
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .run(.play))
             #expect(state.apply(.run(.play)) == .restart(.playground.withoutAntiEntropy))
-            #expect(!state.isIntro && state.speed == .opening)
+            #expect(!state.isIntro && state.run.clock.speed == .opening)
             #expect(state.notice?.contains("t turns the grid into a heap") == true)
         }
         #expect(opening.action(for: "q") == .quit && opening.action(for: .control("c")) == .quit)
@@ -75,7 +75,7 @@ import Testing
         let run = Intro.scene.snapshot(at: .seconds(10))
         for (columns, rows) in [(200, 60), (80, 24), (40, 12), (20, 8), (3, 2), (1, 1)] {
             var state = Scene.state(run, columns: columns, rows: rows)
-            state.mode = .intro(IntroMode())
+            state.run.mode = .intro(IntroMode())
             let canvas = render(state)
             #expect((canvas.columns, canvas.rows) == (columns, rows))
             guard columns >= 40 else { continue }

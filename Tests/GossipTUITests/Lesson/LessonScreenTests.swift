@@ -21,16 +21,16 @@ import Text
         #expect(room.stage == .watching)
         #expect(room.text.contains("\(index + 1) of 11  \(chapter.title)"))
         room.play(.seconds(30))
-        #expect(room.stage == .reading && !room.state.isMoving)
+        #expect(room.stage == .reading && !room.state.run.isMoving)
         room.press(.right)
-        #expect(room.stage == .asking && !room.state.isMoving)
+        #expect(room.stage == .asking && !room.state.run.isMoving)
         #expect(room.text.contains("Esc leave"))
-        #expect(room.state.now == question.instant)
+        #expect(room.state.run.cluster.now == question.instant)
         for (number, choice) in choices.enumerated() {
             #expect(room.text.contains("\(number + 1)  \(choice)"))
         }
         room.play(.seconds(30))
-        #expect(room.state.now == question.instant, "nobody has chosen")
+        #expect(room.state.run.cluster.now == question.instant, "nobody has chosen")
         room.press("1")
         #expect(room.stage == .answering)
         #expect(room.text.contains("1  \(choices[0])"))
@@ -66,8 +66,8 @@ import Text
         room.play(.seconds(3))
         #expect(room.text.contains("They have \(first) and \(second) nodes."))
         room.press("L")
-        #expect(room.state.lesson == nil && room.state.rivals.isEmpty)
-        #expect(room.state.snapshot.scenario.nodeCount == first)
+        #expect(room.state.lesson == nil && room.state.run.cluster.rivals.isEmpty)
+        #expect(room.state.run.cluster.snapshot.scenario.nodeCount == first)
     }
 
     @Test func aMarkedAnswerThatTheRunContradictsIsNotCalledRight() throws {
@@ -147,7 +147,7 @@ import Text
         room.press("L")
         #expect(room.state.lesson == nil)
         // The chapter's cluster goes on.
-        #expect(room.state.snapshot.scenario.topology == .ring)
+        #expect(room.state.run.cluster.snapshot.scenario.topology == .ring)
         #expect(room.text.contains("cluster ── 25 nodes, 25 links"))
         // The lesson goes on where it was left.
         room.press("L")
@@ -215,7 +215,8 @@ import Text
         let start = ContinuousClock.now
         func turns(after seconds: Int) -> Bool {
             autoplay.isOver(
-                room.state.lesson, at: start + .seconds(seconds), of: room.state.snapshot.now)
+                room.state.lesson, at: start + .seconds(seconds),
+                of: room.state.run.cluster.snapshot.now)
         }
         #expect(!turns(after: 0) && autoplay.deadline == nil)
         room.play(.seconds(11))

@@ -37,7 +37,7 @@ struct PresenterTests {
         var room = Classroom(chapter: 2)
         room.press(.right, "1", .right, .left, "2")
         #expect(room.stage == .answering)
-        while room.state.isMoving { room.player.takeTurn() }
+        while room.state.run.isMoving { room.player.takeTurn() }
         #expect(room.text.contains("✓ after 800 ms") && !room.text.contains("✗"))
     }
 
@@ -49,13 +49,13 @@ struct PresenterTests {
         #expect(room.stage == .watching && room.text.contains("space resume"))
 
         room.press(next)
-        #expect(room.state.playback == .playing)
+        #expect(room.state.run.clock.playback == .playing)
     }
 
     @Test func `In a puzzle, the arrows select nodes once the keyboard has selected one`() throws {
         var room = try Classroom("puzzles", "two-links")
         room.press(.up, .right)
-        #expect(room.state.selectedNode == NodeID(8) && room.text.contains("n skip"))
+        #expect(room.state.run.selection.node == NodeID(8) && room.text.contains("n skip"))
     }
 
     @Test func `The right arrow passes a puzzle that was played with the mouse`() throws {

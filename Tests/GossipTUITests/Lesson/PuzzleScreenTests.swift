@@ -29,7 +29,9 @@ import Testing
             #expect(room.text.contains(words), "\(room.text)")
         }
         try room.drag(from: 0, to: 24)
-        #expect(room.text.contains("The worst of 25 runs: from n4") && room.state.now == .zero)
+        #expect(
+            room.text.contains("The worst of 25 runs: from n4")
+                && room.state.run.cluster.now == .zero)
         room.press("m")
         #expect(room.text.contains("Clue.") && !room.text.contains("Task."))
         try room.drag(from: 20, to: 4)
@@ -94,7 +96,7 @@ import Testing
             "scenario: --rate 50 --time-limit 1 --recovery 2s\nchange: batch-interval, durable\ngoal: msgs/op < 20\nsolution: batch-interval 1s"
         )
         room.play(.seconds(60))
-        #expect(room.state.isOver && room.stage == .answered)
+        #expect(room.state.run.cluster.isOver && room.stage == .answered)
         room.press(.enter)
         #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "durable"])
         room.press(.right, .right, .down, .right, "w")
@@ -154,7 +156,7 @@ import Testing
     func `The list of courses opens any chapter, by keys and by clicks`() throws {
         var room = Classroom()
         room.press("c")
-        #expect(!room.state.isMoving)
+        #expect(!room.state.run.isMoving)
         for course in Course.all { #expect(room.text.contains(course.lesson.title)) }
         room.press(.up, .down, .right, .down, .enter)
         #expect(room.state.lesson?.lesson.name == "article" && room.state.lesson?.index == 1)
@@ -215,7 +217,7 @@ import Testing
             expect(chapter.introduction)
             let seconds =
                 (progress.end - progress.start).inSeconds * 1_000
-                / Double(room.state.speed.thousandths)
+                / Double(room.state.run.clock.speed.thousandths)
             #expect(seconds <= 20, "\(chapter.name)")
             room.play(.seconds(600))
             if chapter.puzzle == nil {
@@ -227,7 +229,7 @@ import Testing
                 room.press(question.answer == 0 ? "2" : "1")
                 room.play(.seconds(600))
             }
-            #expect(room.stage == .answered && !room.state.isMoving)
+            #expect(room.stage == .answered && !room.state.run.isMoving)
             if chapter.puzzle == nil { expect(chapter.explanation) }
             room.press("m")
             expect(chapter.more)

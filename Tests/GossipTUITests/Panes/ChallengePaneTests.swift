@@ -84,10 +84,10 @@ import Testing
     func `The outcome is below the header in every view`(view: ViewKind) throws {
         for (columns, rows) in [(40, 12), (80, 24), (100, 40), (120, 30)] {
             var state = Scene.state(run(500, messages: 1_500), columns: columns, rows: rows)
-            state.view = view
+            state.run.views.current = view
             let row = try #require(render(state).text.split(separator: "\n").dropFirst().first)
             #expect(row.contains("3d NOT PASSED"), "\(columns)x\(rows)")
-            state.snapshot.scenario.workload.rate = 2
+            state.run.cluster.snapshot.scenario.workload.rate = 2
             #expect(!render(state).text.contains("3d"), "\(columns)x\(rows)")
         }
     }

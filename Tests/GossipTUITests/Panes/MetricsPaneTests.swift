@@ -53,7 +53,9 @@ import Testing
                 #expect(results.isEmpty && headline.number == nil)
                 continue
             }
-            guard let origin = player.state.snapshot.spread(of: value)?.origin else { continue }
+            guard let origin = player.state.run.cluster.snapshot.spread(of: value)?.origin else {
+                continue
+            }
             let (row, column) = origin.index.quotientAndRemainder(dividingBy: 5)
             let hops: Int = max(row, 4 - row) + max(column, 4 - column)
             #expect(number == "\(100 * hops)")
@@ -67,7 +69,8 @@ import Testing
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.wait(40)
         let state = player.state
-        let pane = MetricsPane(snapshot: state.snapshot, headline: state.headline, glyphs: .braille)
+        let pane = MetricsPane(
+            snapshot: state.run.cluster.snapshot, headline: state.headline, glyphs: .braille)
         let lines = drawn(pane, columns: columns, rows: MetricsPane.rows).text.split(
             separator: "\n")
         #expect(lines.count == MetricsPane.rows && lines[0].hasPrefix("time to the last node"))
@@ -88,8 +91,8 @@ import Testing
 
     @Test func `The legend has the symbols of this run, and keeps them`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        state.snapshot.scenario.broadcastProtocol.antiEntropy = nil
-        state.snapshot.scenario.workload.rate = 2
+        state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy = nil
+        state.run.cluster.snapshot.scenario.workload.rate = 2
         func legend() -> String {
             let signs = ClusterLegend(state, of: state.clusterLayout).entries
             return HelpOverlay.lines(of: signs, width: 60).map(plain).joined(separator: "\n")
@@ -98,18 +101,19 @@ import Testing
         #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))
         let links = BlockedLinks.between([NodeID(0)], [NodeID(1)], nodeCount: 25)
         for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
-            state.timeline.marks.append(
+            state.run.cluster.timeline.marks.append(
                 NumberedEvent(number: number, instant: .zero + .seconds(1), event: event))
             #expect(legend().contains("a link that is cut"))
         }
-        state.snapshot.scenario.broadcastProtocol.antiEntropy =
+        state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy =
             .push(every: .seconds(1), fanout: 1, relays: true)
         #expect(legend().contains("anti-entropy"))
         // Without links, nodes have the mark.
-        state.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
+        state.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
+            fanout: 3)
         #expect(legend().contains("a node that is cut off") && !legend().contains("a link"))
         // Messages of a large cluster are not drawn.
-        state.snapshot = Scene.quiet(nodeCount: 1_024)
+        state.run.cluster.snapshot = Scene.quiet(nodeCount: 1_024)
         #expect(legend().contains("a node that lacks it") && !legend().contains("redundant"))
     }
 

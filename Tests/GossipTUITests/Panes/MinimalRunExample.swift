@@ -44,9 +44,9 @@ extension Scene {
         var snapshot = ClusterSnapshot.example(.line, nodeCount: 2)
         snapshot.now = .zero + .milliseconds(230)
         var state = state(snapshot, columns: columns, rows: rows)
-        state.playground.realNodes = RealNodes(
+        state.run.cluster.realNodes = RealNodes(
             title: ["g-counter", "counter.py"], isRecording: true)
-        state.show(.example, nodeCount: 2)
+        state.show(.example, of: state.run.cluster.snapshot.scenario)
         state.notice = nil
         return state
     }

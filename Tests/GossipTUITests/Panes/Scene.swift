@@ -87,8 +87,8 @@ enum Scene {
         }
         snapshot.outdatedNodes = NodeSet([NodeID(6), NodeID(24)])
         var state = state(snapshot, columns: columns, rows: rows)
-        state.focus = value
-        state.details.arrivals = ValueArrivals(of: value, arrivals)
+        state.run.selection.focus = value
+        state.run.cluster.details.arrivals = ValueArrivals(of: value, arrivals)
         return state
     }
 

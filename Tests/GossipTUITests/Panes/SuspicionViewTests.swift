@@ -24,8 +24,8 @@ struct SuspicionViewTests {
         -> DashboardState
     {
         var state = DashboardState(snapshot: run.snapshot(newest: 60), columns: columns, rows: rows)
-        state.details.failureRumor = run.failureRumor(about: nil, memory: .seconds(4))
-        state.details.membership = run.membership
+        state.run.cluster.details.failureRumor = run.failureRumor(about: nil, memory: .seconds(4))
+        state.run.cluster.details.membership = run.membership
         return state
     }
 
@@ -54,7 +54,7 @@ struct SuspicionViewTests {
         let state = Self.state(run)
         var pane = ClusterPane(snapshot: run.snapshot(newest: 9), glyphs: .braille)
         pane.snapshot.waitingCounts = [1]
-        state.suspicionView?.show(in: &pane)
+        state.run.suspicionView?.show(in: &pane)
         #expect(pane.snapshot.waitingCounts.isEmpty && pane.focus == nil)
         #expect(pane.membership?.statuses == (0..<32).map { $0 == 7 ? .dead : .alive })
         let map = drawn(pane, columns: 80, rows: 20)
@@ -89,7 +89,7 @@ struct SuspicionViewTests {
         #expect(run.snapshot(newest: 0).declaredDeadCount == 32)
         #expect(Self.screen(run).contains("Split brain: 16 and 16"))
         let state = Self.state(run)
-        let finding = try #require(run.membership).finding(in: state.snapshot)
+        let finding = try #require(run.membership).finding(in: state.run.cluster.snapshot)
         #expect(finding.text == "Split brain: 16 and 16 nodes consider each other dead.")
         let small = Self.screen(run, columns: 80, rows: 24)
         #expect(small.contains("No cut, but nobody probes the dead."))
@@ -97,7 +97,7 @@ struct SuspicionViewTests {
         // Here a row stands for several observers.
         #expect(MembershipPane(state)?.title.contains("observers in rows") == true)
         var map = ClusterPane(state)
-        state.suspicionView?.show(in: &map)
+        state.run.suspicionView?.show(in: &map)
         #expect(map.membership?.statuses.count { $0 == .dead } == 16)
         // Although the halves are random, the matrix has two blocks.
         let lines = drawn(try #require(MembershipPane(state)), columns: 40, rows: 19).text

@@ -22,7 +22,7 @@ import Testing
         player.press("U")
         #expect(render(player.state).text.contains(":bandwidth 10Mbit"))
         player.press("U")
-        #expect(player.state.mainPane == .cluster)
+        #expect(player.state.run.views.mainPane == .cluster)
     }
 
     @Test func `Selecting a node puts its uplink beside the map, and moves no node`() {
@@ -39,7 +39,7 @@ import Testing
         player.press("U")
         #expect(render(player.state).text.contains("n12 has sent no value yet."))
         player.press(".")
-        let uplink = try #require(player.state.details.uplink)
+        let uplink = try #require(player.state.run.cluster.details.uplink)
         #expect(player.now == uplink.start && uplink.copies.count > 2)
         #expect(render(player.state).text.contains("busy: "))
         for copy in uplink.copies {
@@ -92,9 +92,9 @@ import Testing
         var player = Self.player(columns: 120, rows: 40)
         player.press("U")
         player.press(".")
-        let copy = try #require(player.state.details.uplink?.copies.last)
+        let copy = try #require(player.state.run.cluster.details.uplink?.copies.last)
         let message = try #require(
-            player.state.snapshot.messages.first { $0.number == copy.message.number })
+            player.state.run.cluster.snapshot.messages.first { $0.number == copy.message.number })
         #expect(message.departure == copy.start && message.progress(at: copy.start) == 0)
         player.type("message \(message.number)")
         let lines = try #require(MessageDetails(player.state)).lines(columns: 200, rows: 5)

@@ -22,7 +22,9 @@ import Text
                 " GossipTUI  grid · flood · gossip to 5 peers every 5 s · 100 ms per link · 100 requests/s  "
             ))
         #expect(line.hasSuffix("  ▶ x0.25 speed  0:12.34"))
-        #expect(Self.header(130) { $0.snapshot.scenario.seed = 7 }.contains("/s · seed 7  "))
+        #expect(
+            Self.header(130) { $0.run.cluster.snapshot.scenario.seed = 7 }.contains("/s · seed 7  ")
+        )
     }
 
     @Test(arguments: [(80, 24), (120, 40)])
@@ -40,7 +42,8 @@ import Text
 
     @Test func `A topology whose links are not used is not named`() {
         let line = Self.header(120) {
-            $0.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
+            $0.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
+                fanout: 3)
         }
         #expect(line.hasPrefix(" GossipTUI  fan-out 3 · "))
     }
@@ -58,7 +61,9 @@ import Text
 
     @Test(arguments: [40, 60, 80, 100, 120, 200])
     func `The bandwidth is the last part of the scenario to go`(columns: Int) {
-        let line = Self.header(columns) { $0.snapshot.scenario = NamedScenario.ethereum.scenario }
+        let line = Self.header(columns) {
+            $0.run.cluster.snapshot.scenario = NamedScenario.ethereum.scenario
+        }
         #expect(line.contains("128 kB at 50 Mbit/s"), "\(line)")
         #expect(line.contains("gossipsub with D = 8") == (columns >= 80), "\(line)")
     }
@@ -82,23 +87,25 @@ import Text
     }
 
     @Test func `Pause and the end of a run show, by a glyph and by a word`() {
-        #expect(Self.header(80) { $0.playback = .paused }.contains("‖ x0.25"))
+        #expect(Self.header(80) { $0.run.clock.playback = .paused }.contains("‖ x0.25"))
         let ascii = Self.header(80) {
-            $0.playback = .paused
+            $0.run.clock.playback = .paused
             $0.preferences.glyphs = .ascii
         }
         #expect(ascii.contains("|| x0.25"))
-        #expect(Self.header(80) { $0.snapshot.phase = .recovering }.contains("no more requests"))
+        #expect(
+            Self.header(80) { $0.run.cluster.snapshot.phase = .recovering }.contains(
+                "no more requests"))
         let heading = Self.header(80) {
-            $0.playback = .heading(Waypoint(limit: .zero + .seconds(99)))
+            $0.run.clock.playback = .heading(Waypoint(limit: .zero + .seconds(99)))
         }
         #expect(heading.contains("▶▶ to 1:39.00"))
         let seeking = Self.header(80) {
-            $0.playback = .heading(StepUnit.batch.waypoint(from: .zero))
+            $0.run.clock.playback = .heading(StepUnit.batch.waypoint(from: .zero))
             $0.preferences.glyphs = .ascii
         }
         #expect(seeking.contains(">> to batch"))
-        let finished = Self.header(80) { $0.snapshot.phase = .finished }
+        let finished = Self.header(80) { $0.run.cluster.snapshot.phase = .finished }
         #expect(finished.contains("R again · N new seed  finished"))
     }
 
@@ -155,7 +162,9 @@ import Text
         #expect(scenario.words[4] == "2 faults")
         #expect(scenario.briefPhrases[4] == "2 faults")
         func header(_ columns: Int) -> String {
-            Self.header(columns) { $0.snapshot.scenario.faults = scenario.faults.dropLast() }
+            Self.header(columns) {
+                $0.run.cluster.snapshot.scenario.faults = scenario.faults.dropLast()
+            }
         }
         #expect(
             header(150).contains(

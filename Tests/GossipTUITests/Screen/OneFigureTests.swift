@@ -62,7 +62,7 @@ struct OneFigureTests {
     func `A setting that was changed during a cut is compared after the repair`(key: Key) throws {
         var player = try Self.player(after: ["p", key])
         player.press("p")
-        #expect(player.state.latestChange.healing != nil)
+        #expect(player.state.run.cluster.latestChange.healing != nil)
 
         player.play(for: 12_000)
         let title = key == "t" ? "heap beats grid" : "batches save messages"
@@ -118,7 +118,7 @@ struct OneFigureTests {
 
     @Test func `The table of topologies says what it adds for batches`() throws {
         var player = try Self.player(after: ["t", "i"])
-        player.state.view = .statistics
+        player.state.run.views.current = .statistics
         #expect(try player.text(of: .topologies).contains("a whole 50 ms batch wait per hop"))
     }
 
@@ -189,7 +189,7 @@ struct OneFigureTests {
         player.play(for: 1_000)
         player.play(for: 500)
         let lines = try player.lines(of: .values)
-        let value = try #require(player.state.shownValue)
+        let value = try #require(player.state.run.selection.value)
         #expect(
             lines[0].contains("▒ some")
                 && lines.contains { $0.split(separator: " ").first == "\(value)" })
@@ -202,7 +202,8 @@ struct OneFigureTests {
         var player = try Player(options: "--preset \(preset)")
         player.play(for: 300)
         player.press("t")
-        #expect(player.now >= .zero + .milliseconds(300) && !player.state.hasPreviousRun)
+        #expect(
+            player.now >= .zero + .milliseconds(300) && !player.state.run.cluster.hasPreviousRun)
         #expect(player.state.notice?.contains("the nodes do not use its links") == true)
     }
 
@@ -216,14 +217,14 @@ struct OneFigureTests {
         player.press("r")
         #expect(Self.text(of: player).contains("races \(names[0]) against \(names[1])"))
         player.press(.enter)
-        #expect(player.state.mode.behavior.clusterNames == names)
+        #expect(player.state.run.mode.behavior.clusterNames == names)
     }
 
     @Test(arguments: ["race heap", "race topology ring"])
     func `A race between unused topologies is refused`(line: String) throws {
         var player = try Player(options: "--protocol hub")
         player.type(line)
-        #expect(player.state.rivals.isEmpty)
+        #expect(player.state.run.cluster.rivals.isEmpty)
         #expect(player.state.notice == "hub uses no topology, so both would tie: try :race flood")
     }
 
@@ -268,7 +269,7 @@ struct OneFigureTests {
 
     @Test func `Equal latencies have equal bars, which have a scale`() throws {
         var player = try Self.player(after: [])
-        player.state.view = .messages
+        player.state.run.views.current = .messages
         player.play(for: 700)
         let text = Self.text(of: player)
         let bars = text.matches(of: /[▰▱]+ +│/).map { $0.0.count { "▰▱".contains($0) } }

@@ -11,7 +11,7 @@ struct ScreenPainterTests {
     /// Returns a busy screen on which a message has just left n12.
     private func watched(columns: Int, rows: Int) -> DashboardState {
         var state = Scene.watched(columns: columns, rows: rows)
-        state.snapshot = state.snapshot.sending(
+        state.run.cluster.snapshot = state.run.cluster.snapshot.sending(
             .useful, from: 12, to: 13, hundredths: 5, values: [1_235])
         return state
     }
@@ -19,8 +19,8 @@ struct ScreenPainterTests {
     /// Returns the same screen a moment later, when the messages have moved on.
     private func later(_ state: DashboardState) -> DashboardState {
         var state = state
-        state.snapshot.now = state.snapshot.now + .milliseconds(90)
-        state.snapshot.statistics.traffic.serverSendCount += 900
+        state.run.cluster.snapshot.now = state.run.cluster.snapshot.now + .milliseconds(90)
+        state.run.cluster.snapshot.statistics.traffic.serverSendCount += 900
         return state
     }
 
@@ -59,7 +59,7 @@ struct ScreenPainterTests {
         var (painter, counts) = (ScreenPainter(), Set<Int>())
         for frame in 0..<40 {
             player.play(to: .zero + .milliseconds(Int64(1_450 + 20 * frame)))
-            player.model.state.playback = .playing
+            player.model.state.run.clock.playback = .playing
             let canvas = painter.picture(of: player.state, at: Double(frame) / 30)
             guard let match = canvas.text.firstMatch(of: /(\d+) of 25 nodes have/) else { continue }
             let (area, layout) = (
@@ -80,12 +80,16 @@ struct ScreenPainterTests {
         let second = later(first)
         #expect(picture(of: second, after: first, seconds: 0.03, isInvalid: true) == render(second))
         for change in [
-            { (state: inout DashboardState) in state.playback = .paused },
-            { $0.snapshot.phase = .finished }, { $0.input.popup = .help(HelpBrowser()) },
+            { (state: inout DashboardState) in state.run.clock.playback = .paused },
+            { $0.run.cluster.snapshot.phase = .finished },
+            { $0.input.popup = .help(HelpBrowser()) },
             { $0.input.popup = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
-            { $0.mode = .lesson(LessonMode(shown: ChapterState(LessonStep(.first, index: 2)))) },
-            { $0.mode = .intro(IntroMode()) }, { ($0.display.columns, $0.display.rows) = (20, 6) },
+            {
+                $0.run.mode = .lesson(LessonMode(shown: ChapterState(LessonStep(.first, index: 2))))
+            },
+            { $0.run.mode = .intro(IntroMode()) },
+            { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {
             var other = second
             change(&other)
@@ -97,12 +101,12 @@ struct ScreenPainterTests {
     func `Both clusters of a race move`(columns: Int, rows: Int) throws {
         var first = watched(columns: columns, rows: rows)
         _ = first.start(race: [Scenario(), Scenario()], names: ["grid", "heap"])
-        first.playback = .playing
-        let rival = first.snapshot
-        first.race?.rivals[0] = rival
+        first.run.clock.playback = .playing
+        let rival = first.run.cluster.snapshot
+        first.run.cluster.rivals[0] = rival
         var second = first
-        second.snapshot = later(first).snapshot
-        second.race?.rivals[0] = later(first).snapshot
+        second.run.cluster.snapshot = later(first).run.cluster.snapshot
+        second.run.cluster.rivals[0] = later(first).run.cluster.snapshot
         let race = try #require(first.race)
         let areas = RaceScreen(state: first, race: race).pictures(in: ScreenLayout(first).body)
         #expect(areas.count == 2)

@@ -173,7 +173,7 @@ import Text
 
     @Test func `The opening looks as approved`() throws {
         var state = Scene.state(Intro.scene.snapshot(at: .seconds(6)), columns: 80, rows: 24)
-        state.mode = .intro(IntroMode())
+        state.run.mode = .intro(IntroMode())
         try Golden.expect(render(state), matches: "opening-80x24")
     }
 

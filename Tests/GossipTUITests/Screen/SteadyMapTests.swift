@@ -30,13 +30,13 @@ struct SteadyMapTests {
         var player = player(columns: columns, rows: rows)
         let (picture, layout) = (player.state.clusterArea, player.state.clusterLayout)
         player.type("link n0 n24")
-        #expect(player.state.snapshot.overlay.name == "grid+n0-n24")
+        #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
         #expect(player.state.clusterArea == picture && player.state.clusterLayout == layout)
     }
 
     @Test func `An arrow right after a new node selects a node that exists`() {
         var state = player(columns: 120, rows: 40).state
         for key: Key in ["A", .right] { _ = state.preview(key) }
-        #expect(state.selectedNode.index < state.snapshot.neighbors.count)
+        #expect(state.run.selection.node.index < state.run.cluster.snapshot.neighbors.count)
     }
 }

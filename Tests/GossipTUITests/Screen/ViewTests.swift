@@ -17,11 +17,12 @@ import Text
     @Test func `Tab goes through all views, and Shift-Tab back`() {
         var state = state
         for view in ViewKind.allCases {
-            #expect(state.view == view && lines(state)[21].contains("[\(view.rawValue)]"))
+            #expect(
+                state.run.views.current == view && lines(state)[21].contains("[\(view.rawValue)]"))
             _ = state.action(for: .control("i")).flatMap { state.apply($0) }
         }
         _ = state.action(for: .backTab).flatMap { state.apply($0) }
-        #expect(state.view == ViewKind.allCases.last)
+        #expect(state.run.views.current == ViewKind.allCases.last)
     }
 
     @Test func `A click on the name of a view opens it`() throws {
@@ -30,7 +31,7 @@ import Text
             let line = lines(state)[21]
             let start = try #require(line.firstRange(of: view.rawValue)).lowerBound
             _ = state.apply(.point(Mouse(action: .press, column: line[..<start].count, row: 21)))
-            #expect(state.view == view)
+            #expect(state.run.views.current == view)
         }
     }
 
@@ -38,7 +39,7 @@ import Text
         var state = state
         for view in [ViewKind.statistics, .map] {
             _ = state.action(for: "P").flatMap { state.apply($0) }
-            #expect(state.view == view)
+            #expect(state.run.views.current == view)
         }
     }
 
@@ -49,14 +50,16 @@ import Text
             #expect(lines(state)[23].contains(entry))
         }
         #expect(lines(state)[22].hasPrefix(" a notice  ") && lines(state)[22].hasSuffix("live"))
-        state.view = .log
+        state.run.views.current = .log
         #expect(lines(state)[23].contains("/ filter") && !lines(state)[23].contains("topology"))
     }
 
     @Test func `With a failure detector, the footer has the keys that stop nodes`() throws {
         var state = state
-        state.snapshot.scenario = try Scenario().changed(by: ["preset", "memberlist-lan"])
-        state.snapshot.scenario.nodeCount = 25
+        state.run.cluster.snapshot.scenario = try Scenario().changed(by: [
+            "preset", "memberlist-lan",
+        ])
+        state.run.cluster.snapshot.scenario.nodeCount = 25
         #expect(lines(state)[23].contains("x kill  z pause node"))
     }
 
@@ -93,7 +96,7 @@ import Text
     func `No word is cut in the middle`(pane: PaneKind) {
         for (columns, rows) in [(24, 5), (33, 12), (47, 18), (61, 30), (80, 24), (117, 33)] {
             var state = Scene.watched(columns: columns, rows: rows)
-            state.mainPane = pane
+            state.run.views.mainPane = pane
             for line in lines(state) {
                 let isCut = zip(line, line.dropFirst()).contains { $0.isLetter && $1 == "…" }
                 #expect(!isCut, "\(columns)x\(rows): \(line)")

@@ -32,7 +32,9 @@ import Text
     }
 
     private func pane(of player: Player, glyphs: GlyphSet = .braille) -> PathPane {
-        PathPane(path: player.state.details.path, snapshot: player.state.snapshot, glyphs: glyphs)
+        PathPane(
+            path: player.state.run.cluster.details.path,
+            snapshot: player.state.run.cluster.snapshot, glyphs: glyphs)
     }
 
     private func sentence(of player: Player) -> String {
@@ -70,8 +72,8 @@ import Text
 
     @Test func `After flight, a remark names the largest delay at the senders`() throws {
         let player = try player("topology star node-count 6 bandwidth 800Mbit value-size 100kB")
-        let path = try #require(player.state.details.path)
-        let cause = PathCause(path: path, snapshot: player.state.snapshot)
+        let path = try #require(player.state.run.cluster.details.path)
+        let cause = PathCause(path: path, snapshot: player.state.run.cluster.snapshot)
         #expect(cause.text == "Flight took 10.0 of 15.0 ms: 1 link of 10.0 ms.")
         #expect(cause.remark == "Queues added 4.0 ms: n0 first sent the value to 4 other peers.")
     }
@@ -94,8 +96,8 @@ import Text
 
     @Test func `The parts of a path add up to the time to the last node`() throws {
         let player = try player("dissemination gossipsub validation 5ms \(Self.large)", seconds: 9)
-        let path = try #require(player.state.details.path)
-        let arrivals = try #require(player.state.details.arrivals)
+        let path = try #require(player.state.run.cluster.details.path)
+        let arrivals = try #require(player.state.run.cluster.details.arrivals)
         #expect(path.times.total == arrivals.duration)
         #expect(path.destination == arrivals.arrivals.last?.node)
         #expect(path.hops.first?.source == NodeID(0))
@@ -155,10 +157,13 @@ import Text
     @Test func `A selected node has its path, until Esc`() throws {
         var player = try player("topology line node-count 6 \(Self.large)")
         player.type("select n2")
-        #expect(player.state.details.path?.hops.map(\.destination) == [NodeID(1), NodeID(2)])
+        #expect(
+            player.state.run.cluster.details.path?.hops.map(\.destination) == [
+                NodeID(1), NodeID(2),
+            ])
         #expect(render(player.state).text.contains("path to n2"))
         player.press(.escape)
-        #expect(player.state.details.path?.destination == NodeID(5))
+        #expect(player.state.run.cluster.details.path?.destination == NodeID(5))
     }
 
     @Test func `A long path stays within any area, also in ASCII`() throws {
@@ -179,7 +184,7 @@ import Text
     @Test func `The statistics count duplicates and kinds, and not operations`() throws {
         var player = try player("dissemination gossipsub \(Self.large)", columns: 160, rows: 50)
         player.type("view statistics")
-        let (text, snapshot) = (render(player.state).text, player.state.snapshot)
+        let (text, snapshot) = (render(player.state).text, player.state.run.cluster.snapshot)
         let mean = try #require(snapshot[.deliveryMean])
         let duplicates = try #require(snapshot[.duplicatesPerNode])
         #expect(text.contains("mean \(mean.whole)  median"))

@@ -22,8 +22,8 @@ import Testing
 
     private func picture(of state: DashboardState) throws -> SpreadPicture {
         SpreadPicture(
-            try #require(state.details.arrivals),
-            expected: state.spread.forecasts.first??.arrivals, on: ClusterPane(state))
+            try #require(state.run.cluster.details.arrivals),
+            expected: state.run.views.spread.forecasts.first??.arrivals, on: ClusterPane(state))
     }
 
     private func places(of picture: SpreadPicture, in area: Rect) -> [SpreadPicture.Place] {
@@ -62,7 +62,7 @@ import Testing
         for _ in 0..<12 {
             player.play(to: player.now + .milliseconds(70))
             // The client's request may wait behind a message to n0.
-            if known.isEmpty && player.state.awaitedValue != nil { continue }
+            if known.isEmpty && player.state.run.cluster.awaitedValue != nil { continue }
             let picture = try picture(of: player.state)
             let places = places(of: picture, in: Rect(columns: 100, rows: 30))
             for place in places {
@@ -87,18 +87,19 @@ import Testing
     {
         var player = try player("seed 7")
         let footer = { (state: DashboardState) in render(state).text.split(separator: "\n").last }
-        #expect(player.state.showsSpread && footer(player.state)?.contains("Y map") == true)
+        #expect(
+            player.state.run.views.showsSpread && footer(player.state)?.contains("Y map") == true)
         player.press("Y")
         for entry in ["space", "t topology", "p partition", "? help", "q quit"] {
             #expect(footer(player.state)?.contains(entry) == true, "\(entry)")
         }
         player.type("view log")
         player.press("Y")
-        #expect(player.state.showsSpread)
+        #expect(player.state.run.views.showsSpread)
         player.type("view map")
-        #expect(!player.state.showsSpread)
+        #expect(!player.state.run.views.showsSpread)
         player.type("view spread")
-        #expect(player.state.showsSpread)
+        #expect(player.state.run.views.showsSpread)
     }
 
     @Test func `A configuration may give the key to another action`() throws {
@@ -126,15 +127,15 @@ import Testing
         let place = try #require(
             places(of: try picture(of: player.state), in: area).first { $0.node == NodeID(9) })
         let (column, row) = (area.column + place.area.column, area.row + place.area.row)
-        let valueCount = player.state.snapshot.valueCount
+        let valueCount = player.state.run.cluster.snapshot.valueCount
         player.press(.mouse(Mouse(action: .press, column: column, row: row)))
         player.press(.mouse(Mouse(action: .release, column: column, row: row)))
         player.play(to: player.now + .milliseconds(10))
-        #expect(player.state.selectedNode == NodeID(9))
-        #expect(player.state.snapshot.valueCount == valueCount)
+        #expect(player.state.run.selection.node == NodeID(9))
+        #expect(player.state.run.cluster.snapshot.valueCount == valueCount)
         for (key, node) in [(Key.up, 4), (.right, 5), (.up, 2), (.left, 1), (.up, 0), (.up, 0)] {
             player.press(key)
-            #expect(player.state.selectedNode == NodeID(node))
+            #expect(player.state.run.selection.node == NodeID(node))
         }
     }
 
@@ -166,7 +167,7 @@ import Testing
             let scale = HopScale([picture.plan], lines: lines)
             #expect(scale.line(ofHop: picture.tree.hops.count - 1) < lines, "\(lines)")
             let count = scale.rows(of: picture.tree).map(\.nodeCount).reduce(0, +)
-            #expect(count == player.state.snapshot.nodeStates.count)
+            #expect(count == player.state.run.cluster.snapshot.nodeStates.count)
         }
     }
 
@@ -192,7 +193,7 @@ import Testing
         player.type("broadcast n0")
         player.play(to: player.now + .milliseconds(850))
         let lines = render(player.state).text.split(separator: "\n")
-        #expect(player.state.showsSpread)
+        #expect(player.state.run.views.showsSpread)
         #expect(lines.contains { $0.contains("3 300   4") && $0.contains("3 300   8") })
     }
 
@@ -205,10 +206,10 @@ import Testing
     @Test func `In a lesson, the key shows the spread and then the chapter's view`() {
         var room = Classroom(chapter: 0)
         room.play(.seconds(30))
-        #expect(!room.state.showsSpread && room.text.contains("Y spread"))
+        #expect(!room.state.run.views.showsSpread && room.text.contains("Y spread"))
         room.press("Y")
-        #expect(room.state.showsSpread && room.text.contains("hop  ms new"))
+        #expect(room.state.run.views.showsSpread && room.text.contains("hop  ms new"))
         room.press("Y")
-        #expect(!room.state.showsSpread && room.stage == .reading)
+        #expect(!room.state.run.views.showsSpread && room.stage == .reading)
     }
 }

@@ -47,11 +47,13 @@ enum Effect: Hashable {
     /// Shows and copies this command, or the command that repeats the run if nil.
     case share(String?)
 
-    /// Returns true if the effect replaces the run on the screen, which is in the past if `isPast`.
-    func replacesRun(isPast: Bool) -> Bool {
+    /// Returns true if the effect replaces the run of `cluster`, and the user could return to that.
+    /// A new run of real nodes ends the previous run for good.
+    func canBeUndone(in cluster: ClusterState) -> Bool {
         switch self {
-        case .restart, .start, .replay, .openLesson, .showMinimalRun: true
-        case .commands: isPast
+        case .showMinimalRun: true
+        case .restart, .start, .replay, .openLesson: cluster.realNodes == nil
+        case .commands: cluster.realNodes == nil && cluster.isPast
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .endRace, .puzzle,
             .popRun, .export, .saveTopology, .share:

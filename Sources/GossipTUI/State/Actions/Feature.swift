@@ -111,10 +111,10 @@ extension LiveCommand {
 extension DashboardState {
     /// Returns the reason why `feature` is missing now; nil if it is there.
     func refusal(of feature: Feature) -> String? {
-        if let realNodes { return realNodes.refusal(of: feature, in: self) }
+        if let realNodes = run.cluster.realNodes { return realNodes.refusal(of: feature, in: self) }
         return feature == .realNodes
             ? "this applies only to your own nodes: run 'gossip-tui test'"
-            : mode.behavior.refusal(of: feature, in: self)
+            : run.mode.behavior.refusal(of: feature, in: self)
     }
 
     /// Returns the reason why `action` is not possible now; nil if it is.
@@ -130,7 +130,7 @@ extension DashboardState {
         keys.watching.filter { binding in
             var needsTime = binding.action == .time(.togglePause)
             if case .cluster = binding.action { needsTime = true }
-            return !(needsTime && isOver) && refusal(of: binding.action) == nil
+            return !(needsTime && run.cluster.isOver) && refusal(of: binding.action) == nil
         }
     }
 

@@ -22,9 +22,9 @@ extension LessonMode {
     }
 
     private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
-        let (stage, chapter) = (shown.stage(at: state.now), shown.chapter)
+        let (stage, chapter) = (shown.stage(at: state.run.cluster.now), shown.chapter)
         let isAnswered = stage == .answered
-        let pauseWord = state.playback == .paused ? "resume" : "pause"
+        let pauseWord = state.run.clock.playback == .paused ? "resume" : "pause"
         let forward: String =
             switch stage {
             case .watching, .asking, .answering: "continue"
@@ -51,7 +51,7 @@ extension LessonMode {
         // The lesson's own keys come first.
         guard let key, action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
         else { return nil }
-        return (key, key.label, state.showsSpread ? "map" : "spread")
+        return (key, key.label, state.run.views.showsSpread ? "map" : "spread")
     }
 
     private func entries(at puzzle: Puzzle, in state: DashboardState) -> [Entry?] {

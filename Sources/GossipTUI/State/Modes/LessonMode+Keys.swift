@@ -11,7 +11,7 @@ extension LessonMode {
         if let puzzle = shown.puzzle, let action = action(for: key, at: puzzle, in: state) {
             return action
         }
-        let stage = shown.stage(at: state.now)
+        let stage = shown.stage(at: state.run.cluster.now)
         let next: Action? = shown.step.nextIndex.map { .lesson(.chapter($0)) }
         switch key {
         case "?": return .lesson(.toggleHelp)
@@ -64,7 +64,8 @@ extension LessonMode {
         let usual = KeyMap.action(for: key, in: state.keys.watching)
         if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
         switch key {
-        case .escape where state.linkStart != nil || state.selectedMessage != nil: return .close
+        case .escape where state.run.selection.linkStart != nil || state.run.selectedMessage != nil:
+            return .close
         case " ": return .puzzle(.replay)
         case "u", .backspace: return .puzzle(.undo)
         case "R": return .puzzle(.reset)
@@ -78,9 +79,10 @@ extension LessonMode {
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
         switch action {
-        case .menu(.open) where state.linkStart != nil: .cluster(.toggleLink)
+        case .menu(.open) where state.run.selection.linkStart != nil: .cluster(.toggleLink)
         case .menu(.open) where state.parameters.isEmpty: nil
-        case .message(.alter(.drop, nil)) where puzzle.dragsDrop && state.selectedMessage == nil:
+        case .message(.alter(.drop, nil))
+        where puzzle.dragsDrop && state.run.selectedMessage == nil:
             .cluster(.toggleLink)
         case .cluster(.toggleLink) where !puzzle.dragsDrop && !puzzle.changes.contains(.links):
             .puzzle(.refuse)

@@ -8,9 +8,8 @@ import Lessons
 /// In a puzzle, the usual actions on the cluster are moves, which the model grades.
 struct LessonMode: ModeBehavior, Hashable {
     @Indirect var shown: ChapterState
-    var rivals: [ClusterSnapshot] = []
 
-    var clusterNames: [String] { rivals.isEmpty ? [] : shown.scenes.map(\.name) }
+    var clusterNames: [String] { shown.scenes.count == 1 ? [] : shown.scenes.map(\.name) }
 
     var traits: ModeTraits {
         var traits = ModeTraits(
@@ -34,23 +33,24 @@ struct LessonMode: ModeBehavior, Hashable {
         case .display(.nextLatencyScale):
             var next = self
             next.shown.chosenMeasure = shown.measure.other
-            state.mode = .lesson(next)
+            state.run.mode = .lesson(next)
             return .handled(nil)
-        case .view(.toggleSpread) where state.showsSpread:
-            state.spread.isShown = false
-            state.open(shown.viewWithoutSpread)
+        case .view(.toggleSpread) where state.run.views.showsSpread:
+            state.run.views.spread.isShown = false
+            state.run.views.open(shown.viewWithoutSpread)
             return .handled(nil)
         case .selection(.move), .cluster(.toggleLink):
             // These actions keep their usual effects. The lesson only notes the keyboard's use.
             var next = self
             next.shown.hasSelectedByKey = true
-            state.mode = .lesson(next)
+            state.run.mode = .lesson(next)
             return .ignored
         case .input(.runLine)
         where shown.puzzle != nil && state.input.popup.commandLine?.text.contains(",") == true:
             return .handled(.puzzle(.add(state.input.takeCommand())))
         case .menu(.change)
-        where state.parameter.steps.isEmpty && state.inactiveReason(of: state.parameter) == nil:
+        where state.run.views.menuRow.steps.isEmpty
+            && state.inactiveReason(of: state.run.views.menuRow) == nil:
             return .handled(state.apply(.menu(.typeValue)))
         case .run(.shrink) where shown.puzzle != nil: return .handled(leaveAndShrink(in: &state))
         case .run(.shrink):
@@ -74,9 +74,9 @@ struct LessonMode: ModeBehavior, Hashable {
         case .back:
             guard let earlier = shown.previousFrame else { return nil }
             next.shown = earlier
-            state.mode = .lesson(next)
-            state.playback = .playing
-            return state.now > earlier.stop ? .seek(earlier.stop) : nil
+            state.run.mode = .lesson(next)
+            state.run.clock.playback = .playing
+            return state.run.cluster.now > earlier.stop ? .seek(earlier.stop) : nil
         case .showContents(let selection): next.shown.contents = selection
         case .answer(let choice): next.shown.answer(choice)
         case .toggleMore: next.shown.showsMore.toggle()
@@ -84,34 +84,34 @@ struct LessonMode: ModeBehavior, Hashable {
         case .forward where shown.puzzle != nil: return shown.step.next.map { .openLesson($0) }
         case .forward:
             next.shown.hasReadIntroduction = true
-            switch shown.stage(at: state.now) {
+            switch shown.stage(at: state.run.cluster.now) {
             case .reading: break
             case .watching, .answering:
-                state.mode = .lesson(next)
+                state.run.mode = .lesson(next)
                 return .advance(Waypoint(limit: shown.stop, resumesPlayback: true))
             case .asking: next.shown.answer(nil)
             case .answered: return shown.step.next.map { .openLesson($0) }
             }
         }
-        state.mode = .lesson(next)
+        state.run.mode = .lesson(next)
         return nil
     }
 
     /// Keeps the chapter's cluster running in the playground, or races its clusters.
     private func leave(in state: inout DashboardState) -> Effect? {
-        guard rivals.isEmpty else {
+        guard clusterNames.isEmpty else {
             let first = shown.scenes[0]
             guard shown.scenes.allSatisfy({ $0.scenario.nodeCount == first.scenario.nodeCount })
             else {
-                state.reset(nodeCount: first.scenario.nodeCount)
+                state.run = state.run.next(first.scenario)
                 state.notice =
                     "A race needs clusters of one size, so this is '\(first.name)' alone."
                 return .start([first])
             }
             return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
         }
-        state.mode = .playground(PlaygroundMode())
-        state.linkStart = nil
+        state.run.mode = .playground(PlaygroundMode())
+        state.run.selection.linkStart = nil
         state.notice =
             "Try anything. \(state.keys.label(for: .lesson(.chapter(nil)))) opens the lesson again."
         return nil
@@ -119,12 +119,12 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Leaves a puzzle to shrink its run, or else stays and says why the run cannot be shrunk.
     private func leaveAndShrink(in state: inout DashboardState) -> Effect? {
-        let (mode, linkStart) = (state.mode, state.linkStart)
+        let (mode, linkStart) = (state.run.mode, state.run.selection.linkStart)
         _ = leave(in: &state)
         let effect = state.apply(.run(.shrink))
-        if case .playground(let next) = state.mode, next.shrinking.isSearching { return effect }
-        state.mode = mode
-        state.linkStart = linkStart
+        if case .playground(let next) = state.run.mode, next.shrinking.isSearching { return effect }
+        state.run.mode = mode
+        state.run.selection.linkStart = linkStart
         return nil
     }
 
@@ -141,24 +141,26 @@ struct LessonMode: ModeBehavior, Hashable {
     }
 
     /// The clock stops at the text, the question and the answer, and behind the list of courses.
-    func holdsClock(in state: DashboardState) -> Bool {
-        shown.contents != nil || shown.stage(at: state.now).isStill
+    func holdsClock(at now: Instant) -> Bool {
+        shown.contents != nil || shown.stage(at: now).isStill
     }
 
     /// Under load, a still frame shows a value halfway through its spread, or else the newest. It
     /// is then the same, however the run was played.
     func focus(in state: DashboardState) -> ValueID? {
-        guard holdsClock(in: state) else { return state.focus }
+        guard holdsClock(at: state.run.cluster.now) else { return state.run.selection.focus }
 
-        let values = state.snapshot.recentValues.map(\.value)
-        guard state.snapshot.scenario.workload.rate > 0 else {
+        let values = state.run.cluster.snapshot.recentValues.map(\.value)
+        guard state.run.cluster.snapshot.scenario.workload.rate > 0 else {
             // At a high speed, a finished value would outstay the newer value of this frame.
             let isFinished =
-                state.focus.map { state.snapshot.valueStates.state(of: $0) } == .complete
-            return isFinished ? values.last : state.focus
+                state.run.selection.focus.map {
+                    state.run.cluster.snapshot.valueStates.state(of: $0)
+                } == .complete
+            return isFinished ? values.last : state.run.selection.focus
         }
 
-        let moving = values.filter { state.snapshot.valueStates.state(of: $0).isMoving }
+        let moving = values.filter { state.run.cluster.snapshot.valueStates.state(of: $0).isMoving }
         return moving.isEmpty ? values.last : moving[moving.count / 2]
     }
 
@@ -171,19 +173,19 @@ extension DashboardState {
         let scenarios = shown.scenes.map(\.scenario)
         var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
         // The user's choice lasts through the attempts at a puzzle.
-        if case .lesson(let old) = mode, old.shown.lesson.id == shown.lesson.id,
+        if case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
             old.shown.index == shown.index, shown.puzzle != nil
         {
-            hasSpread = showsSpread
+            hasSpread = run.views.showsSpread
         }
-        reset(nodeCount: scenarios[0].nodeCount)
-        var lesson = LessonMode(shown: shown, rivals: scenarios.dropFirst().map(placeholder))
+        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()))
+        var lesson = LessonMode(shown: shown)
         lesson.shown.hasEnded = false
-        mode = .lesson(lesson)
-        speed = preferences.lessonSpeed ?? shown.speed
-        spread.isShown = false
-        open(hasSpread ? .spread : shown.viewWithoutSpread)
-        messageBrowser.scope = .all
+        run.mode = .lesson(lesson)
+        run.clock.speed = preferences.lessonSpeed ?? shown.speed
+        run.views.spread.isShown = false
+        run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
+        run.views.messages.scope = .all
     }
 }
 

@@ -14,7 +14,6 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     private static let lead = TimeSpan.milliseconds(20)
 
     @Indirect var run: MinimalRun
-    @Indirect var realNodes: RealNodes?
 
     var traits: ModeTraits { ModeTraits(isUserRun: false) }
 
@@ -33,12 +32,12 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     func close(in state: inout DashboardState) -> Effect? { .popRun() }
 
     func isKept(after effect: Effect) -> Bool {
-        if case .showMinimalRun = effect { false } else { realNodes == nil }
+        if case .showMinimalRun = effect { false } else { true }
     }
 
     /// After a change, the lines of the minimal run no longer apply.
     func noteCommand(in state: inout DashboardState) {
-        state.mode = .playground(PlaygroundMode(realNodes: realNodes, shrinking: .found(run)))
+        state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
@@ -47,34 +46,38 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     /// Playback pauses so that each line can be read, unless the user has raised the speed.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
-        guard state.speed.thousandths <= speed.thousandths else { return nil }
+        guard state.run.clock.speed.thousandths <= speed.thousandths else { return nil }
         let time = min(Self.maxReadingTime.line, Self.maxReadingTime.all / max(1, run.lines.count))
-        return run.nextStop(after: state.now).map { PlaybackStop(instant: $0, readingTime: time) }
+        return run.nextStop(after: state.run.cluster.now).map {
+            PlaybackStop(instant: $0, readingTime: time)
+        }
     }
 
     /// After the clients have stopped, playback skips to the next event.
     func shortcut(in state: DashboardState) -> Waypoint? {
-        guard state.playback == .playing, state.phase == .recovering else { return nil }
-        guard let next = run.nextStop(after: state.now) else {
+        guard state.run.clock.playback == .playing, state.run.cluster.phase == .recovering else {
+            return nil
+        }
+        guard let next = run.nextStop(after: state.run.cluster.now) else {
             return Waypoint(limit: .distantFuture, resumesPlayback: true)
         }
         let limit = next - Self.lead
-        return limit > state.now ? Waypoint(limit: limit, resumesPlayback: true) : nil
+        return limit > state.run.cluster.now ? Waypoint(limit: limit, resumesPlayback: true) : nil
     }
 }
 
 extension DashboardState {
-    /// Shows `run`, a cluster of `nodeCount`, from its start and slowly.
-    mutating func show(_ run: MinimalRun, nodeCount: Int) {
-        reset(nodeCount: nodeCount)
-        let minimal = MinimalRunMode(run: run, realNodes: realNodes)
-        mode = .minimalRun(minimal)
-        speed = minimal.speed
-        view = .map
+    /// Shows a minimal run from its start and slowly.
+    mutating func show(_ found: MinimalRun, of scenario: Scenario) {
+        run = run.next(scenario)
+        let minimal = MinimalRunMode(run: found)
+        run.mode = .minimalRun(minimal)
+        run.clock.speed = minimal.speed
+        run.views.current = .map
         input.popup = .closed
-        marksSelection = false
+        run.selection.isMarked = false
         notice =
-            "the minimal failing run, at \(speed.label); \(keys.label(for: .run(.back))) returns "
+            "the minimal failing run, at \(run.clock.speed.label); \(keys.label(for: .run(.back))) returns "
             + "to yours"
     }
 }

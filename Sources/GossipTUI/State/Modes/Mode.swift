@@ -29,15 +29,11 @@ enum Mode: Hashable {
 
 /// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
 ///
-/// The methods get the state that holds the mode, and change the mode by assigning `state.mode`.
+/// The methods get the state that holds the mode, and change the mode by assigning `state.run.mode`.
 protocol ModeBehavior {
     var traits: ModeTraits { get }
-    /// The latest snapshots of the clusters after the first.
-    var rivals: [ClusterSnapshot] { get }
     /// The names of all clusters; empty if there is only one.
     var clusterNames: [String] { get }
-    /// The facts about real nodes; nil for simulated clusters.
-    var realNodes: RealNodes? { get }
 
     // MARK: Keys and actions
 
@@ -74,7 +70,7 @@ protocol ModeBehavior {
     /// Returns the value that the map follows unless the user has selected one.
     func focus(in state: DashboardState) -> ValueID?
     /// Returns true while the mode stops the clock.
-    func holdsClock(in state: DashboardState) -> Bool
+    func holdsClock(at now: Instant) -> Bool
     /// Returns the next time that playback must not step over; nil if there is none.
     func nextStop(in state: DashboardState) -> PlaybackStop?
     /// Returns the speed that the mode chooses for this moment; nil to keep the speed.
@@ -85,9 +81,7 @@ protocol ModeBehavior {
 
 extension ModeBehavior {
     var traits: ModeTraits { ModeTraits() }
-    var rivals: [ClusterSnapshot] { [] }
     var clusterNames: [String] { [] }
-    var realNodes: RealNodes? { nil }
 
     func action(for key: Key, in state: DashboardState) -> Action? { state.usualAction(for: key) }
 
@@ -117,8 +111,8 @@ extension ModeBehavior {
         first
     }
 
-    func focus(in state: DashboardState) -> ValueID? { state.focus }
-    func holdsClock(in state: DashboardState) -> Bool { false }
+    func focus(in state: DashboardState) -> ValueID? { state.run.selection.focus }
+    func holdsClock(at now: Instant) -> Bool { false }
     func nextStop(in state: DashboardState) -> PlaybackStop? { nil }
     func speed(in state: DashboardState) -> Speed? { nil }
     func shortcut(in state: DashboardState) -> Waypoint? { nil }

@@ -5,7 +5,6 @@ import Text
 
 /// Free play with one cluster, of simulated or real nodes. A failed run can be shrunk.
 struct PlaygroundMode: ModeBehavior, Hashable {
-    @Indirect var realNodes: RealNodes?
     @Indirect var shrinking = ShrinkState.idle
 
     func respond(to action: Action, in state: inout DashboardState) -> Response {
@@ -13,17 +12,15 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func close(in state: inout DashboardState) -> Effect? {
-        if let comparison = state.latestChange.comparison { return .closeComparison(comparison.id) }
-        if state.hasUplinkBesideMap {
-            state.marksSelection = false
+        if let comparison = state.run.cluster.latestChange.comparison {
+            return .closeComparison(comparison.id)
+        }
+        if state.run.hasUplinkBesideMap {
+            state.run.selection.isMarked = false
             return nil
         }
-        return state.hasPreviousRun && state.snapshot.scenario == .wave ? .popRun() : nil
-    }
-
-    /// A new run of real nodes ends the previous one.
-    func isKept(after effect: Effect) -> Bool {
-        if case .showMinimalRun = effect { true } else { realNodes == nil }
+        return state.run.cluster.hasPreviousRun && state.run.cluster.snapshot.scenario == .wave
+            ? .popRun() : nil
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
@@ -49,14 +46,14 @@ struct PlaygroundMode: ModeBehavior, Hashable {
             if let obstacle = shrinkingObstacle(in: state) { return state.refuse(obstacle) }
             next.shrinking = .searching(ShrinkState.Progress())
         }
-        state.mode = .playground(next)
+        state.run.mode = .playground(next)
         return nil
     }
 
     /// Returns the reason why the run cannot be shrunk; nil if it can.
     private func shrinkingObstacle(in state: DashboardState) -> String? {
-        let (key, snapshot) = (state.keys.label(for: .run(.shrink)), state.snapshot)
-        if let realNodes {
+        let (key, snapshot) = (state.keys.label(for: .run(.shrink)), state.run.cluster.snapshot)
+        if let realNodes = state.run.cluster.realNodes {
             return realNodes.hasFailed
                 ? nil : "\(key) needs a run that has failed, and shrinks it to a minimal run"
         }
@@ -90,22 +87,22 @@ struct PlaygroundMode: ModeBehavior, Hashable {
 extension DashboardState {
     /// Starts the first cluster.
     mutating func play() -> Effect {
-        reset(nodeCount: Scenario.playground.nodeCount)
-        selectedNode = NodeID(Scenario.playground.nodeCount / 2)
-        speed = .opening
-        view = .map
+        run = run.next(.playground)
+        run.selection.node = NodeID(Scenario.playground.nodeCount / 2)
+        run.clock.speed = .opening
+        run.views.current = .map
         notice =
             "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
             + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
             + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
-        defersAntiEntropy = true
+        run.experiment.defersAntiEntropy = true
         return .restart(.playground.withoutAntiEntropy)
     }
 
     mutating func startWave() -> Effect {
-        reset(nodeCount: Scenario.wave.nodeCount)
-        speed = .real
-        view = .map
+        run = run.next(.wave)
+        run.clock.speed = .real
+        run.views.current = .map
         notice =
             "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
             + "\(keys.label(for: .run(.back))) goes back"
@@ -114,9 +111,9 @@ extension DashboardState {
 
     /// Starts the cluster's scenario again with `seed`.
     mutating func again(seed: UInt64) -> Effect {
-        var scenario = snapshot.scenario
+        var scenario = run.cluster.snapshot.scenario
         scenario.seed = seed
-        resetKeepingChoices(nodeCount: scenario.nodeCount)
+        run = run.next(scenario, isVariation: true)
         notice = "new run, seed \(seed)"
         return .restart(scenario)
     }

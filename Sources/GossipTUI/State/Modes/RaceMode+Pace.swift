@@ -15,7 +15,7 @@ extension RaceMode {
         guard state.preferences.hasAutomaticSpeed else { return nil }
         let place = race.course.placeInLap
         guard let duration = Self.heatDurations.last(where: { $0.place <= place })?.time,
-            !hasSurprise(at: state.now)
+            !hasSurprise(at: state.run.cluster.now)
         else { return slowMotion }
 
         let length = race.expectedTime + rest(at: slowMotion)
@@ -52,9 +52,11 @@ extension RaceMode {
 
     /// Returns the time at which the next value starts; nil if something else comes first.
     func nextStart(in state: DashboardState) -> Instant? {
-        guard state.timeline.isLive, !state.isOver, !awaitsValue(at: state.now) else { return nil }
+        guard state.run.cluster.timeline.isLive, !state.run.cluster.isOver,
+            !awaitsValue(at: state.run.cluster.now)
+        else { return nil }
         // The automatic speed changes only the playback, and not the run.
-        let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.speed
+        let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
         guard let heat = race.course.heats.last else {
             return speed.commandTime(
                 at: .zero + min(speed.clusterTime(of: .seconds(1)), .seconds(1)))
@@ -62,7 +64,7 @@ extension RaceMode {
 
         let end = heat.latest + rest(at: speed)
         if heat.isOver { return speed.commandTime(at: end) }
-        let states = state.snapshots.map { $0.valueStates.state(of: heat.value) }
+        let states = state.run.cluster.snapshots.map { $0.valueStates.state(of: heat.value) }
         guard !states.contains(where: \.isUnderWay) else { return nil }
         return speed.commandTime(
             at: end + (states.contains(.unknown) ? RaceCourse.timeout : .zero))
@@ -70,12 +72,12 @@ extension RaceMode {
 
     /// A command ends the pause after a lap, so that its effect can be seen.
     func noteCommand(in state: inout DashboardState) {
-        guard race.restTime == state.now else { return }
+        guard race.restTime == state.run.cluster.now else { return }
         var next = self
         next.race.restTime = nil
         // The command may be the next value.
-        next.race.latestStart = state.now
-        state.mode = .race(next)
-        state.playback = .playing
+        next.race.latestStart = state.run.cluster.now
+        state.run.mode = .race(next)
+        state.run.clock.playback = .playing
     }
 }

@@ -15,13 +15,12 @@ struct RaceMode: ModeBehavior, Hashable {
             headerClock: "value \(race.course.heats.last?.value.index ?? 0)")
     }
 
-    var rivals: [ClusterSnapshot] { race.rivals }
     var clusterNames: [String] { race.names }
 
     // MARK: Actions
 
     func respond(to action: Action, in state: inout DashboardState) -> Response {
-        let seed = state.snapshot.scenario.seed
+        let seed = state.run.cluster.snapshot.scenario.seed
         switch action {
         case .run(.toggleRace): return .handled(close(in: &state))
         case .run(.again): return .handled(again(seed: seed, in: &state))
@@ -34,10 +33,10 @@ struct RaceMode: ModeBehavior, Hashable {
         case .display(.nextLatencyScale) where showsChart(in: state):
             var next = self
             next.race.measure = race.measure.other
-            state.mode = .race(next)
+            state.run.mode = .race(next)
             return .handled(nil)
         // Once the user has chosen a node, a broadcast starts there.
-        case .cluster(.broadcast(at: nil)) where !state.marksSelection,
+        case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked,
             .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
             return .handled(startNextValue(in: &state))
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
@@ -49,8 +48,9 @@ struct RaceMode: ModeBehavior, Hashable {
     /// Ends the race: its first cluster continues alone.
     func close(in state: inout DashboardState) -> Effect? {
         state.notice = "the race is over; \(race.names[0]) continues"
-        state.mode = .playground(PlaygroundMode())
-        state.speed = .opening
+        state.run.mode = .playground(PlaygroundMode())
+        state.run.clock.speed = .opening
+        state.run.cluster.rivals = []
         return .endRace
     }
 
@@ -77,16 +77,17 @@ struct RaceMode: ModeBehavior, Hashable {
         {
             return state.refuse(reason)
         }
-        let scenarios = try [scenario] + race.rivals.map { try $0.scenario.changed(by: words) }
+        let scenarios =
+            try [scenario] + state.run.cluster.rivals.map { try $0.scenario.changed(by: words) }
         try Contenders.checkFairness(of: scenarios, called: race.names)
         let unnamed: [String?] = scenarios.map { _ in nil }
-        let usual = Race.names(of: state.snapshots.map(\.scenario), given: unnamed)
+        let usual = Race.names(of: state.run.cluster.snapshots.map(\.scenario), given: unnamed)
         let names = race.names == usual ? Race.names(of: scenarios, given: unnamed) : race.names
         return start(scenarios, names, in: &state)
     }
 
     private func again(seed: UInt64, in state: inout DashboardState) -> Effect {
-        start(state.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
+        start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
     /// Starts another race, which keeps the workload of the load test.
@@ -98,16 +99,16 @@ struct RaceMode: ModeBehavior, Hashable {
     }
 
     private func startNextValue(in state: inout DashboardState) -> Effect? {
-        let node = race.course.nextOrigin(in: state.snapshot)
+        let node = race.course.nextOrigin(in: state.run.cluster.snapshot)
         return state.change(
             by: [.broadcast(at: node)],
-            notice: "the next value starts at \(state.snapshot.names[node])")
+            notice: "the next value starts at \(state.run.cluster.snapshot.names[node])")
     }
 
     // MARK: The screen
 
     private func showsChart(in state: DashboardState) -> Bool {
-        race.hasChart && state.view != .statistics && !state.showsSpread
+        race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
@@ -123,16 +124,17 @@ struct RaceMode: ModeBehavior, Hashable {
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
             .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
         ]
-        if !showsChart(in: state) && state.view != .statistics { omitted.append(axis) }
+        if !showsChart(in: state) && state.run.views.current != .statistics { omitted.append(axis) }
         if isNarrow { omitted += [.time(.faster), .time(.slower)] }
-        if state.timeline.isLive { omitted.append(.time(.goLive)) }
+        if state.run.cluster.timeline.isLive { omitted.append(.time(.goLive)) }
         let footer = FooterKeys(
             actions: FooterKeys.first + next + FooterKeys.experiments
                 + state.keys.watching.map(\.action),
             words: [
                 .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
-                .view(.toggleStatistics): state.view == .statistics ? "the race" : "statistics",
-                .view(.toggleSpread): state.showsSpread ? "map" : "spread",
+                .view(.toggleStatistics): state.run.views.current == .statistics
+                    ? "the race" : "statistics",
+                .view(.toggleSpread): state.run.views.showsSpread ? "map" : "spread",
                 .run(.toggleRace): isNarrow ? "end" : "end the race",
                 axis: showsChart(in: state) ? race.measure.other.word : "axis",
             ])
@@ -143,12 +145,12 @@ struct RaceMode: ModeBehavior, Hashable {
     func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
         -> [ScenarioPhrase]
     {
-        let others = race.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
+        let others = state.run.cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
         var shared = first.filter { part in
             part.topic != .load && others.allSatisfy { $0.contains(part) }
         }
-        if let round = state.snapshots.commonRound,
-            state.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
+        if let round = state.run.cluster.snapshots.commonRound,
+            state.run.cluster.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
             let index = shared.firstIndex(where: { $0.topic == .dissemination })
         {
             shared[index].text = "\(round.spaced) rounds"
@@ -161,7 +163,7 @@ struct RaceMode: ModeBehavior, Hashable {
 
     /// Returns true while the load test is on the screen and still running.
     func isMeasuring(in state: DashboardState) -> Bool {
-        state.view == .statistics && state.fileStatus.failure == nil
+        state.run.views.current == .statistics && state.run.cluster.fileStatus.failure == nil
             && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
     }
 }
@@ -180,16 +182,16 @@ extension DashboardState {
             }
             return scenario
         }
-        resetKeepingChoices(nodeCount: scenarios[0].nodeCount)
+        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
         input.popup = .closed
-        view = .map
+        run.views.current = .map
         let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
         let race = Race(
-            names: names, rivals: scenarios.dropFirst().map(placeholder),
+            names: names,
             course: RaceCourse(scenarios), scenarios: scenarios,
             expectedTime: times.reduce(.zero, max))
-        speed = .slowMotion(of: race.expectedTime)
-        mode = .race(RaceMode(race: race))
+        run.clock.speed = .slowMotion(of: race.expectedTime)
+        run.mode = .race(RaceMode(race: race))
         notice =
             "\(Race.title(of: names)): the same value starts in \(race.everyone). "
             + "\(keys.label(for: .run(.toggleRace))) ends the race"

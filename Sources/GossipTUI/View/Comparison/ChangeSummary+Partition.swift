@@ -9,11 +9,11 @@ extension ChangeSummary {
 
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(_ change: LatestChange.Comparison, in state: DashboardState) {
-        let snapshot = state.snapshot
+        let snapshot = state.run.cluster.snapshot
         let duration = snapshot.now - change.since.period.start
         titles = ["partitioned for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
-            state.awaitedValue ?? snapshot.spread(of: state.shownValue)
+            state.run.cluster.awaitedValue ?? snapshot.spread(of: state.run.selection.value)
             ?? snapshot.recentValues.last
         let sides = PartitionSides(state, origin: spread?.origin ?? NodeID(0))
         reasons = [Self.rule(of: sides, in: snapshot)]
@@ -62,13 +62,13 @@ extension ChangeSummary {
         for spread: ValueSpread, on sides: PartitionSides, cutAt start: Instant,
         in state: DashboardState
     ) -> [String]? {
-        let snapshot = state.snapshot
+        let snapshot = state.run.cluster.snapshot
         guard snapshot.openDirection == nil else { return nil }
         let entry = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(entry?.receivers ?? NodeSet())
 
         if spread.acceptedAt <= start, !sides.far.nodes.intersection(reached).isEmpty {
-            let wasAcross = state.shownArrivals[0]?.arrivals.contains {
+            let wasAcross = state.run.shownValue.arrivals[0]?.arrivals.contains {
                 $0.at <= start && sides.far.nodes.contains($0.node)
             }
             return wasAcross == false
@@ -94,7 +94,7 @@ extension ChangeSummary {
     }
 
     private static func remedy(in state: DashboardState) -> [String] {
-        let spreading = state.snapshot.scenario.broadcastProtocol
+        let spreading = state.run.cluster.snapshot.scenario.broadcastProtocol
         guard let survives = spreading.survivesPartitions else { return [] }
         guard survives, let name = spreading.repair?.explainedName else {
             return [

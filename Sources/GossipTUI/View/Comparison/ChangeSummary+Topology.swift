@@ -10,7 +10,7 @@ extension ChangeSummary {
         in state: DashboardState
     ) {
         let measure = state.latencyMeasure
-        var verdict = TopologyVerdict(comparison: topologies, snapshot: state.snapshot)
+        var verdict = TopologyVerdict(comparison: topologies, snapshot: state.run.cluster.snapshot)
         verdict.measuredWinner = change.fasterTopology(by: measure)
         verdict.isUnmeasured = [change.before, change.since].contains {
             $0.valueCount == 0 && $0.omittedCount > 0
@@ -19,7 +19,7 @@ extension ChangeSummary {
 
         headings = [measure.maximumHeading]
         bars = [(change.before, Style.faint), (change.since, .bar)].map { period, style in
-            Self.bar(of: period, measure, style: style, in: state.snapshot)
+            Self.bar(of: period, measure, style: style, in: state.run.cluster.snapshot)
         }
         if let now = bars.last, !now.unit.isEmpty {
             result = (now.number, "\(now.unit), \(now.label)")

@@ -31,11 +31,11 @@ extension ChangeSummary {
     /// Creates the summary of the latest change; an empty summary if it has none.
     init(_ state: DashboardState) {
         self.init()
-        guard let change = state.latestChange.comparison else { return }
+        guard let change = state.run.cluster.latestChange.comparison else { return }
         switch change.kind {
         case .topology(let topologies): compare(topologies, after: change, in: state)
         case .partition: explainPartition(change, in: state)
-        case .healing(let healing): explain(healing, after: change, in: state.snapshot)
+        case .healing(let healing): explain(healing, after: change, in: state.run.cluster.snapshot)
         case .batching(let trials): compareBatches(after: change, trials)
         case .settings: break
         }

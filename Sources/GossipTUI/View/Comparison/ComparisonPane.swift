@@ -23,8 +23,8 @@ struct ComparisonPane: Pane {
 
     init(_ state: DashboardState) {
         content = ChangeSummary(state)
-        topologies = state.latestChange.topologies
-        scenario = state.snapshot.scenario
+        topologies = state.run.cluster.latestChange.topologies
+        scenario = state.run.cluster.snapshot.scenario
         glyphs = state.glyphs
         prefersLargeDigits = state.preferences.isForProjector
     }

@@ -21,7 +21,7 @@ struct PartitionSides {
     private static let maxPlacedNodes = 400
 
     init(_ state: DashboardState, origin: NodeID) {
-        let snapshot = state.snapshot
+        let snapshot = state.run.cluster.snapshot
         let sides = snapshot.sides
         count = (sides.max() ?? 0) + 1
         homeIndex = count == 2 ? sides[origin.index] : 0
@@ -35,7 +35,7 @@ struct PartitionSides {
 
         if count > 2 {
             both[1].name = "the others"
-        } else if sides.count <= Self.maxPlacedNodes, !state.showsSpread,
+        } else if sides.count <= Self.maxPlacedNodes, !state.run.views.showsSpread,
             let area = ScreenLayout(state).frame(of: .cluster)
         {
             let picture = ClusterPane.pictureArea(in: area.inner)

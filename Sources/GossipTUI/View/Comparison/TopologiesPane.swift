@@ -17,9 +17,9 @@ struct TopologiesPane: Pane {
     let comparison: TopologyComparison?
 
     init(_ state: DashboardState) {
-        table = state.topologies
-        snapshot = state.snapshot
-        comparison = state.latestChange.topologies
+        table = state.run.experiment.topologies
+        snapshot = state.run.cluster.snapshot
+        comparison = state.run.cluster.latestChange.topologies
     }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }

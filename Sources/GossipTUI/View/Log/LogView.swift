@@ -28,10 +28,12 @@ extension PaneKind {
 extension LogPane {
     init(_ state: DashboardState) {
         self.init(
-            entries: state.details.entries, filter: state.logBrowser.filter,
-            offset: state.logBrowser.offset,
-            glyphs: state.glyphs, keys: state.keys, names: state.snapshot.names,
-            hasValues: state.snapshot.answers == nil, answers: state.details.answers,
-            messages: state.details.messages, printed: state.fileStatus.printed)
+            entries: state.run.cluster.details.entries, filter: state.run.views.log.filter,
+            offset: state.run.views.log.offset,
+            glyphs: state.glyphs, keys: state.keys, names: state.run.cluster.snapshot.names,
+            hasValues: state.run.cluster.snapshot.answers == nil,
+            answers: state.run.cluster.details.answers,
+            messages: state.run.cluster.details.messages,
+            printed: state.run.cluster.fileStatus.printed)
     }
 }

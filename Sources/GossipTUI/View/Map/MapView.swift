@@ -13,32 +13,38 @@ enum MapView: DashboardView {
         },
         PaneSource(.statistics) { state, _ in
             MetricsPane(
-                snapshot: state.snapshot, headline: state.headline, glyphs: state.glyphs,
-                measuresDeliveries: state.measuresDeliveries)
+                snapshot: state.run.cluster.snapshot, headline: state.headline,
+                glyphs: state.glyphs,
+                measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
         PaneSource(.path) { state, _ in
             PathPane(
-                path: state.details.path, snapshot: state.snapshot, glyphs: state.glyphs,
+                path: state.run.cluster.details.path, snapshot: state.run.cluster.snapshot,
+                glyphs: state.glyphs,
                 keys: state.keys)
         },
         PaneSource(.uplink) { state, _ in UplinkPane(state) },
         PaneSource(.comparison) { state, _ in ComparisonPane(state) },
         PaneSource(.minimalRun) { state, _ in
-            guard case .minimalRun(let mode) = state.mode else { return LogPane(state) }
-            return MinimalRunPane(run: mode.run, now: state.now, isOver: state.phase == .finished)
+            guard case .minimalRun(let mode) = state.run.mode else { return LogPane(state) }
+            return MinimalRunPane(
+                run: mode.run, now: state.run.cluster.now,
+                isOver: state.run.cluster.phase == .finished)
         },
     ]
 
     static func layOut(_ layout: inout ScreenLayout) { layout.layOutMap() }
 
     static func footer(in state: DashboardState) -> FooterKeys {
-        var actions = state.selectedMessage == nil ? [] : FooterKeys.messageCommands
+        var actions = state.run.selectedMessage == nil ? [] : FooterKeys.messageCommands
         actions += FooterKeys.ofMap
-        if state.showsSpread { actions.append(.view(.toggleSpread)) }
-        if state.hasMembership { actions += FooterKeys.faults }
+        if state.run.views.showsSpread { actions.append(.view(.toggleSpread)) }
+        if state.run.cluster.hasMembership { actions += FooterKeys.faults }
         actions += [.run(.toggleRace), .view(.next), .cluster(.broadcast(at: nil))]
-        if state.playback == .paused { actions += FooterKeys.steps }
-        if !state.snapshot.overlay.edits.isEmpty { actions.append(.output(.saveTopology(nil))) }
+        if state.run.clock.playback == .paused { actions += FooterKeys.steps }
+        if !state.run.cluster.snapshot.overlay.edits.isEmpty {
+            actions.append(.output(.saveTopology(nil)))
+        }
         return FooterKeys(actions: actions)
     }
 }

@@ -5,7 +5,7 @@ import Engine
 extension DashboardState {
     /// The area of the diagram's pane; nil if it is not on the screen.
     var messagesArea: Rect? {
-        guard view == .messages else { return nil }
+        guard run.views.current == .messages else { return nil }
         return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
@@ -18,9 +18,9 @@ extension DashboardState {
     mutating func browse(_ action: MessageAction) -> Effect? {
         switch action {
         case .filter(let scope):
-            mainPane = .messages
-            messageBrowser = MessageBrowser(scope: scope ?? nextScope)
-            if messageBrowser.scope == .followedValue, shownValue == nil {
+            run.views.mainPane = .messages
+            run.views.messages = MessageBrowser(scope: scope ?? nextScope)
+            if run.views.messages.scope == .followedValue, run.selection.value == nil {
                 notice = "no value is followed, so all messages are shown"
             }
             return .message(.fetch)
@@ -28,7 +28,7 @@ extension DashboardState {
         case .move(let step): return .message(.move(step))
         case .page(let count): return browse(.move(count * max(1, messageRowCount - 1)))
         case .alter(let effect, nil):
-            guard let selected = selectedMessage else {
+            guard let selected = run.selectedMessage else {
                 let key = keys.label(for: .message(.move(1)))
                 return refuse("no message is selected: press \(key), or click one")
             }
@@ -45,9 +45,9 @@ extension DashboardState {
     }
 
     private var nextScope: MessageBrowser.Scope {
-        switch messageBrowser.scope {
-        case .followedValue where snapshot.answers == nil: .all
-        case .followedValue, .all: .nodes(NodeSet([selectedNode]))
+        switch run.views.messages.scope {
+        case .followedValue where run.cluster.snapshot.answers == nil: .all
+        case .followedValue, .all: .nodes(NodeSet([run.selection.node]))
         case .nodes: .inFlight
         case .inFlight: .followedValue
         }
@@ -56,13 +56,13 @@ extension DashboardState {
     /// Selects another message in flight, in the order of sending. The first selection prefers a
     /// useful message of the followed value.
     private mutating func selectOnMap(_ step: Int) -> Effect? {
-        let numbers = snapshot.messages.map(\.number).sorted()
+        let numbers = run.cluster.snapshot.messages.map(\.number).sorted()
         guard let first = numbers.first, let last = numbers.last else {
             return refuse("no message is in flight; the messages view has the earlier ones")
         }
-        guard let current = selectedMessage?.number else {
-            let useful = snapshot.messages.filter {
-                $0.role != .redundant && shownValue.map($0.content.carries) ?? true
+        guard let current = run.selectedMessage?.number else {
+            let useful = run.cluster.snapshot.messages.filter {
+                $0.role != .redundant && run.selection.value.map($0.content.carries) ?? true
             }.map(\.number)
             return .message(.selectNumber(step > 0 ? useful.min() ?? first : useful.max() ?? last))
         }
@@ -74,21 +74,21 @@ extension DashboardState {
 
     /// Clears the selection, and returns false if there was none.
     mutating func deselectMessage() -> Bool {
-        defer { messageBrowser = MessageBrowser(scope: messageBrowser.scope) }
-        return selectedMessage != nil
+        defer { run.views.messages = MessageBrowser(scope: run.views.messages.scope) }
+        return run.selectedMessage != nil
     }
 }
 
 extension WatchedRun {
     /// Returns the rows of the diagram, if it is open, and the selected message.
     func messageWindow(for state: DashboardState) -> MessageWindow {
-        var window = MessageWindow(filter: state.messageFilter)
-        window.selected = state.messageBrowser.selection.flatMap(message(event:))
+        var window = MessageWindow(filter: state.run.messageFilter)
+        window.selected = state.run.views.messages.selection.flatMap(message(event:))
         window.batchWait = window.selected.flatMap(batchWait)
         window.hasForgottenMessages = hasForgottenMessages
         let count = state.messageRowCount
         guard count > 0 else { return window }
-        window.rows = messages(count, near: state.firstMessageRow, window.filter)
+        window.rows = messages(count, near: state.run.firstMessageRow, window.filter)
         if let top = window.rows.first, let bottom = window.rows.last {
             window.hasEarlier = !messages(1, before: top.event, window.filter).isEmpty
             window.hasLater = !messages(1, from: bottom.event + 1, window.filter).isEmpty

@@ -16,7 +16,8 @@ struct MessageBox {
     /// Creates the box; nil if no message is selected, if the diagram shows it, or if there is no
     /// room.
     init?(_ state: DashboardState, in layout: ScreenLayout) {
-        guard let details = MessageDetails(state), state.details.messageWindow.rows.isEmpty,
+        guard let details = MessageDetails(state),
+            state.run.cluster.details.messageWindow.rows.isEmpty,
             let map = layout.frame(of: .cluster), map.columns >= Self.smallest.columns
         else { return nil }
         self.details = details

@@ -215,9 +215,10 @@ struct MessageDetails {
 extension MessageDetails {
     /// Creates the details of the selected message; nil if there is none.
     init?(_ state: DashboardState) {
-        guard let record = state.selectedMessage else { return nil }
+        guard let record = state.run.selectedMessage else { return nil }
         self.init(
-            record: record, snapshot: state.snapshot, glyphs: state.glyphs,
-            batchWait: state.details.messageWindow.batchWait, isReal: state.realNodes != nil)
+            record: record, snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
+            batchWait: state.run.cluster.details.messageWindow.batchWait,
+            isReal: state.run.cluster.realNodes != nil)
     }
 }

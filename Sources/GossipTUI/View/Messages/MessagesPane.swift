@@ -15,25 +15,28 @@ import Text
 struct MessagesPane: Pane {
     let state: DashboardState
 
-    private var window: MessageWindow { state.details.messageWindow }
+    private var window: MessageWindow { state.run.cluster.details.messageWindow }
 
-    var title: String { "messages ── " + window.filter.words(state.snapshot.names) }
+    var title: String { "messages ── " + window.filter.words(state.run.cluster.snapshot.names) }
 
     func title(within columns: Int) -> String {
-        let count = state.snapshot.messages.count + state.snapshot.omittedMessageCount
+        let count =
+            state.run.cluster.snapshot.messages.count
+            + state.run.cluster.snapshot.omittedMessageCount
         let full = "\(title) · \(count.grouped("message")) in flight"
         return full.columns <= columns ? full : title
     }
 
     func summary(within columns: Int) -> StyledText {
-        InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs).summary(within: columns)
+        InFlightPane(snapshot: state.run.cluster.snapshot, glyphs: state.glyphs).summary(
+            within: columns)
     }
 
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
     func parts(of area: Rect) -> (names: Rect, rows: Rect, details: Rect) {
         let room = area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
-        let details = state.mode.traits.selectsMessages ? room : 0
+        let details = state.run.mode.traits.selectsMessages ? room : 0
         let names = area.rows >= 6 ? 2 : area.rows >= 2 ? 1 : 0
         return (
             area.highest(names), area.droppingRows(names).highest(area.rows - names - details),
@@ -44,9 +47,9 @@ struct MessagesPane: Pane {
     /// The reason why there are no rows, and the way to get some.
     private var absence: String {
         if case .value(let value) = window.filter, window.hasForgottenMessages,
-            let start = state.snapshot.spread(of: value)?.acceptedAt,
+            let start = state.run.cluster.snapshot.spread(of: value)?.acceptedAt,
             case let second = start.microseconds / 1_000_000 + 2,
-            Instant.zero + .seconds(second) < state.now
+            Instant.zero + .seconds(second) < state.run.cluster.now
         {
             return
                 "The messages of value \(value) are too old to be kept. Rewind with :seek \(second)."
@@ -59,18 +62,19 @@ struct MessagesPane: Pane {
         let parts = parts(of: area)
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
-        guard !records.isEmpty || state.mode.traits.isNarrated else {
+        guard !records.isEmpty || state.run.mode.traits.isNarrated else {
             return canvas.write(absence, wrappedIn: area)
         }
         // The picture is clipped to the pane, however many lifelines it has.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)
         var chart = SequenceChart(
-            records, lifelines: lifelines, snapshot: state.snapshot, glyphs: state.glyphs,
+            records, lifelines: lifelines, snapshot: state.run.cluster.snapshot,
+            glyphs: state.glyphs,
             columns: area.columns
         )
         if case .value(let value) = window.filter { chart.followedValue = value }
         chart.draw(
-            on: &picture, nameRows: parts.names.rows, selection: state.messageBrowser.selection)
+            on: &picture, nameRows: parts.names.rows, selection: state.run.views.messages.selection)
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
@@ -79,10 +83,11 @@ struct MessagesPane: Pane {
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
             return [.clients] + nodes.prefix(100).map { .node($0) }
         }
-        let count = state.snapshot.scenario.nodeCount
+        let count = state.run.cluster.snapshot.scenario.nodeCount
         let hasClients =
-            !state.mode.traits.isNarrated || state.snapshot.scenario.workload.rate > 0
-            || state.snapshot.valueCount > 0
+            !state.run.mode.traits.isNarrated
+            || state.run.cluster.snapshot.scenario.workload.rate > 0
+            || state.run.cluster.snapshot.valueCount > 0
         return count > 100
             ? [] : (hasClients ? [.clients] : []) + (0..<count).map { .node(NodeID($0)) }
     }

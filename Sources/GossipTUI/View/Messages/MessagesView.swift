@@ -7,8 +7,8 @@ enum MessagesView: DashboardView {
 
     static let panes = [
         PaneSource(.messages) { state, _ in
-            guard state.view != .messages else { return MessagesPane(state: state) }
-            return InFlightPane(snapshot: state.snapshot, glyphs: state.glyphs)
+            guard state.run.views.current != .messages else { return MessagesPane(state: state) }
+            return InFlightPane(snapshot: state.run.cluster.snapshot, glyphs: state.glyphs)
         }
     ]
 
@@ -19,7 +19,7 @@ enum MessagesView: DashboardView {
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions: [Action] = [.view(.next), .message(.move(1))]
         // The actions on a message need a selection, and the diagram scrolls until it is paused.
-        if state.selectedMessage == nil {
+        if state.run.selectedMessage == nil {
             actions += [.time(.togglePause), .view(.filterLog(nil))]
         }
         actions += FooterKeys.messageCommands + [.time(.togglePause)]
@@ -55,7 +55,8 @@ enum MessagesView: DashboardView {
         case .drag, .release: return nil
         case .press:
             let (rows, records) = (
-                MessagesPane(state: state).parts(of: area).rows, state.details.messageWindow.rows
+                MessagesPane(state: state).parts(of: area).rows,
+                state.run.cluster.details.messageWindow.rows
             )
             let index = mouse.row - rows.row
             guard rows.contains(mouse.point), index < records.count else { return nil }
@@ -71,11 +72,4 @@ extension ViewKind {
 extension PaneKind {
     /// The sequence diagram, or in other views the messages in flight.
     static let messages = PaneKind("in flight", in: .messages)
-}
-
-extension DashboardState {
-    var messageBrowser: MessageBrowser {
-        get { views[MessageBrowser.self] }
-        set { views[MessageBrowser.self] = newValue }
-    }
 }

@@ -59,11 +59,11 @@ struct MembershipPane: Pane {
 extension MembershipPane {
     /// Creates the pane; nil if the nodes run no failure detector.
     init?(_ state: DashboardState) {
-        guard let matrix = state.details.membership,
-            matrix.rows.count == state.snapshot.sides.count
+        guard let matrix = state.run.cluster.details.membership,
+            matrix.rows.count == state.run.cluster.snapshot.sides.count
         else { return nil }
         self.init(
-            matrix: matrix, snapshot: state.snapshot, glyphs: state.glyphs,
-            selectedNode: state.marksSelection ? state.selectedNode : nil)
+            matrix: matrix, snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
+            selectedNode: state.run.selection.markedNode)
     }
 }

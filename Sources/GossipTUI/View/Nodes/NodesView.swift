@@ -12,7 +12,7 @@ enum NodesView: DashboardView {
             if let pane = MembershipPane(state) { pane } else { NodePane(state) }
         },
         PaneSource(.load) { state, _ in
-            LoadPane(snapshot: state.snapshot, loads: state.details.loads)
+            LoadPane(snapshot: state.run.cluster.snapshot, loads: state.run.cluster.details.loads)
         },
     ]
 
@@ -41,7 +41,7 @@ enum NodesView: DashboardView {
     }
 
     private static func valuesName(in state: DashboardState) -> String? {
-        state.snapshot.answers.map {
+        state.run.cluster.snapshot.answers.map {
             !$0.haveKeys ? "node" : $0.operations.count > 0 ? "registers" : "logs"
         }
     }
@@ -49,8 +49,10 @@ enum NodesView: DashboardView {
     /// Returns the value sets, or the membership matrix while the map shows the failure detector.
     /// Workloads that broadcast no values have logs, registers, or only the selected node.
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
-        guard let answers = state.snapshot.answers else {
-            if state.view == .map, state.suspicionView != nil, let pane = MembershipPane(state) {
+        guard let answers = state.run.cluster.snapshot.answers else {
+            if state.run.views.current == .map, state.run.suspicionView != nil,
+                let pane = MembershipPane(state)
+            {
                 return pane
             }
             return ValuesPane(state, in: layout)
@@ -58,11 +60,11 @@ enum NodesView: DashboardView {
         guard answers.haveKeys else { return NodePane(state) }
         if answers.operations.count == 0 {
             return LogsPane(
-                snapshot: state.snapshot, logs: answers.logs.logs, glyphs: state.glyphs)
+                snapshot: state.run.cluster.snapshot, logs: answers.logs.logs, glyphs: state.glyphs)
         }
         return RegistersPane(
-            operations: answers.operations, names: state.snapshot.names,
-            isMoving: state.playback == .playing && !state.isOver)
+            operations: answers.operations, names: state.run.cluster.snapshot.names,
+            isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
     }
 }
 
@@ -83,8 +85,10 @@ extension PaneKind {
 extension NodePane {
     fileprivate init(_ state: DashboardState) {
         self.init(
-            snapshot: state.snapshot, glyphs: state.glyphs, node: state.selectedNode,
-            realNodes: state.realNodes, memberView: state.details.memberView,
-            report: state.details.nodeReport)
+            snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
+            node: state.run.selection.node,
+            realNodes: state.run.cluster.realNodes,
+            memberView: state.run.cluster.details.memberView,
+            report: state.run.cluster.details.nodeReport)
     }
 }

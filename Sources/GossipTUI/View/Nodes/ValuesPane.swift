@@ -132,11 +132,12 @@ struct ValuesPane: Pane {
 extension ValuesPane {
     init(_ state: DashboardState, in layout: ScreenLayout? = nil) {
         // Beside the map, a node is singled out only if the map marks it, too.
-        let hasNode = state.view != .map || state.marksSelection
+        let hasNode = state.run.views.current != .map || state.run.selection.isMarked
         self.init(
-            snapshot: state.snapshot, glyphs: state.glyphs, ranges: state.details.heldRanges,
-            end: state.valuesBrowser.end, selected: state.selectedValue,
-            node: hasNode ? state.selectedNode : nil, focus: state.focus,
+            snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
+            ranges: state.run.cluster.details.heldRanges,
+            end: state.run.views.values.end, selected: state.run.selection.followedValue,
+            node: hasNode ? state.run.selection.node : nil, focus: state.run.selection.focus,
             area: layout?.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty { sides = PartitionSides(state, origin: NodeID(0)) }
     }

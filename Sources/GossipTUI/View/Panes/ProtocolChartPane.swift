@@ -8,9 +8,9 @@ struct ProtocolChartPane: Pane {
 
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
     init?(replacing kind: PaneKind, in screen: DashboardState) {
-        let state = screen.snapshot.protocolState
+        let state = screen.run.cluster.snapshot.protocolState
         // A single chart beside values leaves their sets in the other views.
-        if state.charts.count == 1, screen.view != .map { return nil }
+        if state.charts.count == 1, screen.run.views.current != .map { return nil }
         // Without values, the first chart gets the largest pane, and the statistics view has three.
         let panes: [[PaneKind]] =
             state.hasValues

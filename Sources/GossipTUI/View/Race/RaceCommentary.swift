@@ -13,12 +13,11 @@ struct RaceCommentary {
 
     static let repairAdvice = "Try --gossip-mode push."
 
-    /// Creates the commentary on `race`, whose first cluster is `own`.
-    init(race: Race, own: ClusterSnapshot) {
-        clusters = [own] + race.rivals
+    init(race: Race, in cluster: ClusterState) {
+        clusters = cluster.snapshots
         everyone = race.everyone
         course = race.course
-        now = race.rivals.reduce(own.now) { max($0, $1.now) }
+        now = cluster.now
         names = race.names.map(\.inSentence)
     }
 

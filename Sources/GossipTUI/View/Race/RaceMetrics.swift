@@ -54,7 +54,8 @@ struct RaceMetrics {
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
         // The load test has only the faults of the scenario.
         let lacksFaults =
-            state.snapshot.disturbances.hasFaults && race.scenarios.first?.hasFaults == false
+            state.run.cluster.snapshot.disturbances.hasFaults
+            && race.scenarios.first?.hasFaults == false
             && race.scenarios.first?.network.loss == 0
         let name = lacksFaults ? "another run, without your faults" : "statistics"
         let titles = [

@@ -27,20 +27,21 @@ struct RaceScreen {
 
     private func plan(in area: Rect) -> RaceLayout? {
         let scoreRows = state.isProjected ? LargeText.rows : 0
-        return RaceLayout(of: race, in: area.droppingRows(scoreRows), hasSpreads: state.showsSpread)
+        return RaceLayout(
+            of: race, in: area.droppingRows(scoreRows), hasSpreads: state.run.views.showsSpread)
     }
 
     /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
     /// statistics are shown.
     func pictures(in area: Rect) -> [Rect] {
-        state.view == .statistics ? [] : plan(in: area)?.pictures ?? []
+        state.run.views.current == .statistics ? [] : plan(in: area)?.pictures ?? []
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if state.view == .statistics {
+        if state.run.views.current == .statistics {
             return RaceMetrics(state: state, race: race).draw(on: &canvas, in: area)
         }
-        let commentary = RaceCommentary(race: race, own: state.snapshot)
+        let commentary = RaceCommentary(race: race, in: state.run.cluster)
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
         if state.isProjected {
             RaceStandings(race: race, state: state).largeScore(within: area.columns)
@@ -51,11 +52,12 @@ struct RaceScreen {
         }
         drawLegends(on: &canvas, plan)
         drawClusters(on: &canvas, plan)
-        RaceHistograms(race: race, round: state.snapshots.commonRound).draw(
+        RaceHistograms(race: race, round: state.run.cluster.snapshots.commonRound).draw(
             on: &canvas, in: plan.lanes)
         if let frame = plan.chart {
             RaceCurves(
-                names: race.names, clusters: state.snapshots, paths: state.shownArrivals,
+                names: race.names, clusters: state.run.cluster.snapshots,
+                paths: state.run.shownValue.arrivals,
                 measure: race.measure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
@@ -65,7 +67,9 @@ struct RaceScreen {
     /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
-        guard state.view != .statistics, let plan = plan(in: area) else { return false }
+        guard state.run.views.current != .statistics, let plan = plan(in: area) else {
+            return false
+        }
         drawClusters(on: &canvas, plan)
         return true
     }
@@ -92,7 +96,7 @@ struct RaceScreen {
 
     /// True if the cluster won or tied the current heat.
     private func hasWon(_ side: Int) -> Bool {
-        heat?.leaders(at: state.now).contains(side) ?? false
+        heat?.leaders(at: state.run.cluster.now).contains(side) ?? false
     }
 
     // MARK: Clusters
@@ -173,10 +177,12 @@ struct RaceScreen {
     /// The picture of a cluster.
     private func clusterPane(_ side: Int) -> ClusterPane {
         var pane = ClusterPane(state, side: side)
-        pane.selectedNode = state.marksSelection ? state.selectedNode : nil
-        pane.glimpse = state.pictureSpeed.glimpse
+        pane.selectedNode = state.run.selection.markedNode
+        pane.glimpse = state.run.clock.pictureSpeed.glimpse
         // Beside a cluster that only spreads values, estimates would hide the race.
-        if state.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }),
+        if state.run.cluster.snapshots.contains(where: {
+            $0.scenario.broadcastProtocol.traits.goal == nil
+        }),
             !pane.snapshot.runsProtocolFile
         {
             pane.snapshot.protocolState.markings.removeAll { $0.value == nil && $0.hasColors }

@@ -13,8 +13,8 @@ struct RaceStandings {
     private let needsRepair: Bool
 
     init(race: Race, state: DashboardState) {
-        let outcomes = race.course.outcomes(at: state.now)
-        needsRepair = state.snapshots.contains { $0.repairAdvice != nil }
+        let outcomes = race.course.outcomes(at: state.run.cluster.now)
+        needsRepair = state.run.cluster.snapshots.contains { $0.repairAdvice != nil }
         self.race = race
         names = race.names.map(\.inSentence)
         winCounts = names.indices.map { side in outcomes.count { $0 == .first(side) } }

@@ -30,7 +30,8 @@ struct ClusterLegend {
 
     /// The faults and changes so far.
     private var past: [RunEvent] {
-        state.timeline.marks.filter { $0.instant <= state.snapshot.now }.map(\.event)
+        state.run.cluster.timeline.marks.filter { $0.instant <= state.run.cluster.snapshot.now }
+            .map(\.event)
     }
 
     private mutating func add(_ label: StyledText, _ summary: String, if isInPicture: Bool) {
@@ -48,7 +49,7 @@ struct ClusterLegend {
         add(.label("all -8"), "if sets do not fit: it has all values, or lacks 8", if: false)
         add(.label("…48"), "in the value sets: a row of several values, up to 48", if: false)
         add(.faint("+3 ++"), "without colours: the time of arrival, or late", if: false)
-        if let nodes = state.realNodes {
+        if let nodes = state.run.cluster.realNodes {
             add(
                 StyledText("░n1░", .informed),
                 "a node that got the value, but has not shown it yet", if: true)
@@ -57,12 +58,12 @@ struct ClusterLegend {
                 if: !nodes.misbehaving.isEmpty)
         }
         if state.glyphs == .braille {
-            let hasHops = state.selectedValue != nil && !isTerritory
+            let hasHops = state.run.selection.followedValue != nil && !isTerritory
             add(StyledText("⁰¹²", .informed), "hop of the followed value", if: hasHops)
         }
         add(
             .sign("✓", .informed) + .sign("?", .suspect) + .sign("✗", .outdated),
-            "a node that is considered alive, suspect or dead", if: state.suspicionView != nil)
+            "a node that is considered alive, suspect or dead", if: state.run.suspicionView != nil)
         add(.sign(signs.fullNode, .plain), "the node that got the value first", if: isTerritory)
         add(.sign("·", .frame), "a node that lacks it", if: isTerritory)
         add(
@@ -72,9 +73,11 @@ struct ClusterLegend {
     }
 
     private mutating func addLinks() {
-        let hasLines = !isTerritory && !isGrouped && state.snapshot.showsLinks
+        let hasLines = !isTerritory && !isGrouped && state.run.cluster.snapshot.showsLinks
         let isDirected =
-            hasLines && (!state.snapshot.drawnOverlay.isUndirected || state.snapshot.hasChosenLinks)
+            hasLines
+            && (!state.run.cluster.snapshot.drawnOverlay.isUndirected
+                || state.run.cluster.snapshot.hasChosenLinks)
         let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
         add(arrow, "a link, and the end that receives", if: isDirected)
         add(.faint("→n6"), "a link to n6 without a line", if: isDirected)
@@ -92,8 +95,9 @@ struct ClusterLegend {
             "a link with four or more messages", if: false)
         add(
             StyledText("─+─", .addedLink), "a link that you added",
-            if: hasLines && state.snapshot.drawnOverlay.edits.contains { !$0.changesNodes })
-        let hasMesh = state.snapshot.hasMesh
+            if: hasLines
+                && state.run.cluster.snapshot.drawnOverlay.edits.contains { !$0.changesNodes })
+        let hasMesh = state.run.cluster.snapshot.hasMesh
         add(
             StyledText("═══", .title),
             hasMesh ? "the mesh of the selected node" : "a link of the selected node",
@@ -105,15 +109,15 @@ struct ClusterLegend {
                 "its mesh and its other peers, in a large cluster",
                 if: layout?.hasSingleCells ?? false)
         }
-        guard hasMesh || state.snapshot.protocolState.center != nil else { return }
-        for group in state.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
+        guard hasMesh || state.run.cluster.snapshot.protocolState.center != nil else { return }
+        for group in state.run.cluster.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node", if: true)
         }
     }
 
     private mutating func addMessages() {
-        let spreading = state.snapshot.scenario.broadcastProtocol
-        let repairs = spreading.repairsLosses && state.realNodes == nil
+        let spreading = state.run.cluster.snapshot.scenario.broadcastProtocol
+        let repairs = spreading.repairsLosses && state.run.cluster.realNodes == nil
         let tail = "\(signs.tail)"
         add(
             StyledText("\(tail)3\(signs.head(.right))", .focus),
@@ -123,30 +127,34 @@ struct ClusterLegend {
             if: hasMessages)
         add(
             StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
-            "a redundant message", if: hasMessages && (repairs || !state.snapshot.overlay.isTree))
-        let hasBatches = hasMessages && state.snapshot.sendsBatches
+            "a redundant message",
+            if: hasMessages && (repairs || !state.run.cluster.snapshot.overlay.isTree))
+        let hasBatches = hasMessages && state.run.cluster.snapshot.sendsBatches
         add(
             .label("[3] 3"), "a batch of three values",
-            if: hasBatches || (hasMessages && state.snapshot.runsProtocolFile))
+            if: hasBatches || (hasMessages && state.run.cluster.snapshot.runsProtocolFile))
         add(StyledText("[3]", .batch), "a batch with the followed value", if: hasBatches)
         add(
             .sign(ClusterGlyphs(state.glyphs).emptyBatch, .label), "an empty batch",
-            if: hasBatches && state.snapshot.scenario.broadcastProtocol.batching.sendsEmpty)
+            if: hasBatches
+                && state.run.cluster.snapshot.scenario.broadcastProtocol.batching.sendsEmpty)
         add(.label("(3)"), "three values queued for the next batch", if: hasBatches)
         let hasControl =
-            state.snapshot.runsProtocolFile
+            state.run.cluster.snapshot.runsProtocolFile
             || spreading.traits.messages.verbs.contains { $0.purpose == .control }
         if hasControl {
             add(.sign(signs.control, .label), "a control message, without values", if: hasMessages)
         }
         let repair = StyledText.sign(signs.repair, .repair)
         if let name = spreading.repair?.name {
-            add(repair, "\(name): a message, or where it arrived", if: state.realNodes == nil)
+            add(
+                repair, "\(name): a message, or where it arrived",
+                if: state.run.cluster.realNodes == nil)
         }
-        if state.snapshot.hasChosenLinks {
+        if state.run.cluster.snapshot.hasChosenLinks {
             add(
                 StyledText("──", .cut), "a link to a node that is down",
-                if: state.snapshot.nodeStates.contains(.down))
+                if: state.run.cluster.snapshot.nodeStates.contains(.down))
         }
     }
 
@@ -154,10 +162,10 @@ struct ClusterLegend {
         // An entry for each cut so far, true if it is drawn as a line between its sides.
         let walls: [Bool] = past.compactMap { event in
             guard layout != nil, case .cut(let links) = event, !links.isEmpty else { return nil }
-            let nodeCount = state.snapshot.neighbors.count
+            let nodeCount = state.run.cluster.snapshot.neighbors.count
             return !isGrouped && links.sides(nodeCount: nodeCount).contains { $0 > 0 }
         }
-        let hasLinks = isGrouped || state.snapshot.showsLinks
+        let hasLinks = isGrouped || state.run.cluster.snapshot.showsLinks
         let (cut, hasMarks) = (StyledText.sign(signs.cut, .cut), walls.contains(false))
         add(
             cut, "a link that is cut",
@@ -174,7 +182,7 @@ struct ClusterLegend {
             StyledText("\(signs.loss)\(signs.duplication)\(signs.clog)", .warning),
             "a link that loses, duplicates or delays", if: isImpaired)
         add(.sign(signs.duplication, .useful), "a duplicated message", if: isImpaired)
-        let hasLosses = hasMessages && state.snapshot.statistics.traffic.lostCount > 0
+        let hasLosses = hasMessages && state.run.cluster.snapshot.statistics.traffic.lostCount > 0
         add(.sign(signs.lost, .warning), "a lost message", if: hasLosses)
         add(
             cut + .label(" ") + .sign("✓", .pass),

@@ -31,7 +31,7 @@ extension ViewKind: CaseIterable, RawRepresentable {
 
 /// A view of the main screen: its panes, their layout, its keys and its footer.
 ///
-/// A view has a folder of its own. It keeps its state in a `ViewState`.
+/// A view has a folder of its own. `ViewState` keeps the user's place in it.
 protocol DashboardView: Sendable {
     static var kind: ViewKind { get }
     /// The panes that belong to the view, the main pane first. There is at least one.

@@ -22,7 +22,10 @@ struct FailureBox {
 
     /// Creates the box; nil if there is no mistake. A rejected save is newer than a failed run.
     init?(_ state: DashboardState) {
-        guard let failure = state.fileStatus.rejectedSave ?? state.fileStatus.failure else {
+        guard
+            let failure = state.run.cluster.fileStatus.rejectedSave
+                ?? state.run.cluster.fileStatus.failure
+        else {
             return nil
         }
         self.failure = failure
@@ -31,7 +34,9 @@ struct FailureBox {
 
     /// The rows that the other panes give up. The map of one cluster keeps its size instead, so
     /// that its nodes stay in their places.
-    var reservedRows: Int { state.view == .map && state.rivals.isEmpty ? 0 : fullWidthRows }
+    var reservedRows: Int {
+        state.run.views.current == .map && state.run.cluster.rivals.isEmpty ? 0 : fullWidthRows
+    }
 
     private var fullWidthRows: Int {
         min(lines(columns: max(3, state.columns - 4)).count + 2, state.rows * 2 / 5)
@@ -71,13 +76,13 @@ struct FailureBox {
             }
         }
         if let occasion = failure.occasion {
-            let names = state.snapshot.names
+            let names = state.run.cluster.snapshot.names
             let event = occasion.event.phrase { names[$0] }
             lines += "\(names[occasion.node]) at \(occasion.instant.fineClock), on \(event)"
                 .wrapped(to: columns, style: .plain)
         }
         for field in failure.fields {
-            let text = "self.\(field.name) = \(field.text(names: state.snapshot.names))"
+            let text = "self.\(field.name) = \(field.text(names: state.run.cluster.snapshot.names))"
             lines += text.wrapped(to: columns, style: .label).abridged(toRows: 2)
         }
         return lines + failure.printed.suffix(3).map { .label("printed ") + .metric($0) }
@@ -98,9 +103,11 @@ struct FailureBox {
             return body.droppingColumns(first.column).highest(last - body.row)
         }
         let picture = ClusterPane.pictureArea(in: map.inner)
-        let nodes = ClusterLayout(state.snapshot, columns: picture.columns, rows: picture.rows)
+        let nodes = ClusterLayout(
+            state.run.cluster.snapshot, columns: picture.columns, rows: picture.rows)
         let below = body.highest(body.rows - 1).lowest(rows)
-        let isHidden = picture.row + nodes.area(of: state.selectedNode.index).endRow > below.row
+        let isHidden =
+            picture.row + nodes.area(of: state.run.selection.node.index).endRow > below.row
         return isHidden && failure.occasion != nil ? body.highest(rows) : below
     }
 }

@@ -114,15 +114,15 @@ extension Footer {
             self.init(bindings: KeyTable.menu, priorities: KeyTable.menu.map(\.action))
             return
         }
-        var keys = state.mode.behavior.footer(in: state)
-        if state.playback == .paused, keys.words[.time(.togglePause)] == nil {
+        var keys = state.run.mode.behavior.footer(in: state)
+        if state.run.clock.playback == .paused, keys.words[.time(.togglePause)] == nil {
             keys = keys.calling(.time(.togglePause), "resume")
         }
         self.init(
             bindings: keys.naming(state.activeBindings), priorities: keys.actions,
             commandLine: state.input.popup.commandLine)
         if commandLine?.offersUsualRace == true {
-            let scenario = state.snapshot.scenario
+            let scenario = state.run.cluster.snapshot.scenario
             offeredRace = "\(scenario.raceName) against \(scenario.usualRival.title)"
         }
     }

@@ -21,7 +21,8 @@ struct Header {
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
-        let clock = StyledText.metric(state.mode.traits.headerClock ?? state.now.fineClock)
+        let clock = StyledText.metric(
+            state.run.mode.traits.headerClock ?? state.run.cluster.now.fineClock)
         let title = StyledText("GossipTUI", .title)
         let parts = phrases(isBrief: false)
         let essential = StyledText.label(
@@ -29,7 +30,8 @@ struct Header {
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
-        let pace = pace(isLabelled: width >= Self.minLabelledColumns && state.rivals.isEmpty)
+        let pace = pace(
+            isLabelled: width >= Self.minLabelledColumns && state.run.cluster.rivals.isEmpty)
         var right = clock
         if fits(title + gap + essential + gap + pace + gap + clock) {
             right = pace + gap + clock
@@ -48,7 +50,7 @@ struct Header {
 
     /// Returns ever shorter selections of `phrases`. Each has the bandwidth, if there is one.
     private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let rule = state.snapshot.scenario.broadcastProtocol.rule
+        let rule = state.run.cluster.snapshot.scenario.broadcastProtocol.rule
         let name = ScenarioPhrase(.dissemination, rule.name)
         let phrases = phrases.filter { $0.topic != .ownRepair }
         let bandwidth = phrases.first { $0.topic == .bandwidth }
@@ -75,7 +77,7 @@ struct Header {
 
     /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
     private var plainBatches: ScenarioPhrase? {
-        var scenario = state.snapshot.scenario
+        var scenario = state.run.cluster.snapshot.scenario
         guard case .every(let interval, sendsEmpty: true) = scenario.broadcastProtocol.batching
         else { return nil }
 
@@ -86,21 +88,21 @@ struct Header {
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
     /// default seed would only raise questions.
     private func phrases(isBrief: Bool) -> [ScenarioPhrase] {
-        var scenario = state.snapshot.scenario
-        if let real = state.realNodes {
-            return real.phrases(in: state.snapshot, isBrief: isBrief).map {
+        var scenario = state.run.cluster.snapshot.scenario
+        if let real = state.run.cluster.realNodes {
+            return real.phrases(in: state.run.cluster.snapshot, isBrief: isBrief).map {
                 ScenarioPhrase(.other, $0)
             }
         }
-        let ownLinks = state.snapshot.observedOverlay
+        let ownLinks = state.run.cluster.snapshot.observedOverlay
         scenario.overlay = ownLinks ?? scenario.overlay
         var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        if state.snapshot.isTopologyUnused, ownLinks == nil {
+        if state.run.cluster.snapshot.isTopologyUnused, ownLinks == nil {
             omitted.append(.topology)
         }
         if scenario.seed == Self.defaultSeed { omitted.append(.seed) }
         let own = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
-        var phrases = state.mode.behavior.headerPhrases(own, isBrief: isBrief, in: state)
+        var phrases = state.run.mode.behavior.headerPhrases(own, isBrief: isBrief, in: state)
         let network = scenario.network
         if network.linkLatencies == nil, network.latency.distribution == .constant,
             network.delivery == .maelstrom,
@@ -120,7 +122,7 @@ struct Header {
     /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
     /// the first, since any other has more to say.
     private func explained(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
-        let scenario = state.snapshot.scenario
+        let scenario = state.run.cluster.snapshot.scenario
         let rule = scenario.broadcastProtocol.rule
         guard rule.floods, phrases.count > 1, phrases[1].topic == .dissemination,
             scenario.broadcastProtocol.batching == .eager,
@@ -135,39 +137,40 @@ struct Header {
 
     /// Returns the playback state, with the speed unless the run is over.
     private func pace(isLabelled: Bool) -> StyledText {
-        let past = state.isPast ? StyledText.metric("past") + .label(" ") : .empty
+        let past = state.run.cluster.isPast ? StyledText.metric("past") + .label(" ") : .empty
         return past + motion(unit: isLabelled ? .label(" speed") : .empty)
     }
 
     private func motion(unit: StyledText) -> StyledText {
-        switch (state.phase, state.playback) {
-        case _ where state.fileStatus.failure != nil: StyledText("error", .fail)
+        switch (state.run.cluster.phase, state.run.clock.playback) {
+        case _ where state.run.cluster.fileStatus.failure != nil: StyledText("error", .fail)
         case (.finished, _): .metric("finished")
-        case _ where state.isFull: StyledText("value limit reached", .warning)
-        case (_, .playing) where state.pacing == .fastForward:
+        case _ where state.run.cluster.isFull: StyledText("value limit reached", .warning)
+        case (_, .playing) where state.run.clock.pacing == .fastForward:
             .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + unit
-        case (_, .playing) where state.pacing == .usual:
-            .metric("▶ \(state.speed.label)") + (held ?? unit)
+        case (_, .playing) where state.run.clock.pacing == .usual:
+            .metric("▶ \(state.run.clock.speed.label)") + (held ?? unit)
         case (_, .heading(let goal)):
             .metric(state.glyphs == .ascii ? ">>" : "▶▶")
                 + .label(" to \(goal.milestone?.eventName ?? goal.limit.fineClock)")
         case (_, .playing), (_, .paused):
-            .metric("\(state.glyphs == .ascii ? "||" : "‖") \(state.speed.label)") + unit
+            .metric("\(state.glyphs == .ascii ? "||" : "‖") \(state.run.clock.speed.label)") + unit
         }
     }
 
     /// The actual speed, if the machine cannot keep up; nil if it can.
     private var held: StyledText? {
-        guard let held = state.actualSpeed else { return nil }
+        guard let held = state.run.clock.actualSpeed else { return nil }
         let pace = held >= 10 ? held.whole : held.withTwoDecimals
         return StyledText(" actual x\(pace)", .warning)
     }
 
     /// A note at the end of the run; nil while clients work.
     private var ending: StyledText? {
-        switch state.phase {
-        case .operating: state.isFull ? again : nil
-        case .recovering: .label(state.realNodes == nil ? "no more requests" : "last reads")
+        switch state.run.cluster.phase {
+        case .operating: state.run.cluster.isFull ? again : nil
+        case .recovering:
+            .label(state.run.cluster.realNodes == nil ? "no more requests" : "last reads")
         case .finished: again
         }
     }

@@ -107,7 +107,8 @@ struct HelpOverlay {
                 )
             ])
         let words = Section(heading: "Words", entries: Self.words)
-        let others: [Section] = [words] + (state.realNodes == nil ? [challenge, legend] : [legend])
+        let others: [Section] =
+            [words] + (state.run.cluster.realNodes == nil ? [challenge, legend] : [legend])
         let all = groups + others + (state.input.popup.helpBrowser?.search == nil ? [] : [commands])
         let found = all.map { section in
             let entries = section.entries.filter(isFound)

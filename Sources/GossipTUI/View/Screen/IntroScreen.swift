@@ -7,13 +7,14 @@ struct IntroScreen {
     let state: DashboardState
 
     func draw(on canvas: inout Canvas) {
-        let words = Intro.caption(for: state.snapshot).wrapped(to: max(1, canvas.columns - 4))
+        let words = Intro.caption(for: state.run.cluster.snapshot).wrapped(
+            to: max(1, canvas.columns - 4))
         // With enough room, the scale is above the words, and the keys are below them.
         let isHigh = canvas.rows >= 12
         let (screen, top) = (canvas.bounds, canvas.rows - words.count - (isHigh ? 3 : 0))
         var pane = ClusterPane(state)
-        pane.focus = state.snapshot.recentValues.last
-        pane.arrivals = state.details.arrivals
+        pane.focus = state.run.cluster.snapshot.recentValues.last
+        pane.arrivals = state.run.cluster.details.arrivals
         pane.drawPicture(on: &canvas, in: screen.highest(top))
         var lines = words.map(StyledText.metric)
         if isHigh {

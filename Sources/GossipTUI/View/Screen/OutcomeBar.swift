@@ -97,25 +97,31 @@ extension DashboardState {
     var challenges: [BroadcastChallenge] {
         let chosen = preferences.challenge
         // The two challenges with limits have the same run.
-        let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: snapshot.scenario)
-        return BroadcastChallenge.judging(snapshot.scenario, chosen: showsBoth ? nil : chosen)
+        let showsBoth =
+            chosen?.limits != nil && ChallengeLimits.areMeant(for: run.cluster.snapshot.scenario)
+        return BroadcastChallenge.judging(
+            run.cluster.snapshot.scenario, chosen: showsBoth ? nil : chosen)
     }
 
     /// True if the run is judged: it has real nodes, or a challenge applies to it.
     var hasOutcome: Bool {
-        mode.traits.isJudged
-            && (realNodes != nil || !challenges.isEmpty)
+        run.mode.traits.isJudged
+            && (run.cluster.realNodes != nil || !challenges.isEmpty)
     }
 
     /// The word that explains names such as `3d` in the outcomes of a simulated run.
-    var outcomeHeading: String { realNodes == nil && fileStatus.failure == nil ? "challenge" : "" }
+    var outcomeHeading: String {
+        run.cluster.realNodes == nil && run.cluster.fileStatus.failure == nil ? "challenge" : ""
+    }
 
     /// The results so far.
     var outcomes: [Outcome] {
         guard hasOutcome else { return [] }
-        if let realNodes { return realNodes.outcomes }
-        if let failure = fileStatus.failure { return [Outcome("ERROR", failure.place, .broken)] }
-        return challenges.map { Outcome(of: snapshot, in: $0) }
+        if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
+        if let failure = run.cluster.fileStatus.failure {
+            return [Outcome("ERROR", failure.place, .broken)]
+        }
+        return challenges.map { Outcome(of: run.cluster.snapshot, in: $0) }
     }
 }
 

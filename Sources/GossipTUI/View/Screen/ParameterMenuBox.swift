@@ -52,7 +52,7 @@ struct ParameterMenuBox {
     private var shown: ArraySlice<Parameter> {
         let all = state.activeParameters
         let rows = min(max(0, area.rows - 2), all.count)
-        let chosen = all.firstIndex(of: state.parameter) ?? 0
+        let chosen = all.firstIndex(of: state.run.views.menuRow) ?? 0
         let first = min(max(0, chosen - rows / 2), all.count - rows)
         return all[first..<first + rows]
     }
@@ -61,7 +61,7 @@ struct ParameterMenuBox {
     private var nameColumns: Int { area.columns >= 30 ? 21 : max(6, area.columns - 14) }
 
     private func line(for parameter: Parameter, of group: String) -> StyledText {
-        let isChosen = parameter == state.parameter
+        let isChosen = parameter == state.run.views.menuRow
         let hasGroups = area.columns - 4 >= Self.fullColumns
         let lead = hasGroups ? StyledText.faint(group.padded(to: Self.groupColumns)) : .empty
         let inactiveReason = state.inactiveReason(of: parameter)

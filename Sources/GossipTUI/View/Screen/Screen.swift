@@ -32,7 +32,7 @@ struct Screen {
     /// The picture in Unicode.
     var drawing: Canvas {
         var canvas = Canvas(columns: state.columns, rows: state.rows)
-        switch state.mode {
+        switch state.run.mode {
         case .intro:
             IntroScreen(state: state).draw(on: &canvas)
             return canvas
@@ -79,14 +79,14 @@ struct Screen {
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
-        guard state.selectedMessage == nil, state.fileStatus.rejectedSave == nil,
+        guard state.run.selectedMessage == nil, state.run.cluster.fileStatus.rejectedSave == nil,
             !state.input.popup.isOpen,
             canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
             (state.notice?.columns ?? 0) < 2 * state.columns
         else { return false }
         let layout = ScreenLayout(state)
-        switch state.mode {
+        switch state.run.mode {
         case .intro, .lesson: return false
         case .race(let mode):
             return RaceScreen(state: state, race: mode.race).drawMotion(
@@ -107,8 +107,9 @@ struct Screen {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
         if let edge = counterEdge(in: layout) {
-            let showsCost = !layout.shows(.statistics) && !state.latestChange.comparesBatches
-            TrafficCounter(snapshot: state.snapshot, showsCost: showsCost).draw(
+            let showsCost =
+                !layout.shows(.statistics) && !state.run.cluster.latestChange.comparesBatches
+            TrafficCounter(snapshot: state.run.cluster.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
@@ -124,7 +125,8 @@ struct Screen {
         if layout.slots.isEmpty, let last = layout.lines.last, last.row + 1 < layout.body.endRow {
             let size = canvas.columns >= 30 ? "taller" : "larger"
             let hint = StyledText.faint(
-                "The \(state.view == .map ? "map needs" : "panes need") a \(size) window.")
+                "The \(state.run.views.current == .map ? "map needs" : "panes need") a \(size) window."
+            )
             canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
         }
         MessageBox(state, in: layout)?.draw(on: &canvas)
@@ -144,7 +146,8 @@ struct Screen {
 
     /// Returns the part of the lower edge that counts messages; nil if there is no room for it.
     private func counterEdge(in layout: ScreenLayout) -> Rect? {
-        guard state.view == .map, let bar = layout.viewBar, let last = layout.slots.last?.frame
+        guard state.run.views.current == .map, let bar = layout.viewBar,
+            let last = layout.slots.last?.frame
         else { return nil }
         let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
         let edge = bar.edge.droppingColumns(start)
@@ -173,43 +176,53 @@ struct Screen {
     /// Returns the cluster pane, which has a caption only if `layout` is given.
     func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
         var pane = ClusterPane(state)
-        let focus = state.awaitedValue ?? state.spread(in: state.snapshot)
-        pane.snapshot = state.snapshot
+        let focus =
+            state.run.cluster.awaitedValue
+            ?? state.run.shownValue.spread(in: state.run.cluster.snapshot)
+        pane.snapshot = state.run.cluster.snapshot
         pane.focus = focus
         // Without a selection, a picture of one mesh would have no links at all.
-        let isMarked = state.marksSelection || state.snapshot.showsOneMesh
-        pane.selectedNode = isMarked ? state.selectedNode : nil
-        pane.draft = state.linkDraft
-        pane.selectedMessage = state.selectedMessage?.number
-        pane.arrivals = state.details.arrivals.flatMap { $0.value == focus?.value ? $0 : nil }
-        pane.followed = state.followed
-        pane.losses = state.details.losses
-        pane.drops = state.mode.traits.drops
-        pane.misbehaving = state.realNodes?.misbehaving ?? NodeSet()
-        pane.glimpse = state.pictureSpeed.glimpse
-        pane.transition = state.transition
+        let isMarked = state.run.selection.isMarked || state.run.cluster.snapshot.showsOneMesh
+        pane.selectedNode = isMarked ? state.run.selection.node : nil
+        pane.draft = state.run.selection.linkDraft
+        pane.selectedMessage = state.run.selectedMessage?.number
+        pane.arrivals = state.run.cluster.details.arrivals.flatMap {
+            $0.value == focus?.value ? $0 : nil
+        }
+        pane.followed = state.run.shownValue.drawnPath
+        pane.losses = state.run.cluster.details.losses
+        pane.drops = state.run.mode.traits.drops
+        pane.misbehaving = state.run.cluster.realNodes?.misbehaving ?? NodeSet()
+        pane.glimpse = state.run.clock.pictureSpeed.glimpse
+        pane.transition = state.run.views.transition
         let hasHeadline = layout?.shows(.statistics) == false
         if let layout {
-            let isFinished = focus.map { $0.holderCount >= state.snapshot.liveCount } ?? false
+            let isFinished =
+                focus.map { $0.holderCount >= state.run.cluster.snapshot.liveCount } ?? false
             // Beside a challenge's latencies, a true latency would seem to contradict them.
-            let hidesTime = state.selectedValue == nil && state.latencyMeasure == .stable
+            let hidesTime =
+                state.run.selection.followedValue == nil && state.latencyMeasure == .stable
             let time =
-                isFinished && !hidesTime ? pane.arrivals.map(state.snapshot.nominalDuration) : nil
+                isFinished && !hidesTime
+                ? pane.arrivals.map(state.run.cluster.snapshot.nominalDuration) : nil
             pane.countsMessages = counterEdge(in: layout) == nil
-            let path = layout.shows(.path) ? state.details.path : nil
+            let path = layout.shows(.path) ? state.run.cluster.details.path : nil
             let isExplained = path.map { $0.value == focus?.value && !$0.isChosen } ?? false
             var caption = ClusterCaption(
-                snapshot: state.snapshot, focus: focus, latency: isExplained ? nil : time,
+                snapshot: state.run.cluster.snapshot, focus: focus,
+                latency: isExplained ? nil : time,
                 isRepaired: pane.arrivalMap?.isRepaired ?? false,
                 hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
             )
             caption.isFromEarlierSettings =
-                state.selectedValue != nil
+                state.run.selection.followedValue != nil
                 && pane.arrivals?.arrivals.last?.at ?? .distantFuture
-                    < state.snapshot.statistics.since
-            caption.tellsFate = !state.mode.traits.withholdsAnswer
-            if let next = state.details.nextValueTime, !state.mode.traits.isNarrated,
-                focus.map({ state.snapshot.valueStates.state(of: $0.value).isMoving }) != true
+                    < state.run.cluster.snapshot.statistics.since
+            caption.tellsFate = !state.run.mode.traits.withholdsAnswer
+            if let next = state.run.cluster.details.nextValueTime,
+                !state.run.mode.traits.isNarrated,
+                focus.map({ state.run.cluster.snapshot.valueStates.state(of: $0.value).isMoving })
+                    != true
             {
                 caption.nextValueTime = next
             }
@@ -217,7 +230,9 @@ struct Screen {
                 within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
         }
         // A chapter has its own words for a cluster without values.
-        if state.mode.traits.isNarrated, layout != nil, state.snapshot.valueCount == 0 {
+        if state.run.mode.traits.isNarrated, layout != nil,
+            state.run.cluster.snapshot.valueCount == 0
+        {
             pane.caption = .empty
         }
         if let frame = layout?.frame(of: .cluster) {
@@ -225,8 +240,8 @@ struct Screen {
                 pane.protocolCaption(within: frame.inner.columns - 2, hasHeadline: hasHeadline)
                 ?? pane.caption
         }
-        pane.chosenLinks = state.details.nodeReport?.links
-        state.suspicionView?.show(in: &pane, hasHeadline: hasHeadline)
+        pane.chosenLinks = state.run.cluster.details.nodeReport?.links
+        state.run.suspicionView?.show(in: &pane, hasHeadline: hasHeadline)
         return pane
     }
 

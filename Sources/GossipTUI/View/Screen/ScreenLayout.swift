@@ -104,33 +104,36 @@ struct ScreenLayout: Hashable {
     }
 
     init(_ state: DashboardState) {
-        var content = Content(nodeCount: state.snapshot.scenario.nodeCount)
-        content.mainPane = state.mainPane
-        content.isZoomed = state.isZoomed
-        content.hasSpread = state.spread.isShown
+        var content = Content(nodeCount: state.run.cluster.snapshot.scenario.nodeCount)
+        content.mainPane = state.run.views.mainPane
+        content.isZoomed = state.run.views.isZoomed
+        content.hasSpread = state.run.views.spread.isShown
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.failureRows = FailureBox(state)?.reservedRows ?? 0
-        content.verdictRows = state.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
-        content.hasAdvice = state.realNodes?.advice != nil
-        content.answerRows = state.snapshot.answers.map { ($0.counts.count + 1) / 2 }
-        content.hasKeys = state.snapshot.answers?.haveKeys ?? false
-        content.hasMembership = state.hasMembership
+        content.verdictRows =
+            state.run.cluster.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
+        content.hasAdvice = state.run.cluster.realNodes?.advice != nil
+        content.answerRows = state.run.cluster.snapshot.answers.map { ($0.counts.count + 1) / 2 }
+        content.hasKeys = state.run.cluster.snapshot.answers?.haveKeys ?? false
+        content.hasMembership = state.run.cluster.hasMembership
         (content.hasPath, content.measuresDeliveries) = (
-            state.showsHopTimes, state.measuresDeliveries
+            state.run.cluster.showsHopTimes, state.run.cluster.measuresDeliveries
         )
-        content.hasUplinks = state.hasUplinks
-        content.hasUplinkBesideMap = state.hasUplinkBesideMap
+        content.hasUplinks = state.run.cluster.hasUplinks
+        content.hasUplinkBesideMap = state.run.hasUplinkBesideMap
         content.topologyRows =
-            state.snapshot.ignoresTopology ? 0 : TopologiesPane.rows(for: state.topologies)
-        content.hasComparison = state.latestChange.hasSummary
-        content.hasProtocolCharts = !state.snapshot.protocolState.charts.isEmpty
-        switch state.mode {
+            state.run.cluster.snapshot.ignoresTopology
+            ? 0 : TopologiesPane.rows(for: state.run.experiment.topologies)
+        content.hasComparison = state.run.cluster.latestChange.hasSummary
+        content.hasProtocolCharts = !state.run.cluster.snapshot.protocolState.charts.isEmpty
+        switch state.run.mode {
         case .intro, .playground: break
         case .minimalRun: content.filling = .minimalRun
         case .race: content.filling = .clusters
         case .lesson(let mode):
             content.frame = .lesson(LessonLayout(state, mode.shown))
-            content.filling = mode.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
+            content.filling =
+                state.run.cluster.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }
@@ -223,11 +226,6 @@ struct ScreenLayout: Hashable {
 extension DashboardState {
     /// The area for menus.
     var menuArea: Rect { ScreenLayout(self).popupArea }
-
-    /// True if the nodes keep member lists and detect failures.
-    var hasMembership: Bool {
-        realNodes == nil && snapshot.scenario.keepsMemberLists
-    }
 
     /// True if the screen has this pane, or its summary line. Only then are its details fetched.
     func shows(_ pane: PaneKind) -> Bool { ScreenLayout(self).includes(pane) }

@@ -21,7 +21,7 @@ struct ScreenPainter {
     /// Returns the picture of `state`; `time` is in seconds.
     mutating func picture(of state: DashboardState, at time: Double) -> Canvas {
         // A still screen is always redrawn in full. `take()` avoids a copy of the canvas.
-        if state.isMoving, time - wholeTime < Self.interval, var canvas = latest.take(),
+        if state.run.isMoving, time - wholeTime < Self.interval, var canvas = latest.take(),
             let moved = whole.flatMap(state.movingOnlyMessages),
             Screen(state: moved).drawMotion(on: &canvas)
         {
@@ -40,19 +40,21 @@ extension DashboardState {
     /// Returns this state with the nodes and values of an earlier state; nil if its clusters have
     /// other links.
     fileprivate func movingOnlyMessages(since earlier: DashboardState) -> DashboardState? {
-        let (old, new) = (earlier.snapshots, snapshots)
+        let (old, new) = (earlier.run.cluster.snapshots, run.cluster.snapshots)
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
-        let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: earlier.shownValue) }
+        let moved = zip(old, new).map {
+            $0.movingMessages(to: $1, focus: earlier.run.selection.value)
+        }
         var state = self
-        state.snapshot = moved[0]
-        state.details = earlier.details
-        state.focus = earlier.focus
-        state.selectedValue = earlier.selectedValue
-        state.latestChange = earlier.latestChange
-        state.spread = earlier.spread
-        if case .race = mode, case .race(var race) = earlier.mode {
-            race.race.rivals = Array(moved.dropFirst())
-            state.mode = .race(race)
+        state.run.cluster.snapshot = moved[0]
+        state.run.cluster.details = earlier.run.cluster.details
+        state.run.selection.focus = earlier.run.selection.focus
+        state.run.selection.followedValue = earlier.run.selection.followedValue
+        state.run.cluster.latestChange = earlier.run.cluster.latestChange
+        state.run.views.spread = earlier.run.views.spread
+        state.run.cluster.rivals = Array(moved.dropFirst())
+        if case .race = run.mode, case .race = earlier.run.mode {
+            state.run.mode = earlier.run.mode
         }
         return state
     }

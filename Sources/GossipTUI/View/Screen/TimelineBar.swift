@@ -21,19 +21,19 @@ struct TimelineBar {
         self.state = state
         name = columns >= 60 ? .faint("timeline ") : .empty
         start = name.columns + 2
-        let end = state.timeline.end.fineClock
+        let end = state.run.cluster.timeline.end.fineClock
         let status: StyledText =
-            switch state.pacing {
+            switch state.run.clock.pacing {
             case .usual: .faint("live")
             case .autoPaused: .label("auto-paused")
             case .fastForward: .label("fast-forward")
             }
         words =
-            state.timeline.isLive
+            state.run.cluster.timeline.isLive
             // The header already shows the time. Repeating it here would only add output for the
             // terminal.
             ? status
-            : .metric(state.now.fineClock) + .label(" of \(end)  ")
+            : .metric(state.run.cluster.now.fineClock) + .label(" of \(end)  ")
                 + .key(state.keys.label(for: .time(.goLive)), "back to now")
         length = max(0, columns - start - words.columns - 4)
     }
@@ -46,7 +46,7 @@ struct TimelineBar {
         canvas.write(name, column: 1, row: row, width: name.columns)
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
-        let here = column(of: state.now)
+        let here = column(of: state.run.cluster.now)
         let line = Rect(column: start, row: row, columns: length, rows: 1)
         canvas.fill(line, with: Cell(glyph: "─", style: .frame))
         canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
@@ -58,10 +58,10 @@ struct TimelineBar {
 
     /// The marks on the line. Where two share a cell, the later one in this list is seen.
     private var marks: [(instant: Instant, cell: Cell)] {
-        let timeline = state.timeline
+        let timeline = state.run.cluster.timeline
         let glyphs = ClusterGlyphs(state.glyphs)
         // The values of a race start by themselves.
-        let broadcasts = state.rivals.isEmpty ? timeline.broadcasts : []
+        let broadcasts = state.run.cluster.rivals.isEmpty ? timeline.broadcasts : []
         var marks = broadcasts.map { ($0, key(of: .cluster(.broadcast(at: nil)))) }
 
         var batching = timeline.firstBatching
@@ -98,7 +98,7 @@ struct TimelineBar {
     /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
     /// line stays in its place.
     private func drawHint(on canvas: inout Canvas, row: Int) {
-        guard let step = state.nextTourStep, !state.isPast, state.notice == nil,
+        guard let step = state.nextTourStep, !state.run.cluster.isPast, state.notice == nil,
             state.linkPrompt == nil
         else { return }
 
@@ -112,12 +112,12 @@ struct TimelineBar {
     func moment(at point: Point, row: Int) -> Instant? {
         let column = point.column - start
         guard point.row == row, (0..<length).contains(column) else { return nil }
-        let end = state.timeline.end.microseconds
+        let end = state.run.cluster.timeline.end.microseconds
         return Instant(microseconds: end * Int64(column) / Int64(max(1, length - 1)))
     }
 
     private func column(of instant: Instant) -> Int {
-        let end = max(1, state.timeline.end.microseconds)
+        let end = max(1, state.run.cluster.timeline.end.microseconds)
         let share = Double(min(instant.microseconds, end)) / Double(end)
         return Int((share * Double(length - 1)).rounded())
     }

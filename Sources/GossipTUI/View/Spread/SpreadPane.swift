@@ -18,17 +18,18 @@ struct SpreadPane: Pane {
 
     /// Returns a pane for each cluster; empty while the screen shows maps.
     static func panes(_ state: DashboardState) -> [SpreadPane] {
-        guard state.showsSpread else { return [] }
-        let forecasts = state.spread.forecasts
-        var pictures: [SpreadPicture?] = state.shownArrivals.enumerated().map { side, arrivals in
-            guard let arrivals, state.awaitedValue == nil else { return nil }
+        guard state.run.views.showsSpread else { return [] }
+        let forecasts = state.run.views.spread.forecasts
+        var pictures: [SpreadPicture?] = state.run.shownValue.arrivals.enumerated().map {
+            side, arrivals in
+            guard let arrivals, state.run.cluster.awaitedValue == nil else { return nil }
             var map = ClusterPane(state, side: side)
-            map.selectedNode = state.marksSelection ? state.selectedNode : nil
+            map.selectedNode = state.run.selection.markedNode
             let forecast = side < forecasts.count ? forecasts[side] : nil
             let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
             var picture = SpreadPicture(arrivals, expected: expected, on: map)
             picture.rival = rival(from: arrivals.origin, in: state)
-            if let path = state.details.path, path.value == arrivals.value {
+            if let path = state.run.cluster.details.path, path.value == arrivals.value {
                 picture.highlightedNode = path.destination
             }
             return picture
@@ -39,7 +40,7 @@ struct SpreadPane: Pane {
         }
         return pictures.map {
             SpreadPane(
-                picture: $0, plans: plans, value: state.shownValue,
+                picture: $0, plans: plans, value: state.run.selection.value,
                 placeholder: $0 == nil ? placeholder(in: state) : "")
         }
     }
@@ -48,8 +49,8 @@ struct SpreadPane: Pane {
     private static func rival(from origin: NodeID, in state: DashboardState)
         -> (name: String, depth: Int)?
     {
-        guard let sides = state.latestChange.topologies?.sides,
-            let other = sides.first(where: { $0.overlay != state.snapshot.overlay }),
+        guard let sides = state.run.cluster.latestChange.topologies?.sides,
+            let other = sides.first(where: { $0.overlay != state.run.cluster.snapshot.overlay }),
             let flood = other.profile.floods.first(where: { $0.origin == origin })
         else { return nil }
         return (other.overlay.title, flood.hopCount)
@@ -58,20 +59,24 @@ struct SpreadPane: Pane {
     private static func placeholder(in state: DashboardState) -> String {
         func hint(_ action: Action, _ words: String) -> String {
             let key = state.keys.label(for: action)
-            let works = state.mode.traits.hasMainKeys && state.refusal(of: action) == nil
+            let works = state.run.mode.traits.hasMainKeys && state.refusal(of: action) == nil
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
-        if state.snapshot.answers != nil {
+        if state.run.cluster.snapshot.answers != nil {
             return "The nodes of this workload spread no values, so there is no tree."
                 + hint(.view(.toggleSpread), "shows the map")
         }
-        if let awaited = state.awaitedValue {
-            return "The next value starts at \(state.snapshot.label(of: awaited.origin))."
+        if let awaited = state.run.cluster.awaitedValue {
+            return
+                "The next value starts at \(state.run.cluster.snapshot.label(of: awaited.origin))."
         }
-        if let value = state.shownValue, value.index < state.snapshot.valueCount {
+        if let value = state.run.selection.value,
+            value.index < state.run.cluster.snapshot.valueCount
+        {
             return "The path of value \(value) is unknown: it is too old, or no node accepted it."
         }
-        guard state.shownValue == nil, !state.snapshot.recentValues.isEmpty else {
+        guard state.run.selection.value == nil, !state.run.cluster.snapshot.recentValues.isEmpty
+        else {
             return "No value has started yet. Its tree will grow here, a row for each hop."
                 + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
         }

@@ -221,15 +221,16 @@ struct LatencyPane: Pane {
 extension LatencyPane {
     init(_ state: DashboardState) {
         self.init(
-            snapshot: state.snapshot, scale: state.preferences.latencyScale,
-            earlierRun: state.details.earlierRun, isJudged: state.realNodes?.verdict != nil,
+            snapshot: state.run.cluster.snapshot, scale: state.preferences.latencyScale,
+            earlierRun: state.run.cluster.details.earlierRun,
+            isJudged: state.run.cluster.realNodes?.verdict != nil,
             chosenMeasure: state.latencyMeasure,
-            isBrief: state.view == .map,
-            isNarrated: state.mode.traits.isNarrated,
-            omitsMedian: state.mode.traits.withholdsAnswer
-                && state.snapshot.scenario.workload.rate == 0,
-            measuresDeliveries: state.measuresDeliveries,
-            firstValues: state.details.firstValues)
+            isBrief: state.run.views.current == .map,
+            isNarrated: state.run.mode.traits.isNarrated,
+            omitsMedian: state.run.mode.traits.withholdsAnswer
+                && state.run.cluster.snapshot.scenario.workload.rate == 0,
+            measuresDeliveries: state.run.cluster.measuresDeliveries,
+            firstValues: state.run.cluster.details.firstValues)
     }
 }
 

@@ -7,32 +7,39 @@ enum StatisticsView: DashboardView {
 
     static let panes = [
         // Workloads that broadcast no values have only replies to show.
-        PaneSource(.latency, name: { $0.snapshot.answers == nil ? nil : "replies" }) { state, _ in
-            guard state.snapshot.answers == nil else {
-                return AnswersPane(snapshot: state.snapshot)
+        PaneSource(.latency, name: { $0.run.cluster.snapshot.answers == nil ? nil : "replies" }) {
+            state, _ in
+            guard state.run.cluster.snapshot.answers == nil else {
+                return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
             if let periods = PeriodsPane(state) { return periods }
             return LatencyPane(state)
         },
         PaneSource(.traffic) { state, _ in
-            TrafficPane(snapshot: state.snapshot, measuresDeliveries: state.measuresDeliveries)
+            TrafficPane(
+                snapshot: state.run.cluster.snapshot,
+                measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
-        PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
-            guard let nodes = state.realNodes else {
-                return ChallengePane(snapshot: state.snapshot, challenges: state.challenges)
+        PaneSource(.challenge, name: { $0.run.cluster.realNodes == nil ? nil : "advice" }) {
+            state, _ in
+            guard let nodes = state.run.cluster.realNodes else {
+                return ChallengePane(
+                    snapshot: state.run.cluster.snapshot, challenges: state.challenges)
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
         PaneSource(.topologies) { state, _ in TopologiesPane(state) },
         PaneSource(.value) { state, _ in
             ValuePane(
-                snapshot: state.snapshot, value: state.shownValue,
-                arrivals: state.details.arrivals, glyphs: state.glyphs, keys: state.keys,
-                comparison: state.details.earlierRun?.arrivals)
+                snapshot: state.run.cluster.snapshot, value: state.run.selection.value,
+                arrivals: state.run.cluster.details.arrivals, glyphs: state.glyphs,
+                keys: state.keys,
+                comparison: state.run.cluster.details.earlierRun?.arrivals)
         },
         PaneSource(.tradeOff) { state, _ in
             TradeOffPane(
-                snapshot: state.snapshot, search: state.paretoSearch, glyphs: state.glyphs,
+                snapshot: state.run.cluster.snapshot, search: state.paretoSearch,
+                glyphs: state.glyphs,
                 keys: state.keys)
         },
     ]
@@ -69,8 +76,10 @@ enum StatisticsView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions: [Action] = [.view(.next), .cluster(.nextTopology)]
-        guard state.snapshot.protocolState.hasValues else { return FooterKeys(actions: actions) }
-        if !state.measuresDeliveries || state.mainPane == .tradeOff {
+        guard state.run.cluster.snapshot.protocolState.hasValues else {
+            return FooterKeys(actions: actions)
+        }
+        if !state.run.cluster.measuresDeliveries || state.run.views.mainPane == .tradeOff {
             actions += [.cluster(.cycleBatchInterval), .pareto(.toggleSearch)]
         }
         actions += [

@@ -232,7 +232,7 @@ struct TradeOffPane: Pane {
 extension DashboardState {
     /// True if the Pareto front is on the screen, so that the arrow keys select from it.
     var showsParetoFront: Bool {
-        mainPane == .tradeOff && paretoSearch.choice != nil
+        run.views.mainPane == .tradeOff && paretoSearch.choice != nil
             && ScreenLayout(self).shows(.tradeOff)
     }
 }

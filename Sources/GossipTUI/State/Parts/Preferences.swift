@@ -39,17 +39,3 @@ struct Display: Hashable {
     /// True if the terminal has colours, but too few for the scale of arrival times.
     var hasFewColors = false
 }
-
-/// Shorthands for the preferences and the display that most views read.
-extension DashboardState {
-    var columns: Int { display.columns }
-    var rows: Int { display.rows }
-    var keys: KeyMap { preferences.keys }
-    var glyphs: GlyphSet { preferences.glyphs }
-
-    var shownTheme: Theme { display.hasColor ? preferences.theme : .monochrome }
-
-    var arrivalScale: ArrivalScale {
-        shownTheme == .monochrome ? .digits : display.hasFewColors ? .digitsOnColors : .colors
-    }
-}

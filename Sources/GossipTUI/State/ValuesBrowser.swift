@@ -1,7 +1,7 @@
 import Engine
 
 /// The user's position in the pane of value sets.
-struct ValuesBrowser: ViewState {
+struct ValuesBrowser: Hashable {
     /// The number of values by which the pane can scroll back.
     static let maxDepth = 5_000
 
@@ -17,13 +17,8 @@ struct ValuesBrowser: ViewState {
 }
 
 extension DashboardState {
-    var valuesBrowser: ValuesBrowser {
-        get { views[ValuesBrowser.self] }
-        set { views[ValuesBrowser.self] = newValue }
-    }
-
     mutating func scrollValues(by columns: Int) {
-        let count = snapshot.valueCount
-        valuesBrowser.scroll(by: columns, valueCount: count)
+        let count = run.cluster.snapshot.valueCount
+        run.views.values.scroll(by: columns, valueCount: count)
     }
 }

@@ -1,0 +1,79 @@
+import Engine
+
+/// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
+///
+/// A new run builds each part afresh, so a field is reset unless its part's `next` carries it over.
+struct RunState: Hashable {
+    var mode = Mode.playground(PlaygroundMode())
+    var cluster: ClusterState
+    var clock: PlaybackClock
+    var selection: Selection
+    var views = ViewState()
+    var experiment = Experiment()
+
+    /// Returns the state for a new run of `scenario`, in the playground. A variation of the same
+    /// cluster continues the experiment.
+    func next(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false) -> RunState
+    {
+        RunState(
+            cluster: cluster.next(rivals: rivals), clock: clock.next(for: cluster.realNodes),
+            selection: selection.next(nodeCount: scenario.nodeCount),
+            views: views.next(nodeCount: scenario.nodeCount),
+            experiment: isVariation ? experiment : experiment.next())
+    }
+
+    // MARK: Facts that need several parts
+
+    var shownValue: ShownValue { ShownValue(cluster: cluster, selection: selection) }
+    var suspicionView: SuspicionView? { SuspicionView(cluster, selection, in: mode) }
+
+    /// True if the clusters change without a key.
+    var isMoving: Bool {
+        clock.playback != .paused && !cluster.isOver && !mode.behavior.holdsClock(at: cluster.now)
+    }
+
+    /// True in slow motion while no useful message is in flight. Ten frames per second are enough
+    /// then.
+    var isIdle: Bool {
+        !clock.speed.isReal && cluster.realNodes == nil && clock.pacing != .fastForward
+            && !cluster.snapshots.contains {
+                $0.valueStates.incomplete.contains(where: \.state.isMoving)
+            }
+    }
+
+    /// True if the map has the uplink of the selected node beside it.
+    var hasUplinkBesideMap: Bool {
+        views.mainPane == .uplink
+            || (cluster.hasUplinks && selection.isMarked && !views.showsSpread
+                && cluster.latestChange.topologies == nil)
+    }
+
+    /// The filter of the diagram now.
+    var messageFilter: MessageFilter {
+        switch views.messages.scope {
+        case .followedValue:
+            (views.messages.delayedValue ?? diagramValue).map(MessageFilter.value) ?? .all
+        case .all: .all
+        case .nodes(let nodes): .nodes(nodes)
+        case .inFlight: .inFlight
+        }
+    }
+
+    /// The value that the diagram follows. A protocol with a goal of its own goes on after a value
+    /// has reached all nodes.
+    private var diagramValue: ValueID? {
+        cluster.snapshot.scenario.broadcastProtocol.traits.goal == nil
+            ? selection.value : selection.followedValue
+    }
+
+    /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
+    var selectedMessage: MessageRecord? {
+        views.messages.selection == nil ? nil : cluster.details.messageWindow.selected
+    }
+
+    /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
+    /// diagram follows it, unless a delayed message is selected.
+    var firstMessageRow: Int? {
+        isMoving && selectedMessage?.delay ?? .zero == .zero ? nil : views.messages.firstRow
+    }
+}

@@ -1,0 +1,53 @@
+import Drawing
+import Engine
+
+/// The open view, and the user's place in each view: filters, scroll positions and zoom.
+struct ViewState: Hashable {
+    /// The pane that has priority on the screen. It determines the view.
+    var mainPane = PaneKind.cluster
+    /// True if the main pane has the whole screen.
+    var isZoomed = false
+    /// The selected row of the menu.
+    var menuRow = Parameter.topology
+    var spread = SpreadState()
+    @Indirect var log = LogBrowser()
+    var values = ValuesBrowser()
+    @Indirect var messages = MessageBrowser()
+    /// The animation after a change of topology; nil if there is none.
+    @Indirect var transition: LayoutTransition?
+
+    /// Returns the part for a new run of `nodeCount` nodes. It keeps the view and the log's filter.
+    func next(nodeCount: Int) -> ViewState {
+        var next = ViewState(mainPane: mainPane, isZoomed: isZoomed, menuRow: menuRow)
+        next.spread.isShown = spread.isShown
+        next.log.filter = log.filter
+        if let node = log.filter.node, node.index >= nodeCount { next.log.filter.node = nil }
+        return next
+    }
+
+    /// The open view. Setting it shows all its panes.
+    var current: ViewKind {
+        get { mainPane.view }
+        set {
+            mainPane = newValue.mainPane
+            isZoomed = false
+        }
+    }
+
+    /// True if the screen shows the spread.
+    var showsSpread: Bool { current == .map && spread.isShown }
+
+    /// The view as the user calls it, which tells the spread from the map.
+    var namedView: ViewKind { showsSpread ? .spread : current }
+
+    /// Opens a view with all its panes.
+    mutating func open(_ named: ViewKind) {
+        if named == .map || named == .spread { spread.isShown = named == .spread }
+        current = named == .spread ? .map : named
+    }
+
+    /// Shows the spread, or the map again.
+    mutating func toggleSpread() {
+        if current == .map { spread.isShown.toggle() } else { open(.spread) }
+    }
+}
