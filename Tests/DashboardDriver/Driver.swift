@@ -64,7 +64,7 @@ struct Driver {
     /// The mode, the view and the popup on the screen.
     var situation: String {
         let mode =
-            switch shown.mode {
+            switch shown.run.mode {
             case .intro: "intro"
             case .playground(let mode): mode.realNodes == nil ? "playground" : "real-nodes"
             case .race: "race"
@@ -72,7 +72,7 @@ struct Driver {
             case .minimalRun: "minimal-run"
             }
         let popup = "\(shown.input.popup)".prefix(while: \.isLetter)
-        return "\(mode) \(shown.view) \(popup)"
+        return "\(mode) \(shown.run.views.current) \(popup)"
     }
 
     mutating func play(_ line: String) throws {
@@ -107,11 +107,11 @@ struct Driver {
 
     /// Compares the figures that the panes were given with those of the replayed session.
     private func audit() {
-        guard !isBusy, shown.realNodes == nil else { return }
+        guard !isBusy, shown.run.cluster.realNodes == nil else { return }
         let history = model.clusters.first.history
         guard history.isLive else { return }
         let replay = model.clusters.first.session.history.run
-        let (seen, expected) = (shown.snapshot, replay.snapshot(newest: 0))
+        let (seen, expected) = (shown.run.cluster.snapshot, replay.snapshot(newest: 0))
         precondition(seen.statistics == expected.statistics, "the statistics differ")
         precondition(seen.valueStates == expected.valueStates, "the states of values differ")
         let (periods, report) = (replay.stretches.map(\.statistics), replay.report)
@@ -145,7 +145,9 @@ struct Driver {
         let hasOutages = (0..<replay.scenario.nodeCount).contains {
             !replay.faultLog.outages(of: NodeID($0)).isEmpty
         }
-        guard let comparison = shown.latestChange.comparison, !hasOutages else { return }
+        guard let comparison = shown.run.cluster.latestChange.comparison, !hasOutages else {
+            return
+        }
 
         for side in [comparison.before, comparison.since]
         where side != model.clusters.first.predecessor {
@@ -178,7 +180,9 @@ struct Driver {
             return Point(
                 column: shown.columns * percents[0] / 100, row: shown.rows * percents[1] / 100)
         }
-        let picture = ClusterLayout.$avoidsWaiting.withValue(isBusy) { shown.pictures.last }
+        let picture = ClusterLayout.$avoidsWaiting.withValue(isBusy) {
+            ScreenGeometry(state: shown).pictures.last
+        }
         guard let (area, layout) = picture else { return Point(column: 0, row: 0) }
         let point = layout.positions[number % layout.positions.count]
         return Point(column: area.column + point.column, row: area.row + point.row)
@@ -193,8 +197,10 @@ struct Driver {
             model.updateState()
             shown = model.state
         }
-        if model.search != nil { _ = model.state.apply(.pareto(.toggleSearch)) }
-        if model.shrinker != nil { _ = model.state.apply(.run(.shrink)) }
+        if model.search != nil {
+            _ = model.state.perform(.pareto(.toggleSearch), at: model.clock.now)
+        }
+        if model.shrinker != nil { _ = model.state.perform(.run(.shrink), at: model.clock.now) }
         (model.search, model.shrinker) = (nil, nil)
     }
 }

@@ -33,7 +33,7 @@ struct Tour {
             run,
             Configuration().state(showing: run, size: (120, 38), glyphs: .braille, speed: .opening))
         model.begin(with: .run(.play))
-        model.state.notice = nil
+        model.state.notice.clear()
 
         for (index, scene) in Self.scenes.enumerated() {
             if let key = scene.key { takeTurn(DashboardInput(keys: [key])) }

@@ -29,60 +29,67 @@ struct RealNodesTests {
     @Test func commandsReachTheNodesOrSayWhyNot() {
         var live = state()
         #expect(
-            live.apply(.cluster(.broadcast(at: nil)))
-                == .commands([.broadcast(at: live.selectedNode)]))
-        #expect(live.apply(.cluster(.cycleBatchInterval)) == nil)
-        #expect(live.notice == "your program decides how it sends values")
-        #expect(live.run("batch-interval 50ms") == nil)
-        #expect(live.notice == "your program decides how it sends values")
-        live.timeline.isLive = false
-        #expect(live.apply(.cluster(.killOrRestart)) == nil)
-        #expect(live.notice?.hasPrefix("real nodes cannot go back") ?? false)
+            live.perform(.cluster(.broadcast(at: nil)), at: .now)
+                == .commands([.broadcast(at: live.run.selection.node)]))
+        #expect(live.perform(.cluster(.cycleBatchInterval), at: .now) == nil)
+        #expect(live.notice.text == "your program decides how it sends values")
+        #expect(
+            live.runCommand("batch-interval 50ms")
+                == .notice("your program decides how it sends values"))
+        live.run.cluster.timeline.isLive = false
+        #expect(live.perform(.cluster(.killOrRestart), at: .now) == nil)
+        #expect(live.notice.text?.hasPrefix("real nodes cannot go back") ?? false)
         for (change, reason) in [(false, "not ready"), (true, "over")] {
             var other = state({ $0.isStarting = !change }, isRecording: change)
-            #expect(other.apply(.cluster(.nextTopology)) == nil)
-            #expect(other.notice?.contains(reason) ?? false)
+            #expect(other.perform(.cluster(.nextTopology), at: .now) == nil)
+            #expect(other.notice.text?.contains(reason) ?? false)
         }
     }
 
     @Test func nodesRunAtTheSpeedOfTheScreenAndWaitWhileItShowsThePast() {
         var live = state { $0.isPaced = true }
-        live.speed = .opening
-        #expect(live.speedOfNodes == 250)
-        #expect(live.apply(.time(.slower)) == nil && live.speedOfNodes == 100 && live.notice == nil)
-        live.timeline.isLive = false
-        #expect(live.speedOfNodes == 0)
-        live.timeline.isLive = true
-        #expect(live.apply(.time(.togglePause)) == nil && live.speedOfNodes == 0)
-        live.playback = .heading(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
-        #expect(live.speedOfNodes == nil)
+        live.run.clock.speed = .opening
+        #expect(live.run.speedOfNodes == 250)
+        #expect(
+            live.perform(.time(.slower), at: .now) == nil && live.run.speedOfNodes == 100
+                && live.notice.text == nil)
+        live.run.cluster.timeline.isLive = false
+        #expect(live.run.speedOfNodes == 0)
+        live.run.cluster.timeline.isLive = true
+        #expect(live.perform(.time(.togglePause), at: .now) == nil && live.run.speedOfNodes == 0)
+        live.run.clock.playback = .heading(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
+        #expect(live.run.speedOfNodes == nil)
         // A new run is as slow as this one.
-        #expect(live.apply(.run(.again)) != nil && live.speedOfNodes == 100)
+        #expect(live.perform(.run(.again), at: .now) != nil && live.run.speedOfNodes == 100)
     }
 
     @Test func nodesStopAtAMistakeIfTheyCan() {
         var live = state { $0.isPaced = true }
-        #expect(live.apply(.time(.stopAtMistake)) == nil && live.stopsAtMistake)
-        #expect(live.wordsAfterStop.hasSuffix(": . steps, space resumes"))
-        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
+        #expect(
+            live.perform(.time(.stopAtMistake), at: .now) == nil && live.run.clock.stopsAtMistake)
+        #expect(RealNodes.adviceAfterStop(live.keys).hasSuffix(": . steps, space resumes"))
+        #expect(
+            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
         live = state {
             $0.isPaced = true
             $0.realTimeReason = "--real-time asks for it"
         }
-        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
-        #expect(live.notice?.hasPrefix("the nodes cannot stop") == true)
-        live.mode = .playground(PlaygroundMode())
-        #expect(live.apply(.time(.stopAtMistake)) == nil && !live.stopsAtMistake)
-        #expect(!live.activeBindings.map(\.action).contains(.time(.stopAtMistake)))
+        #expect(
+            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
+        #expect(live.notice.text?.hasPrefix("the nodes cannot stop") == true)
+        live.run.cluster.realNodes = nil
+        #expect(
+            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
+        #expect(!live.context.activeBindings.map(\.action).contains(.time(.stopAtMistake)))
     }
 
     @Test func inRealTimeOnlyTheScreenSlowsDown() {
         var live = state { $0.realTimeReason = "'node' talks to another program over a socket" }
         for action in [Action.time(.slower), .time(.togglePause), .time(.step(nil))] {
-            _ = live.apply(action)
-            #expect(live.notice?.hasSuffix("another program over a socket") == true)
+            _ = live.perform(action, at: .now)
+            #expect(live.notice.text?.hasSuffix("another program over a socket") == true)
         }
-        #expect(live.apply(.run(.again)) != nil && live.speed == .real)
+        #expect(live.perform(.run(.again), at: .now) != nil && live.run.clock.speed == .real)
     }
 
     @Test func aStepEndsWithNews() {
@@ -99,11 +106,11 @@ struct RealNodesTests {
     }
 
     @Test func keysWithoutAnEffectAreNotOffered() {
-        let offered = state().activeBindings.map(\.action)
+        let offered = state().context.activeBindings.map(\.action)
         #expect(
             offered.contains(.cluster(.broadcast(at: nil))) && !offered.contains(.run(.toggleRace)))
         #expect(
-            !state(isRecording: true).activeBindings.map(\.action).contains(
+            !state(isRecording: true).context.activeBindings.map(\.action).contains(
                 .cluster(.broadcast(at: nil))))
     }
 
@@ -134,17 +141,17 @@ struct RealNodesTests {
 
     @Test func nothingIsOfferedThatBelongsToOtherWorkloads() {
         var state = state()
-        let names = { (state: DashboardState) in state.parameters.map(\.name) }
+        let names = { (state: DashboardState) in state.menu.parameters.map(\.name) }
         #expect(names(state).contains("topology") && !names(state).contains("gossip-mode"))
         state.run.cluster.snapshot.answers = NodeAnswers(nodeCount: 5)
         state.run.views.current = .statistics
-        #expect(!state.shows(.value) && !state.shows(.tradeOff))
+        #expect(!ScreenLayout(state).includes(.value) && !ScreenLayout(state).includes(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
-        #expect(state.apply(.view(.show(.value))) == nil)
-        #expect(state.notice == "the nodes of this workload spread no values")
-        _ = state.apply(.menu(.open))
-        #expect(state.parameters.contains(state.run.views.menuRow))
-        let keys = state.help.sections.flatMap(\.entries).map(\.summary)
+        #expect(state.perform(.view(.show(.value)), at: .now) == nil)
+        #expect(state.notice.text == "the nodes of this workload spread no values")
+        _ = state.perform(.menu(.open), at: .now)
+        #expect(state.menu.parameters.contains(state.run.views.menuRow))
+        let keys = HelpOverlay(state: state).sections.flatMap(\.entries).map(\.summary)
         #expect(!keys.contains("statistics: path of a value") && keys.contains("log"))
     }
 
@@ -176,8 +183,8 @@ struct RealNodesTests {
         #expect(!render(state).text.contains("n0"))
         _ = state.runCommand("select n2")
         #expect(state.run.selection.node == NodeID(1))
-        #expect(
-            state.runCommand("kill n0") == nil && state.notice?.contains("no node 'n0'") == true)
+        let refusal = state.runCommand("kill n0")
+        #expect(refusal.effect == nil && refusal.notice?.contains("no node 'n0'") == true)
     }
 
     @Test func countersShowTheirDistanceFromTheSum() {

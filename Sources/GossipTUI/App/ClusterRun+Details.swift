@@ -44,7 +44,7 @@ extension ClusterRun {
         }
         details.nodeReport = run.report(of: state.run.selection.node)
         details.arrivals = state.run.selection.value.flatMap(run.arrivals)
-        if state.shows(.statistics) {
+        if layout.includes(.statistics) {
             details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(run.arrivals)
         }
         if layout.includes(.path) { details.path = path(for: state) }
@@ -85,7 +85,8 @@ extension ClusterRun {
         among entries: [NumberedEvent], for state: DashboardState
     ) -> [ProtocolFileStatus.PrintedEntry] {
         let log = state.run.views.log
-        guard protocolFile != nil, log.filter.showsPrinted, state.shows(.log) else { return [] }
+        guard protocolFile != nil, log.filter.showsPrinted, ScreenLayout(state).includes(.log)
+        else { return [] }
         let end = log.end.map { entries.last?.number ?? $0 } ?? .max
         let lines = history.run.printedLines.filter {
             $0.number <= end && $0.line.node == log.filter.node ?? $0.line.node

@@ -380,7 +380,7 @@ struct ClusterRun: Sendable {
     func realNodes(for state: DashboardState) -> RealNodes? {
         nodes?.facts(
             at: now, isLatest: history.isLive,
-            node: state.shows(.node) ? state.run.selection.node : nil,
+            node: ScreenLayout(state).includes(.node) ? state.run.selection.node : nil,
             errorRows: state.run.views.isZoomed ? state.rows : nil)
     }
 }

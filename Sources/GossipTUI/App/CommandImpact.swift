@@ -43,3 +43,13 @@ struct CommandImpact {
         return zip(lists[0], lists[1]).allSatisfy { $0.allSatisfy($1.contains) }
     }
 }
+
+extension LiveCommand {
+    /// True if the command makes nodes miss or forget values.
+    var losesValues: Bool {
+        switch self {
+        case .partition, .strike(.cut), .strike(.partition), .strike(.loss), .strike(.kill): true
+        default: false
+        }
+    }
+}

@@ -108,10 +108,10 @@ struct Dashboard: ~Copyable {
         var remarkTime = begin + Self.progressInterval
         var response: String?
         while true {
-            let notice = state.notice
+            let notice = state.notice.text
             let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { applyPendingKeys() }
             if hasQuit { return .ended(signal: nil) }
-            if state.notice != notice { response = state.notice }
+            if state.notice.text != notice { response = state.notice.text }
 
             if clock.now > remarkTime {
                 noteProgress(after: clock.now - begin, keeping: response)
@@ -130,8 +130,8 @@ struct Dashboard: ~Copyable {
     private mutating func noteProgress(after time: Duration, keeping response: String?) {
         let progress = "still computing, \((time / .seconds(1)).fixed(1)) s"
         let parts = [progress, response ?? UnoptimizedBuild.advice]
-        state.notice = parts.compactMap(\.self).joined(
-            separator: "; ")
+        let text = parts.compactMap(\.self).joined(separator: "; ")
+        state.notice.show(Notice(text), at: clock.now)
         isShown = false
     }
 

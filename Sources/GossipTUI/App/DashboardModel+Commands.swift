@@ -4,13 +4,20 @@ import Formats
 
 /// Applying commands to the clusters.
 extension DashboardModel {
-    /// Applies `commands`, and picks a value that shows their effect.
-    mutating func apply(_ commands: [LiveCommand]) {
+    /// Applies `commands`, and picks a value that shows their effect. Returns the action's notice,
+    /// with what else has happened.
+    mutating func apply(_ commands: [LiveCommand]) -> Notice? {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
         var commands = commands
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
-        var isFork = startAntiEntropy(for: &commands, with: impact)
+
+        var notice = state.notice.text.map { Notice($0) }
+        var isFork = false
+        if startsAntiEntropy(impact) {
+            notice = antiEntropyNotice(for: impact, after: notice?.text)
+            isFork = startAntiEntropy(for: &commands, in: impact.scenario)
+        }
 
         if needsDrain(before: impact) {
             var drained = clusters
@@ -23,18 +30,17 @@ extension DashboardModel {
 
         let previous = clusters.first.snapshot(columns: state.columns)
         for command in commands where clusters.apply(command) { isFork = true }
-        demonstrate(impact, after: previous)
+        if let text = demonstrate(impact, after: previous) { notice = Notice(text) }
         if let note = commands.isolationNote(in: previous.scenario) {
-            showNotice(
-                [state.notice, note].compactMap(\.self).joined(separator: "; "),
-                for: Self.longNoticeDuration)
+            notice = .long([notice?.text, note].compactMap(\.self).joined(separator: "; "))
         }
 
-        guard isFork else { return }
+        guard isFork else { return notice }
         state.run.clock.sessionEnd = nil
-        state.notice? +=
+        notice?.text +=
             clusters.rivals.isEmpty
             ? "; the earlier run stays in the charts" : "; later events are gone"
+        return notice
     }
 
     /// Returns true if the values in flight should arrive before commands with this `impact`.
@@ -49,23 +55,27 @@ extension DashboardModel {
         return impact.changesBatches && !state.run.cluster.isPast && demonstratesCommands
     }
 
-    /// Switches deferred anti-entropy on if `commands` need it, with a recorded command, and says
-    /// so. Returns true if that command replaced the rest of the run.
-    private mutating func startAntiEntropy(
-        for commands: inout [LiveCommand], with impact: CommandImpact
-    ) -> Bool {
-        guard state.awaitsAntiEntropy else { return false }
+    /// Returns true if commands with this `impact` need the anti-entropy that was deferred.
+    private func startsAntiEntropy(_ impact: CommandImpact) -> Bool {
+        guard state.run.experiment.awaitsAntiEntropy(in: state.context) else { return false }
         let changed = impact.scenario
-        guard changed.withAntiEntropy != changed, changed.acceptsDeferredAntiEntropy,
-            changed.needsAntiEntropy || impact.losesValues
-        else { return false }
+        return changed.withAntiEntropy != changed && changed.acceptsDeferredAntiEntropy
+            && (changed.needsAntiEntropy || impact.losesValues)
+    }
 
-        let reason = changed.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
-        let start =
-            impact.cutsLinks
-            ? "partitioned: \(state.keys.label(for: .cluster(.toggleCut))) heals" : state.notice
-        state.notice = (start.map { "\($0); " } ?? "") + "anti-entropy is now on, to \(reason)"
+    private func antiEntropyNotice(for impact: CommandImpact, after text: String?) -> Notice {
+        let key = state.keys.label(for: .cluster(.toggleCut))
+        let start = impact.cutsLinks ? "partitioned: \(key) heals; " : text.map { "\($0); " } ?? ""
+        let reason =
+            impact.scenario.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
+        return Notice("\(start)anti-entropy is now on, to \(reason)", for: .seconds(4))
+    }
 
+    /// Switches anti-entropy on with a recorded command. Returns true if that replaced the rest of
+    /// the run.
+    private mutating func startAntiEntropy(for commands: inout [LiveCommand], in changed: Scenario)
+        -> Bool
+    {
         let command = LiveCommand.change(
             .broadcastProtocol(changed.withAntiEntropy.broadcastProtocol))
         guard changed.broadcastProtocol != clusters.first.scenario.broadcastProtocol else {

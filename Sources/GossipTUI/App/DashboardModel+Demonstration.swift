@@ -8,10 +8,15 @@ import Formats
 /// `ChangeDetector` finds its value in the history.
 extension DashboardModel {
     /// Starts a value that shows the `impact` of commands that have just changed the first
-    /// cluster. `previous` is that cluster's snapshot before the commands.
-    mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) {
-        guard demonstratesCommands else { return }
-        if impact.endsWithBroadcast { return turnToDemonstration() }
+    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a notice if the
+    /// value's origin needs explaining.
+    mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) -> String? {
+        guard demonstratesCommands else { return nil }
+        if impact.endsWithBroadcast {
+            turnToDemonstration()
+            return nil
+        }
+
         let usualOrigin =
             previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
         updateState()
@@ -21,7 +26,7 @@ extension DashboardModel {
             if !state.hasOutcome, !present.scenario.endsAtConvergence,
                 present.names == previous.names
             {
-                announceWorstOrigin()
+                return worstOriginNotice
             }
         } else if present.blockedLinks != previous.blockedLinks {
             let isCut = impact.cutsLinks
@@ -31,6 +36,7 @@ extension DashboardModel {
         } else if impact.changesSpreading {
             startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin)
         }
+        return nil
     }
 
     /// True if the picture shows the effect of commands.
@@ -53,12 +59,12 @@ extension DashboardModel {
         return true
     }
 
-    private mutating func announceWorstOrigin() {
+    private var worstOriginNotice: String? {
         guard let topologies = state.run.cluster.latestChange.topologies,
             topologies.isFromWorstOrigin,
             let origin = topologies.origin
-        else { return }
-        state.notice =
+        else { return nil }
+        return
             "topology \(state.run.cluster.snapshot.overlay.title): a value starts at "
             + "\(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
@@ -75,13 +81,11 @@ extension DashboardModel {
         turnToDemonstration()
     }
 
-    /// Lets go of the value on the map, even if the user has selected it.
+    /// Makes the map and the value sets show the next value.
     private mutating func turnToDemonstration() {
         clusters.settle()
-        state.run.selection.focus = nil
+        state.run.selection.releaseValue()
         state.run.views.values.end = nil
-        if state.run.selection.isPinned { state.run.selection.followedValue = nil }
-        state.run.selection.isPinned = false
     }
 }
 

@@ -24,35 +24,51 @@ extension DashboardModel {
         // A checked run must not get extra requests.
         guard state.run.clock.speed.isWatchable, !state.hasOutcome,
             state.run.cluster.realNodes == nil,
-            let node = state.counterpart(
+            let node = clusters.first.scenario.counterpart(
                 of: origin ?? previous.run.selection.node,
                 in: previous.run.cluster.snapshot.scenario)
         else { return }
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
         if scenario.workload.isPaced { _ = clusters.drain() }
-        apply([.broadcast(at: node)])
+        announce(apply([.broadcast(at: node)]))
     }
 
     /// Writes the topology to `path`, or to a new file if it is nil.
-    mutating func saveTopology(to path: String?) {
+    mutating func saveTopology(to path: String?) -> Notice {
         let receipt = TopologyExport(snapshot: state.run.cluster.snapshot, ownFiles: savedFiles)
             .write(to: path)
         savedFiles.formUnion(receipt.versions)
-        showNotice(receipt.notice, for: Self.longNoticeDuration / 2)
+        return .medium(receipt.notice)
     }
 
     /// Lays out the graphs on the screen, so that the main loop finds them in the cache.
     func prepareLayouts() {
         guard state.run.cluster.snapshots.contains(where: { $0.overlay.base.outline == .free })
         else { return }
-        _ = state.pictures
-        guard let transition = state.run.views.transition, let area = state.clusterArea else {
+        _ = ScreenGeometry(state: state).pictures
+        guard let transition = state.run.views.transition,
+            let area = ScreenGeometry(state: state).clusterArea
+        else {
             return
         }
         _ = ClusterLayout(
             before: transition, nodeCount: state.run.cluster.snapshot.neighbors.count,
             columns: area.columns,
             rows: area.rows)
+    }
+}
+
+extension Scenario {
+    /// Returns the node of the present run that is `node` of an earlier one, if the topologies
+    /// differ only by added and removed nodes. For a removed node, it is the next one.
+    fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
+        let (old, new) = (earlier.overlay, overlay)
+        guard new.edits.count > old.edits.count, new.edits.starts(with: old.edits),
+            new.base == old.base, new.baseNodeCount == old.baseNodeCount ?? earlier.nodeCount
+        else { return nil }
+        return min(
+            new.node(withEditNumber: old.editNumber(of: node)),
+            NodeID(nodeCount - 1))
     }
 }

@@ -9,23 +9,13 @@ import Search
 extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
-    /// The display time of the notice that anti-entropy has been switched on.
-    private static let antiEntropyNoticeDuration = Duration.seconds(4)
 
     /// Performs the action that `key` is currently bound to.
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
-        let (previous, awaitedAntiEntropy) = (noticeDeadline, state.awaitsAntiEntropy)
         perform(action)
         if action == .run(.play), let next = state.action(for: key), IntroMode.passesOn(next) {
-            return press(key)
-        }
-        if noticeDeadline == previous {
-            let hasStarted =
-                awaitedAntiEntropy && state.run.experiment.defersAntiEntropy
-                && !state.awaitsAntiEntropy
-            let duration = hasStarted ? Self.antiEntropyNoticeDuration : Self.noticeDuration
-            noticeDeadline = state.notice.map { _ in clock.now + duration }
+            press(key)
         }
     }
 
@@ -39,10 +29,15 @@ extension DashboardModel {
             .run, .lesson, .puzzle, .pareto:
             pacing.readingEnd = nil
         }
-        guard var effect = state.apply(action) else { return pacing.plan(for: state) }
-        if case .commands(let commands) = effect {
-            effect = newRun(for: CommandImpact(of: commands, on: clusters.first.scenario)) ?? effect
+
+        guard var effect = state.perform(action, at: clock.now) else {
+            return pacing.plan(for: state)
         }
+        if case .commands(let commands) = effect, let restart = newRun(for: commands) {
+            effect = restart.effect
+            announce(restart.notice)
+        }
+
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
             let isUndoable =
@@ -51,31 +46,33 @@ extension DashboardModel {
             if isUndoable, previous.run.mode.behavior.isKept(after: effect) {
                 pushRun(previous.run)
             }
-            execute(effect, from: previous)
+            announce(execute(effect, from: previous))
         }
+
         // The next key may depend on this change.
         if !hasQuit { updateState() }
     }
 
-    /// Performs `effect`; `previous` is the screen before its action.
-    private mutating func execute(_ effect: Effect, from previous: DashboardState) {
+    /// Performs `effect`; `previous` is the screen before its action. Returns the notice that
+    /// replaces the action's own, if there is more to say.
+    private mutating func execute(_ effect: Effect, from previous: DashboardState) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
-        case .seek(let instant): seek(to: instant)
-        case .step(let unit): head(for: unit.waypoint(from: clusters.now))
+        case .seek(let instant): return seek(to: instant)
+        case .step(let unit): return head(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit):
-            if !clusters.stepBack(unit) { state.notice = "no \(unit.name) in the 30 s before" }
+            if !clusters.stepBack(unit) { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
-            head(for: waypoint)
-        case .commands(let commands): apply(commands)
-        case .message(let effect): execute(effect, from: previous)
+            return head(for: waypoint)
+        case .commands(let commands): return apply(commands)
+        case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.closedChange = change
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .start(let scenes): clusters = Clusters(scenes)
-        case .replay(let files): if !replay(with: files) { state.notice = nil }
+        case .replay(let files): if !replay(with: files) { state.notice.clear() }
         case .endRace: clusters.endRace()
         case .openLesson(let step, let atAnswer):
             open(step)
@@ -85,23 +82,25 @@ extension DashboardModel {
         case .showMinimalRun(let run):
             guard let minimalRun else { break }
             clusters = Clusters(minimalRun)
-            state.show(run, of: minimalRun.scenario)
+            return state.show(run, of: minimalRun.scenario)
         case .popRun(let next):
+            guard let next else { return popRun() }
             popRun()
-            if let next { perform(.run(next)) }
-        case .export(let path): export(to: path)
-        case .saveTopology(let path): saveTopology(to: path)
-        case .share(let command): share(command)
+            perform(.run(next))
+        case .export(let path): return export(to: path)
+        case .saveTopology(let path): return saveTopology(to: path)
+        case .share(let command): return share(command)
         }
+        return nil
     }
 
-    private mutating func seek(to instant: Instant) {
+    private mutating func seek(to instant: Instant) -> Notice? {
         clusters.seek(to: instant)
         let beginning = clusters.first.history.beginning.instant
-        guard instant < beginning else { return }
-        state.notice =
+        guard instant < beginning else { return nil }
+        return Notice(
             "events before \(beginning.briefClock) are only in the log, which --replay shows after "
-            + "the run"
+                + "the run")
     }
 
     // MARK: The run stack
@@ -112,18 +111,18 @@ extension DashboardModel {
     }
 
     /// Returns to the previous run. A lesson without a previous run returns to the playground.
-    private mutating func popRun() {
+    @discardableResult
+    private mutating func popRun() -> Notice? {
         if let entry = runStack.popLast() {
             clusters = entry.clusters
             state.run = entry.run
             state.input.popup = .closed
-            state.notice = "back to your cluster"
-        } else if state.run.mode.traits.isUserRun {
-            state.notice = "there is no previous run"
-        } else {
-            let previous = state
-            execute(state.play(), from: previous)
+            return Notice("back to your cluster")
         }
+        if state.run.mode.traits.isUserRun { return Notice("there is no previous run") }
+
+        let previous = state
+        return state.perform(.run(.play), at: clock.now).flatMap { execute($0, from: previous) }
     }
 
     /// Returns to the user's own run from a lesson or the minimal run.
@@ -149,33 +148,32 @@ extension DashboardModel {
         case .nothing(let reason)?:
             (shrinker, playground.shrinking) = (nil, .idle)
             state.run.mode = .playground(playground)
-            showNotice(reason, for: Self.longNoticeDuration)
+            announce(.long(reason))
         case .found(let cluster, let run)?:
             // Do not interrupt the user in a menu or on the command line.
             guard !state.input.popup.isOpen else { return }
             (shrinker, minimalRun, playground.shrinking) = (nil, cluster, .found(run))
             state.run.mode = .playground(playground)
             perform(.run(.shrink))
-            if let notice = state.notice { showNotice(notice) }
         }
     }
 
     // MARK: Sharing and exporting
 
     /// Shows and copies `given`, or the command that repeats the run if it is nil.
-    mutating func share(_ given: String?) {
+    mutating func share(_ given: String?) -> Notice {
         if given == nil { clusters.reachRoundTime(of: state) }
         do {
             let command = try given ?? clusters.first.command(in: state.preferences.challenge)
             copiedText = command
-            showNotice(command, for: Self.longNoticeDuration)
+            return .long(command)
         } catch {
-            showNotice("the run is too long for a line, and \(error)", for: Self.longNoticeDuration)
+            return .long("the run is too long for a line, and \(error)")
         }
     }
 
     /// Writes the file at `path`, or files of all kinds if it is nil.
-    private mutating func export(to path: String?) {
+    private mutating func export(to path: String?) -> Notice {
         let screen = render(state)
         replayBuffer.recordLast(screen, in: state.shownTheme)
         let run = clusters.first
@@ -190,6 +188,6 @@ extension DashboardModel {
             cast: replayBuffer.cast, ownFiles: exportedFiles)
         let receipt = path.map(exports.write) ?? exports.writeAll()
         exportedFiles.formUnion(receipt.versions)
-        state.notice = receipt.notice
+        return Notice(receipt.notice)
     }
 }

@@ -75,7 +75,7 @@ extension DashboardModel {
 
     private func saveScreenshot(with command: String, at path: String) throws(SystemFailure) {
         var last = state
-        last.notice = nil
+        last.notice.clear()
         last.input.popup = .closed
         let picture = ScreenSVG(render(last), in: last.shownTheme, command: command)
         try Exports.Kind.svg.write(picture.text, to: path)

@@ -48,7 +48,7 @@ extension DashboardModel {
         if record.best != nil, let attempts = shown.attempts, attempts.best == nil {
             let change =
                 shown.lesson.earlierRule(of: shown.chapter)?.change ?? "the rule has changed"
-            showNotice("\(change); your progress is kept", for: Self.longNoticeDuration)
+            announce(.long("\(change); your progress is kept"))
         }
     }
 
@@ -69,7 +69,7 @@ extension DashboardModel {
         updateRecord(of: shown) { _ in }
         let (chapter, name) = (shown.chapter, shown.lesson.name)
         let record = state.preferences.catalog.progress[chapter, of: shown.lesson]
-        let previous = state.lesson?.chapter == chapter ? state.lesson : nil
+        let previous = state.run.mode.chapter?.chapter == chapter ? state.run.mode.chapter : nil
         (shown.result, shown.mistake, shown.attempts) = try compute(for: shown.lesson) {
             budget -> (ChapterResult?, String?, PuzzleAttempts?) in
             let result = try previous?.result ?? ChapterResult(chapter, within: budget)
@@ -122,7 +122,8 @@ extension DashboardModel {
 
     /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
     mutating func noteCompletion() {
-        guard let shown = state.lesson, shown.stage(at: state.run.cluster.now) == .answered,
+        guard let shown = state.run.mode.chapter,
+            shown.stage(at: state.run.cluster.now) == .answered,
             shown.result != nil, shown.attempts == nil
         else { return }
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
@@ -143,7 +144,7 @@ extension DashboardModel {
                 return
             } catch {
                 if !hasFailedToSave {
-                    showNotice("your progress cannot be saved in \(path): \(error)")
+                    announce(Notice("your progress cannot be saved in \(path): \(error)"))
                 }
                 hasFailedToSave = true
             }
@@ -154,17 +155,17 @@ extension DashboardModel {
     // MARK: Reloading
 
     /// True if the lesson on the screen comes from a file, which may be saved again.
-    var watchesLessonFile: Bool { state.lesson?.lesson.version != nil }
+    var watchesLessonFile: Bool { state.run.mode.chapter?.lesson.version != nil }
 
     /// Reads the lesson again if its file has changed. While it has a mistake, the last good
     /// version stays on the screen. It also runs a chapter whose opening was deferred.
     mutating func reloadLesson() {
-        if isOpeningDeferred, let shown = state.lesson {
+        if isOpeningDeferred, let shown = state.run.mode.chapter {
             isOpeningDeferred = false
             open(shown.step, attempt: firstAttempt.take())
         }
         // Do not interrupt the user in a menu or on the command line.
-        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.lesson,
+        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.run.mode.chapter,
             FileVersion(path: shown.lesson.name) != shown.lesson.version,
             rejectedVersion?.areOutdated ?? true, FileVersions.canReload(shown.lesson.name)
         else { return }
@@ -179,7 +180,7 @@ extension DashboardModel {
             next.hasReadIntroduction = shown.hasReadIntroduction
             try run(&next, from: nil)
             begin(next)
-            showNotice("reloaded \(lesson.name)")
+            announce(Notice("reloaded \(lesson.name)"))
         } catch is Interruption.Abandoned {
             // The next turn tries again, unless the user has left.
         } catch {
@@ -188,12 +189,5 @@ extension DashboardModel {
             lesson.shown.mistake = Self.words(for: error, in: shown.lesson.name)
             state.run.mode = .lesson(lesson)
         }
-    }
-}
-
-extension DashboardState {
-    /// The chapter on the screen, for the code that runs lessons; nil in other modes.
-    var lesson: ChapterState? {
-        if case .lesson(let lesson) = run.mode { lesson.shown } else { nil }
     }
 }

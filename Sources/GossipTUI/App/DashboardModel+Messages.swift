@@ -8,21 +8,21 @@ import Text
 extension DashboardModel {
     private var run: WatchedRun { clusters.first.history.run }
 
-    /// Performs `effect`; `previous` is the screen before its action.
-    mutating func execute(_ effect: MessageEffect, from previous: DashboardState) {
+    /// Performs `effect`; `previous` is the screen before its action. Returns its notice.
+    mutating func execute(_ effect: MessageEffect, from previous: DashboardState) -> String? {
         switch effect {
         case .fetch: break
-        case .move(let step): moveSelection(by: step)
+        case .move(let step): return moveSelection(by: step)
         case .selectEvent(let event): run.message(event: event).map { select($0) }
         case .selectNumber(let number):
             guard let record = run.message(number: number) else {
-                state.notice = absence(of: number)
-                return
+                return absence(of: number)
             }
             select(record)
-        case .alter(let command): alter(command, from: previous)
-        case .export(let path): exportDiagram(to: path)
+        case .alter(let command): return alter(command, from: previous)
+        case .export(let path): return exportDiagram(to: path)
         }
+        return nil
     }
 
     private func absence(of number: Int) -> String {
@@ -37,7 +37,9 @@ extension DashboardModel {
     /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
     /// possible.
     private mutating func select(_ record: MessageRecord) {
-        let (rows, count) = (state.run.cluster.details.messageWindow.rows, state.messageRowCount)
+        let (rows, count) = (
+            state.run.cluster.details.messageWindow.rows, MessagesView.rowCount(in: state)
+        )
         var first = min(record.event, rows.first?.event ?? .max)
         if record.event > rows.last?.event ?? .max {
             let page = run.messages(count, before: record.event + 1, state.run.messageFilter)
@@ -50,47 +52,52 @@ extension DashboardModel {
 
     /// Moves the selection in the diagram. Without one, the last row is selected, and so it is
     /// while the run plays, which leaves the old selection behind.
-    private mutating func moveSelection(by step: Int) {
+    private mutating func moveSelection(by step: Int) -> String? {
         let filter = state.run.messageFilter
         guard let current = state.run.selectedMessage?.event, state.run.clock.playback != .playing
         else {
             guard let last = state.run.cluster.details.messageWindow.rows.last else {
-                state.notice = "there is no message to select"
-                return
+                return "there is no message to select"
             }
-            return select(last)
+            select(last)
+            return nil
         }
+
         let next =
             step < 0
             ? run.messages(-step, before: current, filter).first
             : run.messages(step, from: current + 1, filter).last
-        if let next { return select(next) }
-        guard step < 0, run.hasForgottenMessages else { return }
-        state.notice =
+        if let next { select(next) }
+        guard next == nil, step < 0, run.hasForgottenMessages else { return nil }
+        return
             "to see older messages, rewind with \(state.keys.label(for: .time(.skip(.seconds(-1)))))"
     }
 
     // MARK: Commands
 
-    private mutating func alter(_ command: MessageCommand, from previous: DashboardState) {
+    private mutating func alter(_ command: MessageCommand, from previous: DashboardState) -> String?
+    {
         if let reason = obstacle(to: command) {
-            state.notice = reason
-            return
+            return reason
         }
+
         var changed = clusters
         changed.reachRoundTime(of: state)
         let now = changed.now
         guard changed.first.alter(command) else {
-            state.notice = "this message took no time, at the very start: use some latency"
-            return
+            return "this message took no time, at the very start: use some latency"
         }
+
         pushRun(previous.run)
         clusters = changed
         state.run.clock.sessionEnd = nil
-        if case .delay = command.effect, command.number == state.run.selectedMessage?.number {
-            state.watchDelay()
+        if case .delay = command.effect, let selected = state.run.selectedMessage,
+            command.number == selected.number
+        {
+            state.run.views.messages.keepInView(selected, under: state.run.messageFilter)
         }
         state.run.mode.behavior.noteCommand(in: &state)
+
         let done =
             switch command.effect {
             case .drop: "dropped"
@@ -108,7 +115,7 @@ extension DashboardModel {
         let resume =
             state.run.clock.playback == .paused
             ? "\(state.keys.label(for: .time(.togglePause))) resumes, " : ""
-        state.notice =
+        return
             "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .run(.back))) undoes it"
     }
 
@@ -126,13 +133,12 @@ extension DashboardModel {
 
     // MARK: Export
 
-    private mutating func exportDiagram(to path: String?) {
+    private mutating func exportDiagram(to path: String?) -> String? {
         let (filter, names) = (state.run.messageFilter, state.run.cluster.snapshot.names)
         let first = state.run.firstMessageRow
         let records = run.messages(DiagramExport.maxMessages, near: first, filter)
         guard let top = records.first, let bottom = records.last else {
-            state.notice = "there are no messages to export"
-            return
+            return "there are no messages to export"
         }
         var diagram = SequenceDiagram(
             title: "Messages: \(filter.words(names))", records, names: names)
@@ -149,6 +155,6 @@ extension DashboardModel {
             diagram: diagram, keepsNewest: first == nil, ownFiles: exportedFiles)
         let receipt = export.write(to: path)
         exportedFiles.formUnion(receipt.versions)
-        state.notice = receipt.notice
+        return receipt.notice
     }
 }

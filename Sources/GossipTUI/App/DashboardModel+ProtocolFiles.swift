@@ -33,10 +33,11 @@ extension DashboardModel {
     /// way.
     mutating func showNextWarning() {
         let warnings = clusters.all.flatMap(\.history.run.warnings)
-        guard state.notice == nil, let next = warnings.first(where: { !shownWarnings.contains($0) })
+        guard state.notice.text == nil,
+            let next = warnings.first(where: { !shownWarnings.contains($0) })
         else { return }
         shownWarnings.insert(next)
-        showNotice(next, for: Self.longNoticeDuration)
+        announce(.long(next))
     }
 
     /// Replays the runs whose protocol file has changed. While a file cannot be loaded, its last
@@ -56,7 +57,7 @@ extension DashboardModel {
         }
         if rejected != state.run.cluster.fileStatus.rejectedSave {
             state.run.cluster.fileStatus.rejectedSave = rejected
-            state.notice = nil
+            state.notice.clear()
         }
         let changed = zip(latest, present).first { $0?.codeHash != $1?.codeHash }
         guard let file = changed?.0,
@@ -66,7 +67,8 @@ extension DashboardModel {
         updateState()
         // A given setting overrides the value in the file, which would puzzle whoever edits that.
         let settings = file.assignments.joined(separator: " ")
-        showNotice("reloaded \(file.name)" + (settings.isEmpty ? "" : ", still with \(settings)"))
+        announce(
+            Notice("reloaded \(file.name)" + (settings.isEmpty ? "" : ", still with \(settings)")))
     }
 
     /// Returns the latest save of `file`; nil if it cannot be known now.
@@ -107,7 +109,48 @@ extension DashboardModel {
             clusters.first.closedChange = change
         }
         shownWarnings = []
-        state.noteReplay(with: files)
+        noteReplay(with: files)
         return true
+    }
+
+    /// Discards everything that was derived from the runs before they got these protocol `files`.
+    private mutating func noteReplay(with files: [ProtocolFile?]) {
+        state.run.views.spread.forecasts = []
+        state.run.cluster.fileStatus.failure = nil
+        state.run.views.log = LogBrowser(filter: state.run.views.log.filter)
+        state.run.views.messages.deselect()
+        guard case .race(var racing) = state.run.mode else {
+            state.run.mode = .playground(PlaygroundMode())
+            return
+        }
+
+        let previous = racing.race.scenarios
+        let scenarios = zip(previous, files).map { $0.replacingProtocolFile(with: $1) }
+        let unnamed: [String?] = previous.map { _ in nil }
+        if racing.race.names == Race.names(of: previous, given: unnamed) {
+            racing.race.names = Race.names(of: scenarios, given: unnamed)
+        }
+        (racing.race.scenarios, racing.race.trials) = (scenarios, [])
+        racing.race.course = RaceCourse(scenarios)
+        state.run.mode = .race(racing)
+    }
+}
+
+extension Scenario {
+    /// Returns the scenario with `file` in place of its protocol file, if both exist.
+    func replacingProtocolFile(with file: ProtocolFile?) -> Scenario {
+        var scenario = self
+        scenario.broadcastProtocol = broadcastProtocol.replacingFile(with: file)
+        return scenario
+    }
+}
+
+extension BroadcastProtocol {
+    /// Returns the protocol with `file` in place of its file, if both exist.
+    func replacingFile(with file: ProtocolFile?) -> BroadcastProtocol {
+        guard let file, traits.file != nil else { return self }
+        var replaced = self
+        replaced.rule = DisseminationRule(file)
+        return replaced
     }
 }

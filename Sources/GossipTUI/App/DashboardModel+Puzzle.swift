@@ -7,7 +7,7 @@ extension DashboardModel {
     /// Handles `effect` if it belongs to the puzzle that `previous` shows. Returns false if it does
     /// not.
     mutating func playPuzzle(_ effect: Effect, from previous: DashboardState) -> Bool {
-        guard var shown = previous.lesson, let puzzle = shown.puzzle,
+        guard var shown = previous.run.mode.chapter, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
         else { return false }
         do {
@@ -21,7 +21,7 @@ extension DashboardModel {
                 showAttempt(of: shown)
             case .share?:
                 guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
-                share(Self.command(for: current, in: shown))
+                announce(share(Self.command(for: current, in: shown)))
             case .move(let move)?:
                 let (chapter, known) = (shown.chapter, shown.knownGrades)
                 let grade = try compute(for: shown.lesson) { budget -> Grade? in
@@ -38,7 +38,7 @@ extension DashboardModel {
             // A typed setting has already reset the screen for a new run.
             state.run = previous.run
             state.run.selection.linkStart = nil
-            state.notice = "\(error)".replacing("\n", with: " ")
+            announce(Notice("\(error)".replacing("\n", with: " ")))
         }
         return true
     }
@@ -91,11 +91,11 @@ extension DashboardModel {
 
     /// Shows the current attempt of a chapter, and remembers it.
     private mutating func showAttempt(of chapter: ChapterState) {
-        let known = state.lesson?.knownGrades ?? []
+        let known = state.run.mode.chapter?.knownGrades ?? []
         var shown = chapter
         shown.showsMore = false
         show(shown)
-        state.notice = nil
+        state.notice.clear()
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
         updateRecord(of: shown) { record in
             record.attempt = attempts.current.attempt.line

@@ -33,7 +33,7 @@ extension DashboardModel {
         let next = isBusy || !state.run.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
             isBusy || state.run.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
-            noticeDeadline,
+            state.notice.deadline,
             shrinker == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
             watchesLessonFile ? last + Self.lessonPollInterval : nil,
             watchedProtocols.contains { $0 != nil } ? last + Self.protocolPollInterval : nil,
@@ -74,18 +74,21 @@ extension DashboardModel {
             // A simulation that keeps up only now and then is still too slow.
             waitingTime -= min(waitingTime, elapsed / 4)
         }
-        guard waitingTime >= Self.adviceDelay, state.notice == nil else { return }
-        showNotice(speedAdvice, for: Self.longNoticeDuration / 2)
+        guard waitingTime >= Self.adviceDelay, state.notice.text == nil else { return }
+        announce(.medium(speedAdvice))
         waitingTime = .zero - Self.adviceInterval
     }
 
     /// Advances an autoplaying lesson when its reading time is over.
     mutating func turnPage(at now: ContinuousClock.Instant) {
         // The next page needs a deadline too, and after the end of the run no frame would set it.
-        while autoplay?.isOver(state.lesson, at: now, of: state.run.cluster.snapshot.now) ?? false {
+        while autoplay?.isOver(state.run.mode.chapter, at: now, of: state.run.cluster.snapshot.now)
+            ?? false
+        {
             // A talk leaves out the puzzle after a chapter.
-            let isAnswered = state.lesson?.stage(at: state.run.cluster.now) == .answered
-            perform(.lesson(isAnswered ? .chapter(state.lesson?.step.nextIndex) : .forward))
+            let isAnswered = state.run.mode.chapter?.stage(at: state.run.cluster.now) == .answered
+            perform(
+                .lesson(isAnswered ? .chapter(state.run.mode.chapter?.step.nextIndex) : .forward))
         }
     }
 
@@ -95,7 +98,7 @@ extension DashboardModel {
     mutating func refresh() {
         let isLatest = !state.run.cluster.isPast
         let isPaced = clusters.first.isPaced
-        if isPaced, let speed = state.speedOfNodes {
+        if isPaced, let speed = state.run.speedOfNodes {
             clusters.first.runNodes(
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
@@ -105,14 +108,15 @@ extension DashboardModel {
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
             state.run = state.run.next(nodes.recording.scenario)
-            return showNotice(notice, for: Self.longNoticeDuration)
+            return announce(.long(notice))
         }
         let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.run.clock.playback = .paused }
-        let words = [mistake, hasStopped ? state.wordsAfterStop : nil].compactMap(\.self)
+        let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
+        let words = [mistake, advice].compactMap(\.self)
         if !words.isEmpty {
-            showNotice(words.joined(separator: " · "), for: Self.longNoticeDuration)
+            announce(.long(words.joined(separator: " · ")))
         }
         // Playback cannot run ahead of nodes in real time.
         if clusters.first.hasRunningNodes, !isPaced, isLatest,
@@ -125,9 +129,13 @@ extension DashboardModel {
     /// Advances the clusters. `before` is their time before the latest events of real nodes were
     /// fetched.
     mutating func advance(by elapsed: Duration, since before: Instant) {
-        if case .heading(let waypoint) = state.run.clock.playback { return head(for: waypoint) }
+        if case .heading(let waypoint) = state.run.clock.playback {
+            return announce(head(for: waypoint))
+        }
         if pacing.isAutoPaused(at: clock.now) { return }
-        if let waypoint = state.run.mode.behavior.shortcut(in: state) { return head(for: waypoint) }
+        if let waypoint = state.run.mode.behavior.shortcut(in: state) {
+            return announce(head(for: waypoint))
+        }
 
         adoptSpeedOfMode()
         if pacing.awaitsRepair(in: state.run.cluster.snapshot), fastForward(for: elapsed) { return }
@@ -149,14 +157,14 @@ extension DashboardModel {
         let limit = [stop?.instant, state.run.clock.sessionEnd].compactMap(\.self).reduce(
             start + span, min)
         _ = advance(to: Waypoint(limit: limit), within: Self.budget.usual)
-        if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
+        announce(clusters.beginHeat(in: &state))
 
         if let end = state.run.clock.sessionEnd, clusters.now >= end {
             state.run.clock.sessionEnd = nil
             state.run.clock.playback = .paused
-            showNotice(
-                "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes",
-                for: Self.longNoticeDuration)
+            announce(
+                .long(
+                    "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes"))
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             // A value may have begun in this very frame. The nodes then agree only after it.
@@ -196,13 +204,14 @@ extension DashboardModel {
         state.run.clock.speed = speed
         state.run.clock.actualSpeed = nil
         pace = SpeedMeter()
-        guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice == nil else {
+        guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice.text == nil
+        else {
             return
         }
         let keys = [Action.time(.faster), .time(.slower)].map(state.keys.label(for:))
-        showNotice(
-            "slow motion while a value spreads; \(keys[0]) or \(keys[1]) sets a fixed speed",
-            for: Self.noticeDuration * 2)
+        announce(
+            .medium(
+                "slow motion while a value spreads; \(keys[0]) or \(keys[1]) sets a fixed speed"))
     }
 
     private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
@@ -211,18 +220,17 @@ extension DashboardModel {
     }
 
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
-    mutating func head(for waypoint: Waypoint) {
+    mutating func head(for waypoint: Waypoint) -> Notice? {
         let isReached =
             clusters.first.isFollowingNodes
             ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: headingBudget)
         guard let isReached else {
             state.run.clock.playback = .heading(waypoint)
-            return
+            return nil
         }
         state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
-        if !isReached, let event = waypoint.milestone?.eventName {
-            showNotice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
-        }
+        guard !isReached, let event = waypoint.milestone?.eventName else { return nil }
+        return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
     }
 
     /// Like `Clusters.advance`, for at most `budget` of wall time.

@@ -7,9 +7,10 @@ import Engine
 /// wait, by a recorded command, until the values in flight have arrived. If that is not possible,
 /// or if the run has one result, the new topology gets a new run. In such a run, so do new batches.
 extension DashboardModel {
-    /// Returns the new run that must replace commands with this `impact`; nil if they can be
-    /// applied to the present run.
-    mutating func newRun(for impact: CommandImpact) -> Effect? {
+    /// Returns the new run that must replace `commands`; nil if they can be applied to the
+    /// present run.
+    mutating func newRun(for commands: [LiveCommand]) -> (effect: Effect, notice: Notice)? {
+        let impact = CommandImpact(of: commands, on: clusters.first.scenario)
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return nil }
         // Batches lose no value, so in the past they begin a branch like any other command.
@@ -21,7 +22,7 @@ extension DashboardModel {
         let scenario = impact.scenario
         let subject =
             impact.changesTopology
-            ? "topology \(scenario.overlay.title)" : state.notice ?? "batches"
+            ? "topology \(scenario.overlay.title)" : state.notice.text ?? "batches"
         var purpose = needsVerdict ? ", for its own verdict" : ""
         if impact.changesTopology, !scenario.broadcastProtocol.usesTopology {
             purpose = ", but the nodes do not use its links"
@@ -33,8 +34,7 @@ extension DashboardModel {
         let playback = state.run.clock.playback
         state.run = state.run.next(scenario, isVariation: true)
         if playback == .paused && !clusters.isOver { state.run.clock.playback = .paused }
-        state.notice = notice
-        return .restart(scenario)
+        return (.restart(scenario), Notice(notice))
     }
 
     /// True if the run ends in a verdict, which belongs to one setting. A new run would end the

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 
+/// Copying the moment shown from the clusters into the state, once for each frame.
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters.
     mutating func updateState(from clusters: Clusters) {
@@ -14,23 +15,31 @@ extension DashboardState {
         }
         run.cluster.latestChange = ChangeDetector(of: clusters.first, for: self).change
         show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
+
         // While playback is paused, a change of speed must not change the picture.
         if run.clock.playback != .paused || run.cluster.snapshot.now != previous
             || run.selection.focus == nil
         {
             run.clock.pictureSpeed = run.clock.speed
-            moveFocus(after: demonstration)
+            run.selection.moveFocus(in: context, at: run.clock.speed, after: demonstration)
         }
         if run.selection.followedValue == nil {
             run.selection.focus = run.mode.behavior.focus(in: self)
-        }
-        if run.selection.followedValue != nil && !run.selection.isPinned {
+        } else if !run.selection.isPinned {
             run.selection.followedValue = run.selection.focus ?? run.selection.followedValue
         }
 
+        updateDetails(from: clusters)
+        run.cluster.timeline = clusters.timeline
+        preferences.seenSteps.formUnion(TourStep.shown(in: run))
+    }
+
+    /// Fetches what the visible panes need about the selected node and value.
+    private mutating func updateDetails(from clusters: Clusters) {
         run.cluster.details = clusters.first.details(for: self)
         let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
+
         for rival in clusters.rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)
             run.cluster.details.rivalArrivals.append(arrivals)
@@ -40,9 +49,11 @@ extension DashboardState {
             run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
         }
 
-        updateForecasts(from: clusters)
-        run.cluster.timeline = clusters.timeline
-        noteTourSteps()
+        if run.views.showsSpread {
+            run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
+        } else {
+            run.views.spread.forecasts = []
+        }
     }
 
     /// The number of newest values that the snapshot needs for the demonstration. Under load, its
@@ -59,11 +70,11 @@ extension DashboardState {
         guard failure != run.cluster.fileStatus.failure else { return }
         run.cluster.fileStatus.failure = failure
         if let node = failure?.occasion?.node {
-            (run.selection.node, run.selection.isMarked) = (node, true)
+            run.selection.mark(node)
         }
     }
 
-    /// Gives the mode its part of the clusters.
+    /// Takes the rivals and the real nodes, and lets the mode follow them.
     private mutating func updateMode(from clusters: Clusters) {
         let rivals = clusters.rivals.map {
             $0.snapshot(columns: columns, including: run.selection.followedValue)
@@ -88,42 +99,6 @@ extension DashboardState {
                 clusters.now >= lesson.shown.end || clusters.isOver || run.cluster.isFull
             run.mode = .lesson(lesson)
         }
-    }
-
-    /// Moves the focus to the value of a new demonstration, and then from value to value.
-    private mutating func moveFocus(after previous: LatestChange.Demonstration?) {
-        // The final picture of a run always has a value in focus, as has a lesson.
-        guard
-            run.clock.speed.isWatchable || run.mode.traits.isNarrated
-                || run.cluster.snapshot.phase == .finished,
-            run.cluster.awaitedValue == nil
-        else {
-            run.selection.focus = nil
-            return
-        }
-
-        if let shown = run.cluster.latestChange.demonstration,
-            let spread = run.cluster.snapshot.spread(of: shown.value)
-        {
-            let isNew = shown != previous || run.selection.focus == nil
-            let age = run.cluster.snapshot.now - max(shown.start, spread.acceptedAt)
-            if shown.isBeingRepaired || (isNew && age < LatestChange.Demonstration.timeout) {
-                run.selection.focus = spread.value
-            }
-            if shown.isBeingRepaired { return }
-        }
-
-        let shown = run.cluster.latestChange.demonstration.flatMap {
-            $0.value == run.selection.focus ? $0 : nil
-        }
-        let path = run.cluster.details.arrivals.flatMap {
-            $0.value == run.selection.focus ? $0 : nil
-        }
-        let rest = shown?.readingTime ?? .seconds(1)
-        let rule = Focus(
-            snapshot: run.cluster.snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: run.clock.speed.clusterTime(of: rest), asked: shown?.start)
-        run.selection.focus = rule.following(run.selection.focus)
     }
 }
 

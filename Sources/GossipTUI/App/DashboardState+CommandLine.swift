@@ -5,21 +5,34 @@ import Formats
 
 /// Running `:` commands. The menu makes its changes through the same commands.
 extension DashboardState {
-    /// Runs a `:` command. Returns the work for the model; nil if there is none. An
-    /// error is shown as the notice.
-    mutating func runCommand(_ line: String) -> Effect? {
-        notice = nil
+    mutating func takeInput(_ action: InputAction) -> ActionResult {
+        switch action {
+        case .type(let text):
+            input.openCommandLine(with: text, assignments: run.cluster.fileAssignments)
+        case .edit(let key): input.editCommand(with: key)
+        case .runLine: return runCommand(input.takeCommand())
+        case .refusePaste:
+            let hint = "; press \(keys.label(for: .input(.type("")))) to type a command"
+            return .notice("pasted text is ignored" + (run.mode.traits.hasMainKeys ? hint : ""))
+        case .explainLayout(let character):
+            return .notice("\(character) is not a key here: switch to a Latin keyboard layout")
+        }
+        return .done
+    }
+
+    /// Runs a `:` command. An error becomes the notice.
+    mutating func runCommand(_ line: String) -> ActionResult {
         do {
             return try execute(line)
         } catch {
             input.reject(line)
             // The dashboard's command line does not need the dashes before options.
             let words = "\(error)".replacing("\n", with: " ")
-            return refuse(words.replacing(/(^|[ '])--(?=[a-z])/) { $0.output.1 })
+            return .notice(words.replacing(/(^|[ '])--(?=[a-z])/) { $0.output.1 })
         }
     }
 
-    private mutating func execute(_ line: String) throws -> Effect? {
+    private mutating func execute(_ line: String) throws -> ActionResult {
         let words = Command.words(of: line)
         for (name, path) in zip(words, words.dropFirst())
         where ["latency-map", "topology", "lesson", "protocol"].contains(name)
@@ -30,89 +43,98 @@ extension DashboardState {
                 throw ValidationError("'\(path)' is not a regular file: copy it into one")
             }
         }
-        if awaitsAntiEntropy, words == ["gossip-mode", "none"] {
+
+        if run.experiment.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"] {
             run.experiment.defersAntiEntropy = false
-            return refuse("anti-entropy stays off, also after a fault")
+            return .notice("anti-entropy stays off, also after a fault")
         }
-        if let effect = try replay(setting: words) { return effect }
+        if let result = try replay(setting: words) { return result }
         // Real nodes have no protocol settings, so no file is started for them.
-        if words.contains(Setting.protocolFile.name), let reason = refusal(of: .protocolSettings) {
-            return refuse(reason)
+        if words.contains(Setting.protocolFile.name),
+            let reason = context.refusal(of: .protocolSettings)
+        {
+            return .notice(reason)
         }
-        let base = scenario(for: words)
-        let nodes =
-            run.cluster.realNodes == nil
-            ? nil : NodeResolver(base, realNodes: run.cluster.snapshot.names)
+
+        let snapshot = run.cluster.snapshot
+        let base = run.experiment.scenario(for: words, in: context)
+        let nodes = run.cluster.realNodes.map { _ in NodeResolver(base, realNodes: snapshot.names) }
         guard let action = try TypedCommand.action(in: line, over: base, nodes: nodes) else {
-            return nil
+            return .done
         }
-        if case .cluster(.commands(let commands)) = action {
-            var changed = run.cluster.snapshot.scenario
-            for case .change(let change) in commands { change.apply(to: &changed) }
-            let notes = renamingNote(for: changed.overlay) + topologyWarning(in: changed)
-            let effect = change(by: commands, notice: line + notes)
-            if effect != nil && Setting.chooseAntiEntropy(words) {
-                run.experiment.defersAntiEntropy = false
-            }
-            return effect
+
+        if case .cluster(.commands(let typed)) = action {
+            var changed = snapshot.scenario
+            for case .change(let change) in typed { change.apply(to: &changed) }
+            let notes =
+                snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
+            let result = commands.request(typed, notice: line + notes)
+            if result.effect != nil { run.experiment.noteCommand(words) }
+            return result
         }
+
         guard case .run(.restart(let scenario)) = action else { return apply(action) }
-        let keepsNodes = scenario.overlay.unseeded == run.cluster.snapshot.scenario.overlay.unseeded
-        if let reason = (keepsNodes ? nil : refusal(of: .nodeCount)) ?? refusal(of: action) {
-            return refuse(reason)
+        let keepsNodes = scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
+        let refusalOfNodes = keepsNodes ? nil : context.refusal(of: .nodeCount)
+        if let reason = refusalOfNodes ?? context.refusal(of: action) {
+            return .notice(reason)
         }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
 
-    /// Starts a new run of one cluster, which the typed `line` asks for.
-    mutating func restart(as typed: Scenario, typed line: String) -> Effect {
-        run = run.next(typed, isVariation: true)
-        if Setting.chooseAntiEntropy(Command.words(of: line)) {
-            run.experiment.defersAntiEntropy = false
+    /// Returns the replay that `:set fanout=4` asks for; nil for any other `words`. In a race, it
+    /// changes each file that has the settings.
+    ///
+    /// Throws a `ValidationError` if no file has them.
+    private func replay(setting words: [String]) throws -> ActionResult? {
+        let assignments = words.filter { $0 != Setting.assignments.name }
+        let scenarios = run.cluster.snapshots.map(\.scenario)
+        guard words.first == Setting.assignments.name, run.mode.traits.isUserRun,
+            !assignments.isEmpty, assignments.allSatisfy({ $0.contains("=") }),
+            let first = scenarios.first(where: { $0.protocolFile != nil })
+        else { return nil }
+
+        let arguments = assignments.flatMap { [Setting.assignments.name, $0] }
+        let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
+        guard changed != scenarios else {
+            _ = try first.changed(by: arguments)
+            return nil
         }
-        // A preset runs in real time, as it does when the program starts with it.
-        if preferences.hasAutomaticSpeed, Command.words(of: line).contains("preset") {
-            run.clock.speed = .real
+
+        if changed.count > 1 {
+            try Contenders.checkFairness(of: changed, called: run.mode.behavior.clusterNames)
         }
-        let getsRepair =
-            run.experiment.defersAntiEntropy && typed.needsAntiEntropy
-            && typed.acceptsDeferredAntiEntropy
-        let scenario = getsRepair ? typed.withAntiEntropy : typed
-        notice = "new run: \(line)" + changedFanouts(in: scenario) + topologyWarning(in: scenario)
-        return .restart(scenario)
+        let notice = "replayed with \(assignments.joined(separator: " "))"
+        return .perform(.replay(changed.map(\.protocolFile)), notice: notice)
     }
 
-    mutating func chooseParameter(_ step: Int) {
-        let all = activeParameters
-        let index = all.firstIndex(of: run.views.menuRow) ?? 0
-        run.views.menuRow = all[min(max(0, index + step), all.count - 1)]
+    // MARK: The menu
+
+    mutating func useMenu(_ action: MenuAction) -> ActionResult {
+        let row = run.views.menuRow
+        switch action {
+        case .open:
+            input.popup = .menu
+            if !menu.parameters.contains(row) { run.views.menuRow = menu.parameters.first ?? row }
+        case .choose(let step): run.views.menuRow = menu.row(after: step)
+        case .change(let step): return change(row, by: step)
+        case .typeValue: return takeInput(.type(row.isFlag ? row.name : "\(row.name) "))
+        }
+        return .done
     }
 
-    /// Changes the selected parameter to its next or previous value.
-    mutating func changeParameter(_ step: Int) -> Effect? {
-        if let inactiveReason = inactiveReason(of: run.views.menuRow) {
-            return refuse("\(run.views.menuRow.label) has no effect now: \(inactiveReason)")
+    /// Changes `parameter` to its next or previous value.
+    private mutating func change(_ parameter: Parameter, by step: Int) -> ActionResult {
+        if let reason = menu.inactiveReason(of: parameter) {
+            return .notice("\(parameter.label) has no effect now: \(reason)")
         }
-        guard let value = run.views.menuRow.value(step, after: value(of: run.views.menuRow)) else {
-            return refuse(
-                "\(run.views.menuRow.label) has no \(step > 0 ? "next" : "previous") value")
+        guard let value = parameter.value(step, after: menu.value(of: parameter)) else {
+            return .notice("\(parameter.label) has no \(step > 0 ? "next" : "previous") value")
         }
-        let line = run.views.menuRow.line(setting: value)
-        let effect = runCommand(line)
-        if case .commands? = effect {
-            notice = "\(run.views.menuRow.label): \(run.views.menuRow.phrase(for: value))"
-        }
-        return effect
-    }
 
-    /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are
-    /// none.
-    private func changedFanouts(in scenario: Scenario) -> String {
-        guard scenario.nodeCount < run.cluster.snapshot.scenario.nodeCount else { return "" }
-        return ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named).map { setting in
-            let value = setting.value(scenario)
-            return value == setting.value(run.cluster.snapshot.scenario) || value == .absent
-                ? "" : "; \(setting.name) is reduced to \(value.text)"
-        }.joined()
+        let result = runCommand(parameter.line(setting: value))
+        guard case .commands? = result.effect else { return result }
+        return .perform(
+            result.effect, notice: "\(parameter.label): \(parameter.phrase(for: value))")
     }
 }

@@ -102,7 +102,7 @@ struct GossipTUI: ParsableCommand {
         ) { if hasIntro { $0.run.mode = .intro(IntroMode()) } }
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
-            if let warning = warnings.last { $0.showNotice(warning) }
+            if let warning = warnings.last { $0.announce(Notice(warning)) }
             $0.state.run.experiment.defersAntiEntropy = defersAntiEntropy
             if hasIntro { $0.begin(with: .run(.intro), speed: .real) }
         }

@@ -95,7 +95,6 @@ struct PrintOptions: ParsableArguments {
             glyphs: configuration.glyphs ?? .braille, speed: .real)
         _ = state.start(race: scenarios, names: names)
         state.run.clock.speed = configuration.speed ?? state.run.clock.speed
-        state.notice = nil
         state.run.views.open(configuration.view ?? .map)
         var clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
         if state.run.views.current == .statistics, case .race(var racing) = state.run.mode {
@@ -206,7 +205,7 @@ extension DashboardState {
                 end, .zero + run.clock.speed.clusterTime(of: .microseconds(step * 1_000_000 / rate))
             )
             clusters.advance(to: now)
-            if let origin = state.beginHeat(in: clusters) { clusters.startValue(at: origin) }
+            if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
             state.updateState(from: clusters)
             state.run.clock.speed =
                 state.run.mode.behavior.speed(in: state) ?? state.run.clock.speed

@@ -147,7 +147,7 @@ struct ScreenOptions: ParsableArguments {
         prepare(&model)
         if projector, !state.canShowLargeText {
             let missing = state.glyphs == .ascii ? "block characters" : Self.projectorNeeds
-            model.showNotice("the large letters of --projector need \(missing)")
+            model.announce(Notice("the large letters of --projector need \(missing)"))
         }
         var dashboard = Dashboard(terminal: terminal, model)
         dashboard.recorder = recorder.take()

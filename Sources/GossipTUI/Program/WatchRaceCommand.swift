@@ -69,7 +69,7 @@ struct WatchRaceCommand: FirstWordCommand {
             let remarks =
                 [unused, contenders.ignoredCommandsNote].compactMap(\.self) + contenders.warnings
             guard !remarks.isEmpty else { return }
-            $0.showNotice(remarks.joined(separator: "; "), for: DashboardModel.longNoticeDuration)
+            $0.announce(.long(remarks.joined(separator: "; ")))
         }
     }
 

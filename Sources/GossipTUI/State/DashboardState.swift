@@ -9,8 +9,7 @@ struct DashboardState: Hashable {
     var preferences: Preferences
     var display: Display
     var input = InputState()
-    /// The response to the last key, shown for a moment; nil for none.
-    var notice: String?
+    var notice = ShownNotice()
     @Indirect var paretoSearch = ParetoSearch()
 
     init(
@@ -36,5 +35,44 @@ struct DashboardState: Hashable {
 
     var arrivalScale: ArrivalScale {
         shownTheme == .monochrome ? .digits : display.hasFewColors ? .digitsOnColors : .colors
+    }
+
+    // MARK: Facts that need several parts
+
+    var context: ActionContext { ActionContext(mode: run.mode, cluster: run.cluster, keys: keys) }
+    var commands: ClusterCommands { ClusterCommands(context: context, hasOutcome: hasOutcome) }
+    var menu: ParameterMenu { ParameterMenu(self) }
+    var latencyMeasure: LatencyMeasure { preferences.measure(of: run.cluster, in: run.mode) }
+
+    /// True if the keys for steps move from copy to copy in the uplink. A step length that the user
+    /// has chosen takes priority.
+    var stepsThroughUplink: Bool {
+        run.views.mainPane == .uplink && run.cluster.hasUplinks && preferences.stepUnit == .wave
+    }
+
+    /// The challenges in which a simulated run is judged.
+    var challenges: [BroadcastChallenge] {
+        let chosen = preferences.challenge
+        // The two challenges with limits have the same run.
+        let showsBoth =
+            chosen?.limits != nil && ChallengeLimits.areMeant(for: run.cluster.snapshot.scenario)
+        return BroadcastChallenge.judging(
+            run.cluster.snapshot.scenario, chosen: showsBoth ? nil : chosen)
+    }
+
+    /// True if the run is judged: it has real nodes, or a challenge applies to it.
+    var hasOutcome: Bool {
+        run.mode.traits.isJudged
+            && (run.cluster.realNodes != nil || !challenges.isEmpty)
+    }
+
+    /// The results so far.
+    var outcomes: [Outcome] {
+        guard hasOutcome else { return [] }
+        if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
+        if let failure = run.cluster.fileStatus.failure {
+            return [Outcome("ERROR", failure.place, .broken)]
+        }
+        return challenges.map { Outcome(of: run.cluster.snapshot, in: $0) }
     }
 }

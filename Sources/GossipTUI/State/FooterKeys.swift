@@ -56,25 +56,27 @@ struct FooterKeys {
             return named
         }
     }
-}
 
-extension DashboardState {
-    /// The footer of the current view and protocol.
-    var usualFooter: FooterKeys {
-        var footer = run.views.current.definition.footer(in: self)
+    /// Returns the footer of the current view and protocol.
+    static func usual(in state: DashboardState) -> FooterKeys {
+        let run = state.run
+        let view = run.views.current
+        var footer = view.definition.footer(in: state)
         let next: [Action] = [.time(.togglePause), .menu(.open)]
         if run.views.mainPane == .uplink {
             footer.actions =
-                [.view(.toggleUplink), .time(.togglePause)] + FooterKeys.steps + footer.actions
+                [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.calling(.view(.toggleUplink), "close")
-        } else if run.cluster.hasUplinks, run.views.current == .map || run.views.current == .nodes {
+        } else if run.cluster.hasUplinks, view == .map || view == .nodes {
             footer.actions = [.view(.toggleUplink)] + footer.actions
         }
-        footer.actions = FooterKeys.first + footer.actions
+
+        footer.actions = first + footer.actions
         // The map is the first screen, where more keys would hide those that matter.
-        if run.views.current != .map {
-            footer.actions += KeyTable.ofViews.map(\.action) + next + FooterKeys.common
+        if view != .map {
+            footer.actions += KeyTable.ofViews.map(\.action) + next + common
         }
+
         if run.views.showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
         if run.cluster.snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {

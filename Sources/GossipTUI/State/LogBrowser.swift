@@ -9,29 +9,16 @@ struct LogBrowser: Hashable {
     var end: Int?
     /// The number of events scrolled away, counted from `end`.
     var offset = 0
-}
 
-extension DashboardState {
-    /// The filter after the present one. With a protocol file, its printed lines come first.
-    var nextLogFilter: LogFilter {
-        let filter = run.views.log.filter
-        let isNext =
-            run.cluster.snapshot.scenario.protocolFile != nil
-            && filter.kinds == Journal.Kind.allCases
-        return isNext ? LogFilter(kinds: [], node: filter.node) : filter.next
+    /// Returns the next filter. With a protocol file, its printed lines come first.
+    func nextFilter(in scenario: Scenario) -> LogFilter {
+        let isPrintedNext = scenario.protocolFile != nil && filter.kinds == Journal.Kind.allCases
+        return isPrintedNext ? LogFilter(kinds: [], node: filter.node) : filter.next
     }
 
-    /// Opens the log at its newest events that pass `filter`.
-    mutating func filterLog(by filter: LogFilter) {
-        run.views.mainPane = .log
-        run.views.log = LogBrowser(filter: filter)
-        notice = "the log shows \(run.cluster.snapshot.names.naming(filter.words))"
-    }
-
-    mutating func scrollLog(by lines: Int) {
-        var log = run.views.log
-        log.offset = min(max(0, log.offset - lines), Journal.capacity)
-        log.end = log.offset == 0 ? nil : log.end ?? run.cluster.details.eventCount
-        run.views.log = log
+    /// Scrolls by `lines`, to newer events if positive, in a run with `eventCount` events.
+    mutating func scroll(by lines: Int, eventCount: Int) {
+        offset = min(max(0, offset - lines), Journal.capacity)
+        end = offset == 0 ? nil : end ?? eventCount
     }
 }

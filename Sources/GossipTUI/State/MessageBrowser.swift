@@ -20,6 +20,15 @@ struct MessageBrowser: Hashable {
     /// The value that the diagram stays with, because the user delayed one of its messages; nil if
     /// there is none.
     var delayedValue: ValueID?
+
+    mutating func deselect() { self = MessageBrowser(scope: scope) }
+
+    /// Keeps a delayed message in the diagram, so that the user sees the effect of its delay.
+    mutating func keepInView(_ record: MessageRecord, under filter: MessageFilter) {
+        firstRow = record.event
+        guard case .value(let value) = filter else { return }
+        delayedValue = record.content.carries(value) ? value : record.content.values.first
+    }
 }
 
 /// The messages on the screen, which are fetched only for the diagram and the selection.
@@ -98,16 +107,5 @@ extension MessageAction {
         } else {
             throw ValidationError("'\(word)' is not a message: give its number, next or previous")
         }
-    }
-}
-
-extension DashboardState {
-    /// Keeps the selected message in the diagram, so that the user sees the effect of its delay.
-    mutating func watchDelay() {
-        guard let record = run.selectedMessage else { return }
-        run.views.messages.firstRow = record.event
-        guard case .value(let value) = run.messageFilter else { return }
-        run.views.messages.delayedValue =
-            record.content.carries(value) ? value : record.content.values.first
     }
 }

@@ -51,6 +51,11 @@ struct Parameter: Hashable {
     /// True if it is either on or off.
     var isFlag: Bool { steps == ["off", "on"] }
 
+    /// Returns the reason why it has no effect in `scenario`; nil if it has an effect.
+    func inactiveReason(in scenario: Scenario) -> String? {
+        Setting.named(name)?.inactiveReason(in: scenario)
+    }
+
     /// Returns the command that sets it to `value`.
     func line(setting value: String) -> String {
         isFlag ? (value == "on" ? name : "no-\(name)") : "\(name) \(value)"
@@ -126,79 +131,5 @@ extension String {
     /// The text with a blank before the unit of a duration.
     fileprivate var spaced: String {
         replacing(/^(\d+)(ms|s)$/) { "\($0.output.1) \($0.output.2)" }
-    }
-}
-
-extension DashboardState {
-    /// The parameters of the menu.
-    var parameters: [Parameter] { run.mode.behavior.parameters(in: self) }
-
-    /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
-    var usualParameters: [Parameter] {
-        guard refusal(of: .protocolSettings) != nil else { return Parameter.allCases }
-        return Parameter.allCases.filter { parameter in
-            !["spreading", "repair"].contains(parameter.group)
-                && !["preset", "durable"].contains(parameter.name)
-                && (run.cluster.snapshot.answers == nil || parameter != .topology)
-        }
-    }
-
-    /// The rows of the menu: the parameters that currently have an effect, and the selected
-    /// parameter.
-    var activeParameters: [Parameter] {
-        let hasInterval = run.cluster.snapshot.scenario.workload.valueInterval != nil
-        return parameters.filter {
-            $0 == run.views.menuRow
-                || inactiveReason(of: $0) == nil && (hasInterval || $0.name != "value-interval")
-        }
-    }
-
-    /// Returns the value of `parameter` now.
-    func value(of parameter: Parameter) -> String {
-        switch parameter.name {
-        case "speed": return run.clock.speed.label
-        case "view": return run.views.namedView.rawValue
-        case "theme": return preferences.theme.rawValue
-        case "glyphs": return glyphs.rawValue
-        default:
-            guard let value = Setting.named(parameter.name)?.value(run.cluster.snapshot.scenario)
-            else {
-                return ""
-            }
-            if case .flag(let isSet) = value { return isSet ? "on" : "off" }
-            return value == .absent ? "none" : value.text
-        }
-    }
-
-    /// Returns the value of `parameter` as the menu shows it.
-    func phrase(of parameter: Parameter) -> String {
-        if parameter.name == "rate", case let workload = run.cluster.snapshot.scenario.workload,
-            workload.isPaced
-        {
-            return workload.valueInterval.map { "one every \($0.spaced)" }
-                ?? "\(run.cluster.snapshot.scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)") at a time"
-        }
-        if parameter.name == "rest", run.cluster.snapshot.scenario.workload.valueInterval != nil {
-            return "none"
-        }
-        if parameter.name == "dissemination", let file = run.cluster.snapshot.scenario.protocolFile
-        {
-            return file.name
-        }
-        if parameter.name == "dissemination",
-            let name = run.cluster.snapshot.scenario.textbookGossipName
-        {
-            return name
-        }
-        return parameter.phrase(for: value(of: parameter))
-    }
-
-    /// Returns the reason why `parameter` currently has no effect; nil if it has an effect.
-    func inactiveReason(of parameter: Parameter) -> String? {
-        switch parameter.name {
-        case "theme": display.hasColor ? nil : "no colours here"
-        case "glyphs": display.hasUnicode ? nil : "ASCII only"
-        default: Setting.named(parameter.name)?.inactiveReason(in: run.cluster.snapshot.scenario)
-        }
     }
 }

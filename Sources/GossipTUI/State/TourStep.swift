@@ -29,42 +29,45 @@ enum TourStep: CaseIterable, Hashable {
         case .race: "races two clusters"
         }
     }
-}
 
-extension DashboardState {
-    /// True if the user plays with a simulated flood, as in the article.
-    private var isOnTour: Bool {
-        guard case .playground = run.mode else { return false }
-        return run.cluster.realNodes == nil
-            && run.cluster.snapshot.scenario.broadcastProtocol.rule.floods
-            && run.cluster.snapshot.scenario.nodeCount > 1
+    /// Returns true if the user plays with a simulated flood, as in the article.
+    private static func applies(to run: RunState) -> Bool {
+        guard case .playground = run.mode, run.cluster.realNodes == nil else { return false }
+        let scenario = run.cluster.snapshot.scenario
+        return scenario.broadcastProtocol.rule.floods && scenario.nodeCount > 1
     }
 
-    /// The step to suggest; nil if none is left, or if its key would do something else.
-    var nextTourStep: TourStep? {
-        guard isOnTour, run.views.current == .map, !run.cluster.isOver, run.clock.sessionEnd == nil
+    /// Returns the step to suggest; nil if none is left, or if its key would do something else.
+    static func next(in run: RunState, _ preferences: Preferences) -> TourStep? {
+        guard applies(to: run), run.views.current == .map, !run.cluster.isOver,
+            run.clock.sessionEnd == nil
         else { return nil }
 
-        let open = TourStep.allCases.filter { !preferences.seenSteps.contains($0) }
-        guard run.cluster.snapshot.blockedLinks.isEmpty else {
-            return open.contains(.healing) && run.cluster.snapshot.isHealable ? .healing : nil
+        let snapshot = run.cluster.snapshot
+        let open = allCases.filter { !preferences.seenSteps.contains($0) }
+        guard snapshot.blockedLinks.isEmpty else {
+            return open.contains(.healing) && snapshot.isHealable ? .healing : nil
         }
         return open.first { step in
-            step != .healing && (step != .heap || run.cluster.snapshot.overlay == .grid)
-                && keys.watching.contains { $0.action == step.action && !$0.keys.isEmpty }
+            let binding = preferences.keys.watching.first { $0.action == step.action }
+            let fits = step != .healing && (step != .heap || snapshot.overlay == .grid)
+            return fits && binding?.keys.isEmpty == false
         }
     }
 
-    /// Notes the steps whose effects are on the screen, whichever command has caused them.
-    mutating func noteTourSteps() {
-        if case .race = run.mode { preferences.seenSteps.insert(.race) }
-        guard isOnTour else { return }
+    /// Returns the steps whose effects are on the screen, whichever command has caused them.
+    static func shown(in run: RunState) -> [TourStep] {
+        if case .race = run.mode { return [.race] }
+        guard applies(to: run) else { return [] }
 
-        if run.cluster.snapshot.overlay == .heap { preferences.seenSteps.insert(.heap) }
-        if run.cluster.latestChange.comparison?.isAboutPartition == true {
-            preferences.seenSteps.insert(.cut)
+        return allCases.filter { step in
+            switch step {
+            case .heap: run.cluster.snapshot.overlay == .heap
+            case .cut: run.cluster.latestChange.comparison?.isAboutPartition == true
+            case .healing: run.cluster.latestChange.healing != nil
+            case .batches: run.cluster.snapshot.sendsBatches
+            case .race: false
+            }
         }
-        if run.cluster.latestChange.healing != nil { preferences.seenSteps.insert(.healing) }
-        if run.cluster.snapshot.sendsBatches { preferences.seenSteps.insert(.batches) }
     }
 }

@@ -15,10 +15,3 @@ struct ValuesBrowser: Hashable {
         end = wanted >= valueCount ? nil : max(wanted, min(valueCount, oldest + 1))
     }
 }
-
-extension DashboardState {
-    mutating func scrollValues(by columns: Int) {
-        let count = run.cluster.snapshot.valueCount
-        run.views.values.scroll(by: columns, valueCount: count)
-    }
-}

@@ -134,12 +134,12 @@ extension ClusterRun {
     @Test func aNewRunForgetsWhatOnlyTheOneBeforeHad() {
         for line in [nil, "node-count 5"] {
             var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-            _ = state.apply(.selection(.toggleValue))
+            _ = state.perform(.selection(.toggleValue))
             state.run.selection.drag.node = NodeID(20)
             state.run.selection.node = NodeID(20)
             state.run.views.values.end = 40
             (state.run.views.log.offset, state.run.views.log.end) = (60, 4_000)
-            let effect = line.map { state.runCommand($0) } ?? state.apply(.run(.again))
+            let effect = line.map { state.type($0) } ?? state.perform(.run(.again))
             guard case .restart = effect else { return #expect(Bool(false), "no new run") }
             #expect(
                 state.run.selection.followedValue == nil && state.run.views.values.end == nil
@@ -151,8 +151,8 @@ extension ClusterRun {
     }
 
     @Test func aButtonThatComesUpWhereItsNodeIsGoneDoesNothing() {
-        var state = Scene.state(Scene.quiet(nodeCount: 5), columns: 120, rows: 40)
-        #expect(state.join(NodeID(20), NodeID(0)) == nil)
+        let state = Scene.state(Scene.quiet(nodeCount: 5), columns: 120, rows: 40)
+        #expect(state.commands.join(NodeID(20), NodeID(0)) == .done)
     }
 
     @Test func lostValuesAreNamed() {

@@ -24,10 +24,10 @@ struct CommandFuzzTests {
             let line = TypedLine.random(nodeCount: nodeCount, &random)
             typed.append(line.text)
             var state = player.state
-            let effect = state.runCommand(line.text)
+            let effect = state.type(line.text)
             player.type(line.text)
             if line.isWrong == true {
-                let answer = player.state.notice ?? line.text
+                let answer = player.state.notice.text ?? line.text
                 #expect(effect == nil && answer != line.text, "seed \(seed): \(typed)")
             }
             if line.isWrong == false {

@@ -8,8 +8,9 @@ import Testing
     private var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
 
     private func position(of index: Int) -> (column: Int, row: Int) {
-        let point = state.clusterLayout.positions[index]
-        let area = state.clusterArea ?? Rect(column: 0, row: 0, columns: 0, rows: 0)
+        let point = ScreenGeometry(state: state).clusterLayout.positions[index]
+        let area =
+            ScreenGeometry(state: state).clusterArea ?? Rect(column: 0, row: 0, columns: 0, rows: 0)
         return (area.column + point.column, area.row + point.row)
     }
 
@@ -22,11 +23,11 @@ import Testing
         var state = state
         for index in [0, 4, 7, 24] {
             for right in 0...2 {
-                #expect(state.apply(mouse(.press, index, right: right)) == nil)
+                #expect(state.perform(mouse(.press, index, right: right)) == nil)
                 #expect(state.run.selection.node == NodeID(index))
                 let release = mouse(.release, index, right: right)
                 #expect(
-                    state.apply(release) == .commands([.broadcast(at: NodeID(index))]))
+                    state.perform(release) == .commands([.broadcast(at: NodeID(index))]))
             }
         }
     }
@@ -39,9 +40,9 @@ import Testing
         ] {
             var state = state
             change(&state)
-            _ = state.apply(mouse(.press, 7))
-            #expect(state.apply(mouse(.release, 7)) == nil)
-            #expect(state.run.selection.node == NodeID(7) && state.notice == nil)
+            _ = state.perform(mouse(.press, 7))
+            #expect(state.perform(mouse(.release, 7)) == nil)
+            #expect(state.run.selection.node == NodeID(7) && state.notice.text == nil)
         }
     }
 
@@ -52,7 +53,7 @@ import Testing
         heap.topology = .line
         _ = state.start(race: [Scenario(), heap], names: ["grid", "line"])
         state.run.cluster.rivals[0].scenario = heap
-        state.notice = nil
+        state.notice.clear()
         // The last node stands in another place of the line than of the grid.
         let lines = render(state).text.split(separator: "\n", omittingEmptySubsequences: false)
         let positions = lines.enumerated().flatMap { row, line in
@@ -65,7 +66,7 @@ import Testing
         for position in positions {
             state.run.selection.node = NodeID(0)
             func act(_ action: Mouse.Gesture) -> Effect? {
-                state.apply(
+                state.perform(
                     .point(Mouse(action: action, column: position.column, row: position.row)))
             }
             #expect(act(.press) == nil)
@@ -74,12 +75,12 @@ import Testing
             _ = act(.press)
             let other = Mouse(
                 action: .release, column: positions[0].column - 12, row: positions[0].row)
-            #expect(state.apply(.point(other)) == nil)
+            #expect(state.perform(.point(other)) == nil)
         }
         // The timeline is still there.
         let click = Mouse(action: .press, column: columns / 2, row: rows - 2)
         state.run.cluster.timeline.end = state.run.cluster.now
-        guard case .seek? = state.apply(.point(click)) else {
+        guard case .seek? = state.perform(.point(click)) else {
             Issue.record("a click on the time line goes there")
             return
         }
@@ -98,7 +99,7 @@ import Testing
             ("quit", .quit),
         ] { #expect(try action(word) == expected) }
         // A notice does not hide the keys.
-        state.notice = "topology ring"
+        state.notice.show(Notice("topology ring"), at: .now)
         #expect(try action("topology") == .cluster(.nextTopology))
     }
 
@@ -114,23 +115,23 @@ import Testing
         var state = state
         let before = state.run.selection.node
         for (column, row) in [(100, 5), (0, 0), (119, 39), (5, 38)] {
-            _ = state.apply(.point(Mouse(action: .press, column: column, row: row)))
+            _ = state.perform(.point(Mouse(action: .press, column: column, row: row)))
             #expect(state.run.selection.node == before)
         }
     }
 
     @Test func draggingFromNodeToNodeCutsTheirLink() {
         var state = state
-        _ = state.apply(mouse(.press, 7))
+        _ = state.perform(mouse(.press, 7))
         let link = LinkGroup(
             from: .nodes(NodeSet([NodeID(7)])), to: .nodes(NodeSet([NodeID(12)])), isMutual: true)
-        #expect(state.apply(mouse(.release, 12)) == .commands([.strike(.cut(link))]))
-        #expect(state.notice?.hasPrefix("cut n7|n12") == true)
+        #expect(state.perform(mouse(.release, 12)) == .commands([.strike(.cut(link))]))
+        #expect(state.notice.text?.hasPrefix("cut n7|n12") == true)
         // The button is already up.
-        #expect(state.apply(mouse(.release, 13)) == nil)
-        _ = state.apply(mouse(.press, 0))
-        #expect(state.apply(mouse(.release, 24)) != nil)
-        #expect(state.notice?.hasPrefix("linked n0 and n24") == true)
+        #expect(state.perform(mouse(.release, 13)) == nil)
+        _ = state.perform(mouse(.press, 0))
+        #expect(state.perform(mouse(.release, 24)) != nil)
+        #expect(state.notice.text?.hasPrefix("linked n0 and n24") == true)
     }
 
     @Test func draggingAgainHealsTheLink() {
@@ -138,8 +139,8 @@ import Testing
         let link = LinkGroup(
             from: .nodes(NodeSet([NodeID(12)])), to: .nodes(NodeSet([NodeID(7)])), isMutual: true)
         state.run.cluster.snapshot.faults = [.cut(link)]
-        _ = state.apply(mouse(.press, 7))
-        guard case .commands(let commands) = state.apply(mouse(.release, 12)),
+        _ = state.perform(mouse(.press, 7))
+        guard case .commands(let commands) = state.perform(mouse(.release, 12)),
             case .healLinks(let healed) = commands.first
         else { return #expect(Bool(false), "not healed") }
         #expect(healed.isSame(as: link))
@@ -147,9 +148,9 @@ import Testing
 
     private func drag(from start: Point, to end: Point) -> Effect? {
         var state = state
-        _ = state.apply(
+        _ = state.perform(
             .point(Mouse(action: .press, column: start.column, row: start.row)))
-        return state.apply(.point(Mouse(action: .release, column: end.column, row: end.row)))
+        return state.perform(.point(Mouse(action: .release, column: end.column, row: end.row)))
     }
 
     @Test func draggingAcrossLinksCutsThem() {
@@ -190,7 +191,7 @@ import Testing
         }
         let pane = ValuesPane(state)
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
-        _ = state.apply(.point(Mouse(action: .press, column: point.column, row: point.row)))
+        _ = state.perform(.point(Mouse(action: .press, column: point.column, row: point.row)))
         #expect(state.run.selection.followedValue == ValueID(1_239))
     }
 
@@ -200,7 +201,7 @@ import Testing
         let values = try #require(layout.slots.first { $0.pane == .values }?.frame)
         let details = try #require(layout.frame(of: .latency))
         func wheel(_ action: Mouse.Gesture, _ frame: Rect) {
-            _ = state.apply(
+            _ = state.perform(
                 .point(Mouse(action: action, column: frame.column + 3, row: frame.row + 2)))
         }
         wheel(.wheelUp, values)

@@ -24,4 +24,13 @@ extension DashboardState {
     var minimalRun: MinimalRun? {
         if case .minimalRun(let mode) = run.mode { mode.run } else { nil }
     }
+
+    /// Applies `action` and shows its notice, whose time never runs out without a model.
+    mutating func perform(_ action: Action) -> Effect? { perform(action, at: .now) }
+
+    /// Enters `line` at the command line.
+    mutating func type(_ line: String) -> Effect? {
+        input.openCommandLine(with: line)
+        return perform(.input(.runLine))
+    }
 }

@@ -28,7 +28,7 @@ struct DashboardStateTests {
 
     @Test func thePartitionMenuHasKeysOfItsOwnAndClosesAfterAChoice() throws {
         var state = state()
-        #expect(state.apply(.cluster(.openPartitionMenu)) == nil)
+        #expect(state.perform(.cluster(.openPartitionMenu)) == nil)
         #expect(state.input.popup == .partitionMenu)
         #expect(state.action(for: "2") == .cluster(.partition(.minorityThird)))
         #expect(state.action(for: "t") == .cluster(.nextTopology))
@@ -36,15 +36,15 @@ struct DashboardStateTests {
         #expect(state.action(for: "q") == .close)
         #expect(state.action(for: .control("c")) == .quit)
         let action = try #require(state.action(for: "5"))
-        #expect(state.apply(action) == .commands([.partition(.majority)]))
+        #expect(state.perform(action) == .commands([.partition(.majority)]))
         #expect(!state.input.popup.isOpen)
     }
 
     @Test func escapeClosesTheMenuAndTheHelpWithoutAnyEffect() {
         for opening in [Action.cluster(.openPartitionMenu), .help(.toggle)] {
             var state = state()
-            _ = state.apply(opening)
-            #expect(state.apply(.close) == nil)
+            _ = state.perform(opening)
+            #expect(state.perform(.close) == nil)
             #expect(!state.input.popup.isOpen)
         }
     }
@@ -55,7 +55,7 @@ struct DashboardStateTests {
         var state = state(scenario)
         var seen: [Overlay] = []
         for _ in Overlay.all {
-            guard case .commands(let commands) = state.apply(.cluster(.nextTopology)),
+            guard case .commands(let commands) = state.perform(.cluster(.nextTopology)),
                 case .change(let change)? = commands.first
             else { break }
             change.apply(to: &state.run.cluster.snapshot.scenario)
@@ -67,22 +67,23 @@ struct DashboardStateTests {
     @Test func aRingOfTooManyNodesIsRefused() {
         var state = state()
         state.run.cluster.snapshot.scenario.nodeCount = 5_001
-        #expect(state.apply(.cluster(.partition(.majoritiesRing))) == nil)
-        #expect(state.notice == "this partition works with at most 5000 nodes")
+        #expect(state.perform(.cluster(.partition(.majoritiesRing))) == nil)
+        #expect(state.notice.text == "this partition works with at most 5000 nodes")
     }
 
     @Test func topologiesComeInTurnBothWays() {
         var state = state()
-        #expect(state.apply(.cluster(.nextTopology)) == .commands([.change(.topology(.heap))]))
-        #expect(state.notice == "topology heap")
+        #expect(state.perform(.cluster(.nextTopology)) == .commands([.change(.topology(.heap))]))
+        #expect(state.notice.text == "topology heap")
         state.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
             fanout: 3)
-        #expect(state.apply(.cluster(.nextTopology)) != nil)
-        #expect(state.notice?.hasSuffix(": the nodes do not use its links") == true)
+        #expect(state.perform(.cluster(.nextTopology)) != nil)
+        #expect(state.notice.text?.hasSuffix(": the nodes do not use its links") == true)
         var last = state.run.cluster.snapshot.scenario
         last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
         #expect(
-            state.apply(.cluster(.previousTopology)) == .commands([.change(.overlay(last.overlay))])
+            state.perform(.cluster(.previousTopology))
+                == .commands([.change(.overlay(last.overlay))])
         )
     }
 
@@ -90,8 +91,8 @@ struct DashboardStateTests {
         var snapshot = Scene.quiet()
         snapshot.scenario.broadcastProtocol.dissemination = .none
         var state = Scene.state(snapshot, columns: 120, rows: 40)
-        #expect(state.apply(.cluster(.cycleBatchInterval)) == nil)
-        #expect(state.notice == "batches have no effect: no dissemination")
+        #expect(state.perform(.cluster(.cycleBatchInterval)) == nil)
+        #expect(state.notice.text == "batches have no effect: no dissemination")
     }
 
     @Test func batchIntervalsClimbAndEndAtOnceAgain() {
@@ -99,7 +100,7 @@ struct DashboardStateTests {
         var state = state()
         var seen: [TimeSpan?] = []
         for _ in 0..<6 {
-            guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
+            guard case .commands(let commands) = state.perform(.cluster(.cycleBatchInterval)),
                 let command = commands.first
             else { break }
             run.apply(command)
@@ -112,13 +113,13 @@ struct DashboardStateTests {
 
     @Test func nodesThatAlwaysBatchGoBackToTheShortestInterval() throws {
         var state = state(try #require(NamedScenario.named("memberlist-wan")))
-        #expect(state.apply(.cluster(.cycleBatchInterval)) != nil)
-        #expect(state.notice == "a batch every 20 ms")
+        #expect(state.perform(.cluster(.cycleBatchInterval)) != nil)
+        #expect(state.notice.text == "a batch every 20 ms")
     }
 
     @Test func emptyBatchesStayAsTheScenarioHadThem() {
         var state = state(Preset.blogHeapBatched.scenario)
-        guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
+        guard case .commands(let commands) = state.perform(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let changed))? = commands.first
         else {
             Issue.record("no change of protocol")
@@ -128,7 +129,7 @@ struct DashboardStateTests {
         // The next interval depends on the current one, whatever has set it.
         state.run.cluster.snapshot.scenario.broadcastProtocol.batching =
             .every(.milliseconds(200), sendsEmpty: false)
-        guard case .commands(let commands) = state.apply(.cluster(.cycleBatchInterval)),
+        guard case .commands(let commands) = state.perform(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let longer))? = commands.first
         else {
             Issue.record("the key changes the protocol")
@@ -145,16 +146,16 @@ struct DashboardStateTests {
         state.run.cluster.snapshot = run.snapshot(columns: 80)
         var expected = Scenario.opening
         expected.topology = .tree4
-        #expect(state.apply(.run(.again)) == .restart(expected))
+        #expect(state.perform(.run(.again)) == .restart(expected))
         expected.seed = 43
-        #expect(state.apply(.run(.newSeed)) == .restart(expected))
+        #expect(state.perform(.run(.newSeed)) == .restart(expected))
     }
 
     @Test func steppingPauses() {
         var state = state()
-        #expect(state.apply(.time(.step(nil))) == .step(.wave))
+        #expect(state.perform(.time(.step(nil))) == .step(.wave))
         #expect(state.run.clock.playback == .paused)
-        _ = state.apply(.time(.togglePause))
+        _ = state.perform(.time(.togglePause))
         #expect(state.run.clock.playback == .playing)
     }
 
@@ -165,30 +166,30 @@ struct DashboardStateTests {
         run.advance(to: Instant(microseconds: 60_000_000))
         var state = state(scenario)
         state.run.cluster.snapshot = run.snapshot(columns: 80)
-        #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
-        #expect(state.notice?.contains("R runs it again") == true)
-        #expect(state.apply(.run(.again)) == .restart(scenario))
+        #expect(state.perform(.cluster(.broadcast(at: nil))) == nil)
+        #expect(state.notice.text?.contains("R runs it again") == true)
+        #expect(state.perform(.run(.again)) == .restart(scenario))
     }
 
     @Test func aBroadcastAtAPausedNodeWaitsAndAtOneThatIsDownThereIsNone() {
         var state = state()
         let broadcast = Effect.commands([.broadcast(at: NodeID(12))])
-        #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
-        #expect(state.notice == "broadcast at n12")
+        #expect(state.perform(.cluster(.broadcast(at: nil))) == broadcast)
+        #expect(state.notice.text == "broadcast at n12")
         state.run.cluster.snapshot.nodeStates[12] = .paused
-        #expect(state.apply(.cluster(.broadcast(at: nil))) == broadcast)
-        #expect(state.notice == "n12 is paused: the broadcast waits")
+        #expect(state.perform(.cluster(.broadcast(at: nil))) == broadcast)
+        #expect(state.notice.text == "n12 is paused: the broadcast waits")
         state.run.cluster.snapshot.nodeStates[12] = .down
-        #expect(state.apply(.cluster(.broadcast(at: nil))) == nil)
-        #expect(state.notice == "n12 is down: it cannot broadcast")
+        #expect(state.perform(.cluster(.broadcast(at: nil))) == nil)
+        #expect(state.notice.text == "n12 is down: it cannot broadcast")
     }
 
     @Test func theSelectionMovesOverTheGridAsItIsDrawn() {
         var state = state()
         #expect(state.run.selection.node == NodeID(12))
-        _ = state.apply(.selection(.move(.right)))
+        _ = state.perform(.selection(.move(.right)))
         #expect(state.run.selection.node == NodeID(13))
-        _ = state.apply(.selection(.move(.up)))
+        _ = state.perform(.selection(.move(.up)))
         #expect(state.run.selection.node == NodeID(8))
     }
 
@@ -205,23 +206,23 @@ struct DashboardStateTests {
     /// Types `:`, `line` and Enter, and returns the effect.
     private func type(_ line: String, in state: inout DashboardState) throws -> Effect? {
         #expect(state.action(for: ":") == .input(.type("")))
-        _ = state.apply(.input(.type("")))
+        _ = state.perform(.input(.type("")))
         for character in line {
             let action = try #require(state.action(for: .character(character)))
-            #expect(state.apply(action) == nil)
+            #expect(state.perform(action) == nil)
         }
-        return state.apply(try #require(state.action(for: .enter)))
+        return state.perform(try #require(state.action(for: .enter)))
     }
 
     @Test func aTypedLineIsCarriedOutAndAnsweredAndRemembered() throws {
         var state = state()
         #expect(try type("topology ring", in: &state) == .commands([.change(.topology(.ring))]))
-        #expect((state.input.popup, state.notice) == (.closed, "topology ring"))
+        #expect((state.input.popup, state.notice.text) == (.closed, "topology ring"))
         #expect(try type("quit", in: &state) == .quit)
         #expect(try type("speed x100", in: &state) == nil)
         #expect(state.run.clock.speed.label == "x100")
         #expect(try type("labyrinth", in: &state) == nil)
-        #expect(state.notice?.contains("no command 'labyrinth'") == true)
+        #expect(state.notice.text?.contains("no command 'labyrinth'") == true)
         #expect(state.input.history == ["topology ring", "quit", "speed x100", "labyrinth"])
     }
 
@@ -233,7 +234,7 @@ struct DashboardStateTests {
         }
         #expect(scenario.nodeCount == 4)
         #expect(state.run.selection.node == NodeID(3))
-        #expect(state.notice?.hasSuffix("gossip-fanout is reduced to 3") == true)
+        #expect(state.notice.text?.hasSuffix("gossip-fanout is reduced to 3") == true)
     }
 
     @Test func whatWouldChangeNothingSaysSo() throws {
@@ -244,7 +245,8 @@ struct DashboardStateTests {
             ("heal n3|n4", "n3|n4 has no fault to heal"), ("value 99", "no value yet"),
         ] {
             #expect(try type(line, in: &state) == nil)
-            #expect(state.notice?.contains(reason) == true, "\(line): \(state.notice ?? "")")
+            #expect(
+                state.notice.text?.contains(reason) == true, "\(line): \(state.notice.text ?? "")")
         }
         state.run.cluster.snapshot.nodeStates[4] = .paused
         #expect(try type("resume", in: &state) != nil)
@@ -254,14 +256,14 @@ struct DashboardStateTests {
 
     @Test func whileALineIsTypedKeysAreLettersAndTheLineCanBeLeft() {
         var state = state()
-        _ = state.apply(.input(.type("")))
+        _ = state.perform(.input(.type("")))
         #expect(state.action(for: "q") == .input(.edit("q")))
         #expect(state.action(for: .control("c")) == .quit)
         #expect(state.action(for: .backspace) == .close)
-        _ = state.apply(.input(.edit("q")))
+        _ = state.perform(.input(.edit("q")))
         #expect(state.action(for: .backspace) == .input(.edit(.backspace)))
         #expect(state.action(for: .escape) == .close)
-        #expect(state.apply(.close) == nil)
+        #expect(state.perform(.close) == nil)
         #expect(state.input.popup == .closed)
     }
 
@@ -269,31 +271,33 @@ struct DashboardStateTests {
         var state = state()
         let node = state.run.selection.node
         let group = NodeTarget.nodes(.nodes(NodeSet([node])))
-        #expect(state.apply(.cluster(.killOrRestart)) == .commands([.strike(.kill(group))]))
-        #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.strike(.pause(group))]))
+        #expect(state.perform(.cluster(.killOrRestart)) == .commands([.strike(.kill(group))]))
+        #expect(state.perform(.cluster(.pauseOrResume)) == .commands([.strike(.pause(group))]))
         state.run.cluster.snapshot.nodeStates[node.index] = .paused
-        #expect(state.apply(.cluster(.pauseOrResume)) == .commands([.resume(node)]))
+        #expect(state.perform(.cluster(.pauseOrResume)) == .commands([.resume(node)]))
         state.run.cluster.snapshot.nodeStates[node.index] = .down
-        #expect(state.apply(.cluster(.killOrRestart)) == .commands([.restart(node)]))
-        #expect(state.apply(.cluster(.pauseOrResume)) == nil)
-        #expect(state.notice == "\(node) is down: it cannot be paused")
+        #expect(state.perform(.cluster(.killOrRestart)) == .commands([.restart(node)]))
+        #expect(state.perform(.cluster(.pauseOrResume)) == nil)
+        #expect(state.notice.text == "\(node) is down: it cannot be paused")
     }
 
     @Test func themesAndSignsComeInTurnWhereTheTerminalHasThem() {
         var state = state()
         for theme in Theme.allCases.dropFirst() + [.terminal] {
-            #expect(state.apply(.display(.theme(nil))) == nil)
-            #expect((state.preferences.theme, state.notice) == (theme, "theme: \(theme.rawValue)"))
+            #expect(state.perform(.display(.theme(nil))) == nil)
+            #expect(
+                (state.preferences.theme, state.notice.text) == (theme, "theme: \(theme.rawValue)"))
         }
         for glyphs in GlyphSet.allCases.dropFirst() + [.braille] {
-            #expect(state.apply(.display(.glyphs(nil))) == nil)
+            #expect(state.perform(.display(.glyphs(nil))) == nil)
             #expect(state.glyphs == glyphs)
         }
         state.display.hasColor = false
         state.display.hasUnicode = false
-        _ = state.apply(.display(.theme(nil)))
-        #expect((state.preferences.theme, state.notice?.contains("NO_COLOR")) == (.terminal, true))
-        _ = state.apply(.display(.glyphs(nil)))
-        #expect((state.glyphs, state.notice?.contains("ASCII")) == (.braille, true))
+        _ = state.perform(.display(.theme(nil)))
+        #expect(
+            (state.preferences.theme, state.notice.text?.contains("NO_COLOR")) == (.terminal, true))
+        _ = state.perform(.display(.glyphs(nil)))
+        #expect((state.glyphs, state.notice.text?.contains("ASCII")) == (.braille, true))
     }
 }

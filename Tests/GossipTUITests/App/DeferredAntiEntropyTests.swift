@@ -27,7 +27,7 @@ struct DeferredAntiEntropyTests {
         var player = player()
         player.type(line)
         #expect(gossip(of: player) == Scenario.opening.broadcastProtocol.antiEntropy)
-        #expect(player.state.notice?.contains("anti-entropy is now on") == true)
+        #expect(player.state.notice.text?.contains("anti-entropy is now on") == true)
         player.play(to: .zero + .seconds(2))
         let arguments = try #require(player.clusters.first.session.arguments)
         let session = try SessionOptions.parse(Array(arguments.suffix(2)))

@@ -13,57 +13,59 @@ import Testing
         for (detail, key) in zip(PaneKind.shortcuts.map(\.pane), "123456") {
             let action = state.action(for: .character(key))
             #expect(action == .view(.show(detail)))
-            _ = action.map { state.apply($0) }
-            #expect(state.shows(detail))
+            _ = action.map { state.perform($0) }
+            #expect(ScreenLayout(state).includes(detail))
         }
     }
 
     @Test func aValueIsFollowedAndLetGo() {
         var state = state()
         let newest = state.run.cluster.snapshot.recentValues.last?.value
-        _ = state.apply(.selection(.toggleValue))
+        _ = state.perform(.selection(.toggleValue))
         #expect(state.run.selection.followedValue == newest && state.run.views.current == .map)
-        _ = state.apply(.selection(.olderValue))
+        _ = state.perform(.selection(.olderValue))
         #expect(state.run.selection.followedValue?.index == newest.map { $0.index - 1 })
-        for _ in 0..<3 { _ = state.apply(.selection(.newerValue)) }
+        for _ in 0..<3 { _ = state.perform(.selection(.newerValue)) }
         #expect(state.run.selection.followedValue == newest)
-        _ = state.apply(.selection(.toggleValue))
+        _ = state.perform(.selection(.toggleValue))
         #expect(state.run.selection.followedValue == nil)
         state.run.cluster.snapshot.recentValues = []
-        _ = state.apply(.selection(.toggleValue))
-        #expect(state.run.selection.followedValue == nil && state.notice == "no value yet")
+        _ = state.perform(.selection(.toggleValue))
+        #expect(state.run.selection.followedValue == nil && state.notice.text == "no value yet")
     }
 
     @Test func aSmallerClusterHasNoLogOfANodeThatIsGone() {
         var state = state()
-        _ = state.runCommand("log faults n24")
+        _ = state.type("log faults n24")
         #expect(state.run.views.log.filter.node == NodeID(24))
-        _ = state.runCommand("node-count 20 gossip-mode none")
+        _ = state.type("node-count 20 gossip-mode none")
         #expect(
             state.run.views.log.filter.node == nil && state.run.views.log.filter.words == "faults")
     }
 
     @Test func nodesAndLinksAreBroughtBackApart() {
         var state = state()
-        #expect(state.runCommand("heal") == nil)
-        #expect(state.notice == "there is nothing to heal")
-        #expect(state.apply(.cluster(.heal)) == nil && state.notice == "there is nothing to heal")
+        #expect(state.type("heal") == nil)
+        #expect(state.notice.text == "there is nothing to heal")
+        #expect(
+            state.perform(.cluster(.heal)) == nil && state.notice.text == "there is nothing to heal"
+        )
         state.run.cluster.snapshot.nodeStates[3] = .down
         state.run.cluster.snapshot.nodeStates[7] = .paused
         state.run.cluster.snapshot.faults = [
             .kill(.nodes(.nodes(NodeSet([NodeID(3)])))),
             .pause(.nodes(.nodes(NodeSet([NodeID(7)])))),
         ]
-        #expect(state.runCommand("heal") == nil)
-        #expect(state.notice?.contains(":restart starts nodes that are down; :resume") == true)
-        #expect(state.runCommand("restart") == .commands([.restart(NodeID(3))]))
-        #expect(state.runCommand("resume") == .commands([.resume(NodeID(7))]))
+        #expect(state.type("heal") == nil)
+        #expect(state.notice.text?.contains(":restart starts nodes that are down; :resume") == true)
+        #expect(state.type("restart") == .commands([.restart(NodeID(3))]))
+        #expect(state.type("resume") == .commands([.resume(NodeID(7))]))
         state.run.cluster.snapshot.faults.append(.partition(.one))
-        #expect(state.runCommand("heal") == nil)
-        #expect(state.notice?.contains("end by themselves") == true)
+        #expect(state.type("heal") == nil)
+        #expect(state.notice.text?.contains("end by themselves") == true)
         state.run.cluster.snapshot.isHealable = true
-        #expect(state.runCommand("heal") == .commands([.heal]))
-        #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
+        #expect(state.type("heal") == .commands([.heal]))
+        #expect(state.perform(.cluster(.heal)) == .commands([.heal]))
     }
 
     @Test func theSlowestValueIsFollowed() {
@@ -71,13 +73,13 @@ import Testing
         state.run.views.current = .statistics
         #expect(state.action(for: "V") == .selection(.slowestValue))
         state.run.cluster.snapshot.statistics.slowestValue = nil
-        _ = state.apply(.selection(.slowestValue))
+        _ = state.perform(.selection(.slowestValue))
         #expect(
             state.run.selection.followedValue == nil
-                && state.notice == "no value has reached every node yet")
+                && state.notice.text == "no value has reached every node yet")
         let slowest = state.run.cluster.snapshot.recentValues[2].value
         state.run.cluster.snapshot.statistics.slowestValue = slowest
-        _ = state.runCommand("value slowest").flatMap { _ in state.apply(.selection(.slowestValue))
+        _ = state.type("value slowest").flatMap { _ in state.perform(.selection(.slowestValue))
         }
         #expect(state.run.selection.followedValue == slowest && state.run.views.mainPane == .value)
     }
@@ -87,7 +89,7 @@ import Testing
         state.run.views.log.filter.node = NodeID(3)
         var words: [String] = []
         for _ in LogFilter.ladder {
-            _ = state.apply(.view(.filterLog(nil)))
+            _ = state.perform(.view(.filterLog(nil)))
             words.append(state.run.views.log.filter.words)
         }
         #expect(
@@ -101,38 +103,38 @@ import Testing
     @Test func theLengthOfAStepGoesRound() {
         var state = state()
         for unit in StepUnit.all.dropFirst() + [.wave] {
-            _ = state.apply(.time(.nextStepUnit))
-            #expect(state.apply(.time(.step(nil))) == .step(unit))
+            _ = state.perform(.time(.nextStepUnit))
+            #expect(state.perform(.time(.step(nil))) == .step(unit))
         }
     }
 
     @Test func pagesScrollTheLogWhereItIsShownAndElseTheValues() {
         var state = state()
-        _ = state.apply(.view(.scroll(-10)))
+        _ = state.perform(.view(.scroll(-10)))
         #expect(state.run.views.values.end == state.run.cluster.snapshot.valueCount - 10)
-        _ = state.apply(.view(.scroll(20)))
+        _ = state.perform(.view(.scroll(20)))
         #expect(state.run.views.values.end == nil)
         state.run.views.mainPane = .log
         state.run.cluster.details.eventCount = 5_000
-        _ = state.apply(.view(.scroll(-10)))
+        _ = state.perform(.view(.scroll(-10)))
         #expect(state.run.views.log.offset == 10 && state.run.views.values.end == nil)
         // From here on the log stays where it is, even if more events come.
         state.run.cluster.details.eventCount = 6_000
-        _ = state.apply(.view(.scroll(-10)))
+        _ = state.perform(.view(.scroll(-10)))
         #expect(state.run.views.log.offset == 20 && state.run.views.log.end == 5_000)
-        _ = state.apply(.view(.scroll(40)))
+        _ = state.perform(.view(.scroll(40)))
         #expect(state.run.views.log.offset == 0 && state.run.views.log.end == nil)
     }
 
     @Test func theDetailsTakeTheWholeScreenAndGiveItBack() {
         var state = state()
         let before = render(state).text
-        _ = state.apply(.view(.zoom(nil)))
+        _ = state.perform(.view(.zoom(nil)))
         let layout = ScreenLayout(state)
         #expect(layout.slots.map(\.pane) == [.cluster])
         #expect(layout.slots[0].frame == layout.body)
-        _ = state.apply(.view(.zoom(nil)))
-        state.notice = nil
+        _ = state.perform(.view(.zoom(nil)))
+        state.notice.clear()
         #expect(render(state).text == before)
     }
 
@@ -173,13 +175,13 @@ import Testing
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
         state.run.cluster.snapshot.valueCount = state.run.cluster.maxValues - 1
         #expect(!state.run.cluster.isOver)
-        #expect(state.apply(.time(.step(nil))) == .step(.wave))
+        #expect(state.perform(.time(.step(nil))) == .step(.wave))
         state.run.cluster.snapshot.valueCount += 1
         #expect(state.run.cluster.isOver)
         #expect(render(state).text.contains("R again · N new seed  value limit reached"))
-        #expect(state.apply(.time(.step(nil))) == nil)
-        #expect(state.notice?.hasSuffix("R runs it again, N with a new seed") == true)
-        #expect(state.apply(.run(.again)) != nil)
+        #expect(state.perform(.time(.step(nil))) == nil)
+        #expect(state.notice.text?.hasSuffix("R runs it again, N with a new seed") == true)
+        #expect(state.perform(.run(.again)) != nil)
     }
 
     @Test func theMoreNodesTheFewerValues() {

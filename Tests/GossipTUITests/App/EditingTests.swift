@@ -15,8 +15,8 @@ struct EditingTests {
     }
 
     private func point(_ gesture: Mouse.Gesture, at node: Int, _ player: inout Player) {
-        let cell = player.state.clusterLayout.positions[node]
-        let area = player.state.clusterArea ?? Rect(columns: 0, rows: 0)
+        let cell = ScreenGeometry(state: player.state).clusterLayout.positions[node]
+        let area = ScreenGeometry(state: player.state).clusterArea ?? Rect(columns: 0, rows: 0)
         player.press(
             .mouse(
                 Mouse(action: gesture, column: area.column + cell.column, row: area.row + cell.row))
@@ -83,7 +83,7 @@ struct EditingTests {
         player.type("select n3")
         player.press("X")
         player.type("ring")
-        #expect(player.state.notice?.contains("nodes are renamed: n4 is now n3") == true)
+        #expect(player.state.notice.text?.contains("nodes are renamed: n4 is now n3") == true)
     }
 
     @Test func `The map view counts the messages in flight once`() {
@@ -93,10 +93,11 @@ struct EditingTests {
     @Test func `Keys add and remove a link, Esc cancels, and a seek undoes the edit`() {
         var player = self.player()
         for key: Key in ["a", .right, .down] { player.press(key) }
-        #expect(player.state.linkPrompt == "press a to link n12 and n18; Esc cancels")
+        #expect(NoticeLine.text(of: player.state) == "press a to link n12 and n18; Esc cancels")
         player.press(.escape)
         #expect(
-            player.state.linkPrompt == nil && player.state.run.cluster.snapshot.overlay == .grid)
+            player.state.run.selection.linkDraft == nil
+                && player.state.run.cluster.snapshot.overlay == .grid)
         for key: Key in ["a", .left, .up, "a", "a", .left, "a"] { player.press(key) }
         #expect(
             player.state.run.cluster.snapshot.neighbors[12].sorted()
@@ -128,7 +129,9 @@ struct EditingTests {
         var player = self.player()
         player.type("race heap")
         player.press(.character(key))
-        #expect(player.state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
+        #expect(
+            player.state.notice.text?.hasPrefix("in a race each cluster keeps its topology") == true
+        )
     }
 
     @Test(arguments: ["dot", "json"])
@@ -142,7 +145,7 @@ struct EditingTests {
         player.type("link n0 n24")
         player.type("save \(path)")
         other.type("save \(path)")
-        #expect(other.state.notice?.contains("exists already") == true)
+        #expect(other.state.notice.text?.contains("exists already") == true)
         let graph = try TopologyGraph.read(file: path).0
         #expect(graph.neighbors == player.state.run.cluster.snapshot.neighbors.map { $0.sorted() })
         let positions = graph.positions.compactMap(\.self)

@@ -141,9 +141,9 @@ struct LateDeliveryTests {
         var player = Player()
         for _ in 0..<2 { player.press("H") }
         #expect(player.state.latencyMeasure == .delivery)
-        player.state.showHistogram(of: .stable)
+        _ = player.state.perform(.display(.histogram(.stable)))
         #expect(player.state.latencyMeasure == .lastNode)
-        #expect(player.state.notice?.contains("needs reads") == true)
+        #expect(player.state.notice.text?.contains("needs reads") == true)
     }
 
     @Test func `The first value has no maximum while it spreads`() throws {

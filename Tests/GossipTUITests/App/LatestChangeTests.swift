@@ -31,7 +31,8 @@ struct LatestChangeTests {
         try Self.expect(
             "partitioned for 1.4 s", "left 15 of 15 right 0 of 10", on: player)
         #expect(
-            ScreenLayout(player.state).slots.map(\.frame) == frames && player.state.shows(.values))
+            ScreenLayout(player.state).slots.map(\.frame) == frames
+                && ScreenLayout(player.state).includes(.values))
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
@@ -43,7 +44,7 @@ struct LatestChangeTests {
         let header = render(player.state).text.prefix { $0 != "\n" }
         #expect(header.contains("heap · batches every 50 ms"))
         player.press(.escape)
-        #expect(!player.state.shows(.comparison))
+        #expect(!ScreenLayout(player.state).includes(.comparison))
     }
 
     @Test func `With a Poisson clock, the batch interval is the mean wait`() throws {
@@ -82,9 +83,9 @@ struct LatestChangeTests {
         var player = Self.player()
         for key in [key, .escape, "b"] { player.press(key) }
         player.wait(10)
-        #expect(!player.state.shows(.comparison))
+        #expect(!ScreenLayout(player.state).includes(.comparison))
         player.press(key)
-        #expect(player.state.shows(.comparison))
+        #expect(ScreenLayout(player.state).includes(.comparison))
     }
 
     @Test func `Keys alone reach the results of the article`() {

@@ -56,7 +56,7 @@ struct MessageViewTests {
         player.press(.pageUp)
         #expect(player.state.run.views.messages.selection == rows[0])
         let area = MessagesPane(state: player.state).parts(
-            of: try #require(player.state.messagesArea)
+            of: try #require(MessagesView.area(in: player.state))
         ).rows
         player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
         #expect(player.state.run.views.messages.selection == rows[3])
@@ -121,7 +121,8 @@ struct MessageViewTests {
         var player = try player()
         player.type(line)
         #expect(
-            player.state.notice?.contains(words) == true && !player.state.run.cluster.hasPreviousRun
+            player.state.notice.text?.contains(words) == true
+                && !player.state.run.cluster.hasPreviousRun
         )
     }
 

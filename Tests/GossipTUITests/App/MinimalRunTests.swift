@@ -33,7 +33,7 @@ import Testing
     }
 
     private func press(_ key: Key, in state: inout DashboardState) -> Effect? {
-        state.action(for: key).flatMap { state.apply($0) }
+        state.action(for: key).flatMap { state.perform($0) }
     }
 
     // MARK: The search
@@ -41,15 +41,15 @@ import Testing
     @Test func `S starts the search after a failed run, and stops it`() {
         var state = state()
         #expect(press("S", in: &state) == nil)
-        #expect(state.playground.shrinking.isSearching && state.notice == nil)
+        #expect(state.playground.shrinking.isSearching && state.notice.text == nil)
         #expect(press("S", in: &state) == nil)
         #expect(state.playground.shrinking == .idle)
-        #expect(state.notice == "the search has stopped; S starts it again")
+        #expect(state.notice.text == "the search has stopped; S starts it again")
     }
 
     @Test func `The command does the same as the key`() {
         var state = state()
-        #expect(state.runCommand("shortest") == nil)
+        #expect(state.type("shortest") == nil)
         #expect(state.playground.shrinking.isSearching)
         #expect(TypedCommand.candidates(after: "shor") == ["shortest"])
     }
@@ -62,10 +62,12 @@ import Testing
             var state = [valid, whole, endless][number]
             #expect(press("S", in: &state) == nil)
             #expect(state.playground.shrinking == .idle)
-            #expect(state.notice?.contains(reason) == true, "\(state.notice ?? "")")
+            #expect(state.notice.text?.contains(reason) == true, "\(state.notice.text ?? "")")
             #expect(!render(state).text.contains("╭ minimal"))
         }
-        (valid.notice, whole.notice, endless.notice) = (nil, nil, nil)
+        valid.notice.clear()
+        whole.notice.clear()
+        endless.notice.clear()
         for state in [valid, whole, endless] {
             #expect(!render(state).text.contains("minimal run"))
         }
@@ -174,7 +176,7 @@ import Testing
             #expect(
                 state.run.mode.behavior.nextStop(in: state)?.instant == Instant(microseconds: stop))
         }
-        _ = state.apply(.time(.faster))
+        _ = state.perform(.time(.faster))
         #expect(state.run.mode.behavior.nextStop(in: state)?.instant == nil)
     }
 

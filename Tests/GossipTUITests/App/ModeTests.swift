@@ -19,9 +19,9 @@ import Testing
         #expect(offered.contains(.quit))
         for action in offered {
             var state = player.state
-            #expect(state.refusal(of: action) == nil)
+            #expect(state.context.refusal(of: action) == nil)
             // The key has a meaning, or is at least answered.
-            #expect(state.apply(action) != nil || state != player.state, "\(action)")
+            #expect(state.perform(action) != nil || state != player.state, "\(action)")
         }
     }
 
@@ -30,7 +30,7 @@ import Testing
         player.type("race heap")
         let race = player.state.run.mode
         player.press("L")
-        #expect(player.state.lesson != nil && player.state.race == nil)
+        #expect(player.state.run.mode.chapter != nil && player.state.race == nil)
         player.press(.escape)
         #expect(player.state.run.mode == race)
         player.press(.escape)
@@ -43,7 +43,7 @@ import Testing
         var state = Scene.minimalRun(columns: 120, rows: 40)
         state.run.mode.behavior.noteCommand(in: &state)
         #expect(state.minimalRun == nil && state.run.cluster.realNodes != nil)
-        #expect(state.apply(.run(.shrink)) == .showMinimalRun(.example))
+        #expect(state.perform(.run(.shrink)) == .showMinimalRun(.example))
     }
 
     @Test func `Views and their panes have different names`() {

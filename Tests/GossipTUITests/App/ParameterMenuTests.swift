@@ -11,20 +11,20 @@ import Text
 @Suite struct ParameterMenuTests {
     private func state() -> DashboardState {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        _ = state.apply(.menu(.open))
+        _ = state.perform(.menu(.open))
         return state
     }
 
     private func press(_ keys: [Key], in state: inout DashboardState) -> Effect? {
         var effect: Effect?
-        for key in keys { effect = state.action(for: key).flatMap { state.apply($0) } ?? effect }
+        for key in keys { effect = state.action(for: key).flatMap { state.perform($0) } ?? effect }
         return effect
     }
 
     /// Returns the effect of `line`, typed in the command line.
     private func effect(of line: String, in state: DashboardState) throws -> Effect {
         var state = state
-        let effect = state.runCommand(line)
+        let effect = state.type(line)
         return try #require(effect)
     }
 
@@ -140,7 +140,7 @@ import Text
         var state = state()
         state.run.views.menuRow = .named("send-empty-batches")
         #expect(press([.right], in: &state) == nil)
-        #expect(state.notice == "send-empty-batches has no effect now: no batches")
+        #expect(state.notice.text == "send-empty-batches has no effect now: no batches")
         state.run.cluster.snapshot.scenario.broadcastProtocol.batching =
             .every(.milliseconds(50), sendsEmpty: false)
         #expect(try press([.right], in: &state) == effect(of: "send-empty-batches", in: state))
@@ -198,7 +198,7 @@ import Text
         var state = state()
         let lines = render(state).text.split(separator: "\n")
         let row = try #require(lines.firstIndex { $0.contains("protocol ") })
-        let menu = state.menuArea.column + 3
+        let menu = ScreenLayout(state).popupArea.column + 3
         func click(_ column: Int, _ row: Int) -> [Key] {
             [
                 .mouse(Mouse(action: .press, column: column, row: row)),
@@ -219,9 +219,9 @@ import Text
 
     @Test func aClickInThePartitionMenuDoesWhatTheEntrySays() throws {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        _ = state.apply(.cluster(.openPartitionMenu))
+        _ = state.perform(.cluster(.openPartitionMenu))
         let menu = PartitionMenu(
-            bindings: state.keys.partitionMenu, in: state.menuArea)
+            bindings: state.keys.partitionMenu, in: ScreenLayout(state).popupArea)
         let first = menu.area.inner
         let effect = press(
             [.mouse(Mouse(action: .press, column: first.column + 3, row: first.row + 4))],
@@ -232,13 +232,13 @@ import Text
 
     @Test func theMenuShowsValuesEvenOnASmallScreen() {
         var state = Scene.state(Scene.busy(), columns: 20, rows: 5)
-        _ = state.apply(.menu(.open))
+        _ = state.perform(.menu(.open))
         #expect(render(state).text.contains("node-count".shortened(to: 5) + " 25"))
     }
 
     @Test func thePartitionMenuHasAllItsEntriesOnASmallScreen() {
         var state = Scene.state(Scene.busy(), columns: 20, rows: 5)
-        _ = state.apply(.cluster(.openPartitionMenu))
+        _ = state.perform(.cluster(.openPartitionMenu))
         let text = render(state).text
         for entry in ["1 one", "2 third", "3 half", "4 ring", "5 mixed", "0 heal"] {
             #expect(text.contains(entry), "\(entry)")
@@ -249,7 +249,7 @@ import Text
 
     private func help(_ keys: [Key]) -> String {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 40)
-        _ = state.apply(.help(.toggle))
+        _ = state.perform(.help(.toggle))
         _ = press(keys, in: &state)
         return render(state).text
     }
@@ -269,7 +269,7 @@ import Text
 
     @Test func escapeEndsTheSearchFirstAndThenTheHelp() {
         var state = Scene.state(Scene.busy(), columns: 80, rows: 24)
-        _ = state.apply(.help(.toggle))
+        _ = state.perform(.help(.toggle))
         _ = press(["/", "q", .backspace], in: &state)
         #expect(state.input.popup.helpBrowser?.search == "")
         _ = press(["z", .escape], in: &state)

@@ -18,7 +18,7 @@ import Testing
     }
 
     private func press(_ key: Key, in state: inout DashboardState) -> Effect? {
-        state.action(for: key).flatMap { state.apply($0) }
+        state.action(for: key).flatMap { state.perform($0) }
     }
 
     @Test func `F opens the tab and searches, and stops the search`() {
@@ -27,7 +27,8 @@ import Testing
         #expect(state.run.views.mainPane == .tradeOff && state.paretoSearch.isSearching)
         #expect(state.run.views.current == .statistics)
         #expect(press("F", in: &state) == nil)
-        #expect(!state.paretoSearch.isSearching && state.notice?.contains("F resumes it") == true)
+        #expect(
+            !state.paretoSearch.isSearching && state.notice.text?.contains("F resumes it") == true)
     }
 
     @Test func `On a small screen, the trade-off takes the whole screen`() {
@@ -72,14 +73,14 @@ import Testing
                     .change(.rate(100)),
                 ]))
         let notice = "the cluster is now tree4, 100 ms, at 100 requests/s; u brings yours back"
-        #expect(state.notice == notice && !state.isCombination)
+        #expect(state.notice.text == notice && !state.isCombination)
         state.run.cluster.snapshot.scenario.topology = .tree4
         state.run.cluster.snapshot.scenario.workload.rate = 100
         state.run.cluster.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
         #expect(state.isCombination)
         #expect(press("u", in: &state) == .popRun())
         #expect(press(.enter, in: &state) == nil)
-        #expect(state.notice == "the cluster is tree4, 100 ms already")
+        #expect(state.notice.text == "the cluster is tree4, 100 ms already")
     }
 
     @Test func `A cluster of another size, or one that is over, starts again`() {
@@ -90,7 +91,7 @@ import Testing
             .tree4, BroadcastProtocol(batching: .every(.milliseconds(100), sendsEmpty: false))
         )
         #expect(press(.enter, in: &state) == .restart(wanted))
-        #expect(state.notice == "a new run of tree4, 100 ms; u brings yours back")
+        #expect(state.notice.text == "a new run of tree4, 100 ms; u brings yours back")
         #expect(state.run.views.mainPane == .tradeOff)
         state = choosing()
         state.run.cluster.snapshot = Scene.busy(nodeCount: 100)
@@ -112,7 +113,7 @@ import Testing
         let choice = try #require(state.paretoSearch.choice)
         let spreading = choice.scenario.broadcastProtocol
         #expect(press(.enter, in: &state) == .commands([.change(.broadcastProtocol(spreading))]))
-        #expect(state.notice == "the cluster is now \(choice.name); u brings yours back")
+        #expect(state.notice.text == "the cluster is now \(choice.name); u brings yours back")
         #expect(!state.isCombination)
         state.run.cluster.snapshot.scenario.broadcastProtocol = spreading
         #expect(state.isCombination)
@@ -122,6 +123,7 @@ import Testing
         var state = state()
         state.run.cluster.snapshot.scenario.nodeCount = 5_000
         #expect(press("F", in: &state) == nil)
-        #expect(!state.paretoSearch.isSearching && state.notice?.contains("1,000 nodes") == true)
+        #expect(
+            !state.paretoSearch.isSearching && state.notice.text?.contains("1,000 nodes") == true)
     }
 }

@@ -17,7 +17,7 @@ struct PreferencesTests {
         #expect(!chosen.usesMouse && chosen.latencyScale != initial.latencyScale)
         player.press("u")
         #expect(
-            player.state.notice == "back to your cluster"
+            player.state.notice.text == "back to your cluster"
                 && player.state.run.clock.speed == .opening)
         #expect(player.state.preferences == chosen && player.state.columns == 90)
         #expect(player.state.input.history == history)

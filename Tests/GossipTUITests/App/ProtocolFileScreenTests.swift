@@ -176,14 +176,14 @@ import Testing
             #expect(
                 player.state.run.cluster.latestChange.comparison == nil
                     && !player.state.run.cluster.hasPreviousRun)
-            #expect(player.state.notice == "topology heap: the nodes do not use its links")
+            #expect(player.state.notice.text == "topology heap: the nodes do not use its links")
         }
     }
 
     @Test func `The key for batches names the file's own setting`() throws {
         var player = try Player(options: "--protocol heap.py")
         player.press("i")
-        #expect(player.state.notice?.contains(":set batch_interval=") == true)
+        #expect(player.state.notice.text?.contains(":set batch_interval=") == true)
     }
 
     @Test(.needsOptimizedEngine)

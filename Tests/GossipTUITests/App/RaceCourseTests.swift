@@ -17,7 +17,7 @@ struct RaceCourseTests {
         ) {
             player = Player(ClusterRun(first), columns: columns, rows: rows)
             player.model.begin(with: .run(.race([first, second], names: names)))
-            player.state.notice = nil
+            player.state.notice.clear()
         }
 
         var state: DashboardState { player.state }
@@ -30,9 +30,8 @@ struct RaceCourseTests {
                     player.now + .milliseconds(10),
                     state.run.mode.behavior.nextStop(in: state)?.instant ?? .distantFuture)
                 _ = player.model.clusters.advance(to: Waypoint(limit: end)) { true }
-                if let origin = player.model.state.beginHeat(in: player.clusters) {
-                    player.clusters.startValue(at: origin)
-                }
+                let notice = player.model.clusters.beginHeat(in: &player.model.state)
+                player.model.announce(notice)
                 player.model.updateState()
             }
             Issue.record("the race takes too long")

@@ -14,8 +14,8 @@ import Testing
     /// Returns the statistics of a race against a rival that is faster but needs more messages.
     private func racing(columns: Int = 120, rows: Int = 40) throws -> DashboardState {
         var state = state(columns: columns, rows: rows)
-        _ = state.runCommand("race heap")
-        state.notice = nil
+        _ = state.type("race heap")
+        state.notice.clear()
         state.run.views.current = .statistics
         var rival = Scene.busy()
         rival.scenario.topology = .heap
@@ -36,19 +36,19 @@ import Testing
         var heap = present
         heap.topology = .heap
         var state = state()
-        #expect(state.runCommand("race heap") != nil)
+        #expect(state.type("race heap") != nil)
         #expect(state.race?.scenarios == [present, heap])
         #expect(state.race?.names == ["grid", "heap"])
         heap.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         state = self.state()
-        #expect(state.runCommand("race topology heap batch-interval 50ms") != nil)
+        #expect(state.type("race topology heap batch-interval 50ms") != nil)
         #expect(state.race?.scenarios == [present, heap])
         #expect(state.race?.names == ["grid flood", "heap batches every 50 ms"])
         state = self.state()
-        #expect(state.runCommand("race") != nil)
+        #expect(state.type("race") != nil)
         #expect(state.race?.names == ["grid", "heap"])
         state = self.state()
-        #expect(state.runCommand("race blog-heap") != nil)
+        #expect(state.type("race blog-heap") != nil)
         let preset = state.race?.scenarios.last
         #expect(preset?.topology == .heap && preset?.seed == present.seed)
     }
@@ -64,32 +64,32 @@ import Testing
     ])
     func whatIsNoRaceSaysWhy(line: String, reason: String) {
         var state = state()
-        #expect(state.runCommand(line) == nil)
+        #expect(state.type(line) == nil)
         #expect(state.race == nil)
-        #expect(state.notice?.contains(reason) == true, "\(state.notice ?? "")")
+        #expect(state.notice.text?.contains(reason) == true, "\(state.notice.text ?? "")")
     }
 
     @Test func theKeyAsksForARivalAndEndsTheRace() throws {
         var state = state()
-        #expect(state.action(for: "r").flatMap { state.apply($0) } == nil)
+        #expect(state.action(for: "r").flatMap { state.perform($0) } == nil)
         #expect(
             state.input.popup.commandLine != nil && state.input.popup.commandLine?.text == "race ")
         state = try racing()
-        #expect(state.action(for: "r").flatMap { state.apply($0) } == .endRace)
+        #expect(state.action(for: "r").flatMap { state.perform($0) } == .endRace)
         #expect(state.race == nil)
         state = try racing()
-        #expect(state.apply(.close) == .endRace)
+        #expect(state.perform(.close) == .endRace)
     }
 
     @Test func aRaceStartsAgainAsARaceAndRefusesWhatWouldEndTheDifference() throws {
         var state = try racing()
-        #expect(state.apply(.cluster(.nextTopology)) == nil)
-        #expect(state.notice?.hasPrefix("in a race each cluster keeps its topology") == true)
-        #expect(state.runCommand("batch-interval 50ms") == nil)
+        #expect(state.perform(.cluster(.nextTopology)) == nil)
+        #expect(state.notice.text?.hasPrefix("in a race each cluster keeps its topology") == true)
+        #expect(state.type("batch-interval 50ms") == nil)
         state.run.cluster.rivals[0].isHealable = true
-        #expect(state.apply(.cluster(.heal)) == .commands([.heal]))
-        #expect(state.runCommand("kill n3")?.isCommands == true)
-        #expect(state.apply(.run(.newSeed)) != nil)
+        #expect(state.perform(.cluster(.heal)) == .commands([.heal]))
+        #expect(state.type("kill n3")?.isCommands == true)
+        #expect(state.perform(.run(.newSeed)) != nil)
         let seed = Scene.busy().scenario.seed + 1
         #expect(state.race?.scenarios.map(\.seed) == [seed, seed])
         #expect(state.race?.names == ["grid", "heap"])
@@ -191,7 +191,7 @@ import Testing
 
     @Test func whatStartsARunAnewStartsBothAnew() throws {
         var state = try racing()
-        #expect(state.runCommand("seed 7") != nil)
+        #expect(state.type("seed 7") != nil)
         #expect(state.race?.scenarios.map(\.seed) == [7, 7])
         #expect(state.race?.scenarios.map(\.topology) == [.grid, .heap])
         #expect(state.race?.names == ["grid", "heap"])
@@ -231,8 +231,8 @@ import Testing
         var state = try racing()
         let footer = render(state).text.split(separator: "\n").last ?? ""
         #expect(!footer.contains("topology") && !footer.contains("tabs"))
-        #expect(state.action(for: "5").flatMap { state.apply($0) } == nil)
-        #expect(state.notice == "a race has no tabs; r ends the race")
+        #expect(state.action(for: "5").flatMap { state.perform($0) } == nil)
+        #expect(state.notice.text == "a race has no tabs; r ends the race")
     }
 
     @Test func aDifferenceBelowThePrecisionIsNone() throws {

@@ -19,7 +19,7 @@ struct RunStackTests {
     private func isHome(_ player: Player) -> Bool {
         player.state.run.cluster.snapshot.overlay == .ring
             && player.state.run.cluster.snapshot.scenario.nodeCount == 25
-            && player.state.lesson == nil && player.state.race == nil
+            && player.state.run.mode.chapter == nil && player.state.race == nil
             && !player.state.run.cluster.isPast
     }
 
@@ -38,10 +38,10 @@ struct RunStackTests {
         player.press("u")
         #expect(isHome(player) || line == "past" && player.state.run.cluster.isPast)
         #expect(
-            player.state.notice == "back to your cluster"
+            player.state.notice.text == "back to your cluster"
                 && !player.state.run.cluster.hasPreviousRun)
         player.press("u")
-        #expect(player.state.notice?.contains("no previous run") == true)
+        #expect(player.state.notice.text?.contains("no previous run") == true)
     }
 
     @Test func `Each run leads to the one before it`() {
@@ -52,9 +52,11 @@ struct RunStackTests {
         player.press(.right)
         player.press(.right)
         player.press(.right)
-        #expect(player.state.lesson?.index == 1)
+        #expect(player.state.run.mode.chapter?.index == 1)
         player.press(.escape)
-        #expect(player.state.lesson == nil && player.state.run.cluster.snapshot.scenario == .wave)
+        #expect(
+            player.state.run.mode.chapter == nil
+                && player.state.run.cluster.snapshot.scenario == .wave)
         player.press(.escape)
         #expect(isHome(player))
     }
@@ -71,7 +73,9 @@ struct RunStackTests {
         var player = player()
         player.model.teach(.first, chapter: 3)
         player.press("u")
-        #expect(player.state.lesson == nil && player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(
+            player.state.run.mode.chapter == nil
+                && player.state.run.cluster.snapshot.overlay == .grid)
         #expect(!player.state.run.cluster.hasPreviousRun)
     }
 }

@@ -135,10 +135,10 @@ struct ScreenAgreementTests {
     @Test func `A cut between a list and all nodes says that it isolates each`() {
         var player = Player()
         player.type("cut n3|*")
-        #expect(player.state.notice?.contains("isolates") == false)
+        #expect(player.state.notice.text?.contains("isolates") == false)
         player.type("cut n0-n9|*")
         #expect(
-            player.state.notice?.hasSuffix(
+            player.state.notice.text?.hasSuffix(
                 "each of 10 nodes; for two sides, write 'cut n0-n9|n10-n24'") == true)
     }
 

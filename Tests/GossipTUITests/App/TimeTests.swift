@@ -23,7 +23,7 @@ import Text
     @Test func keysSeek() {
         var state = scene(isLive: false)
         func effect(of key: Key) -> Effect? {
-            state.action(for: key).flatMap { state.apply($0) }
+            state.action(for: key).flatMap { state.perform($0) }
         }
         #expect(effect(of: "[") == .seek(seconds(11)))
         #expect(effect(of: "]") == .seek(seconds(13)))
@@ -40,14 +40,14 @@ import Text
         #expect(effect(of: "]") == .advance(Waypoint(limit: seconds(13))))
         state.run.cluster.snapshot.phase = .finished
         #expect(effect(of: "]") == nil)
-        #expect(state.notice?.contains("the run is over") == true)
+        #expect(state.notice.text?.contains("the run is over") == true)
     }
 
     @Test func aKeyDuringAJumpAddsToItsTarget() {
         func effect(of action: TimeAction, heading goal: Waypoint) -> Effect? {
             var state = scene()
             state.run.clock.playback = .heading(goal)
-            return state.apply(.time(action))
+            return state.perform(.time(action))
         }
         let jump = Waypoint(limit: seconds(15))
         let later = Effect.advance(Waypoint(limit: seconds(16)))
@@ -62,15 +62,15 @@ import Text
 
     @Test func linesSeekToo() {
         var state = scene(isLive: false)
-        #expect(state.runCommand("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
-        #expect(state.runCommand("seek 120s") == .advance(Waypoint(limit: seconds(120))))
-        #expect(state.runCommand("seek live") == .seek(seconds(20)))
-        #expect(state.runCommand("back 50ms") == .stepBack(.time(.milliseconds(50))))
+        #expect(state.type("seek 8.2s") == .seek(.zero + .milliseconds(8_200)))
+        #expect(state.type("seek 120s") == .advance(Waypoint(limit: seconds(120))))
+        #expect(state.type("seek live") == .seek(seconds(20)))
+        #expect(state.type("back 50ms") == .stepBack(.time(.milliseconds(50))))
         #expect(state.preferences.stepUnit == .time(.milliseconds(50)))
-        #expect(state.runCommand("back") == .stepBack(.time(.milliseconds(50))))
+        #expect(state.type("back") == .stepBack(.time(.milliseconds(50))))
         for line in ["seek", "seek now", "seek 1s 2s", "back tomorrow"] {
-            #expect(state.runCommand(line) == nil)
-            #expect(state.notice?.isEmpty == false, "\(line)")
+            #expect(state.type(line) == nil)
+            #expect(state.notice.text?.isEmpty == false, "\(line)")
         }
     }
 
@@ -81,7 +81,7 @@ import Text
         let start = try #require(line.firstIndex(of: "◀"))
         let end = try #require(line.lastIndex(of: "▶"))
         func click(_ column: Int) -> Effect? {
-            state.apply(.point(Mouse(action: .press, column: column, row: row)))
+            state.perform(.point(Mouse(action: .press, column: column, row: row)))
         }
         #expect(click(start + 1) == .seek(.zero))
         #expect(click(end - 1) == .seek(seconds(20)))
@@ -146,7 +146,7 @@ import Text
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700, Esc hides"))
         (state.display.columns, state.display.rows) = (80, 24)
         #expect(render(state).text.contains("╭╮ earlier median 300 max 700"))
-        #expect(state.apply(.close) == .hideEarlierRun)
+        #expect(state.perform(.close) == .hideEarlierRun)
         run.hideEarlierRun()
         #expect(run.details(for: state).earlierRun == nil)
     }
@@ -208,6 +208,6 @@ struct SlowFrameTests {
             _ = model.update(DashboardInput(elapsed: .milliseconds(frame)))
         }
         #expect(model.state.run.clock.actualSpeed?.withTwoDecimals == (isSlow ? "0.09" : nil))
-        #expect(model.state.notice == (isSlow ? "optimize it" : nil))
+        #expect(model.state.notice.text == (isSlow ? "optimize it" : nil))
     }
 }

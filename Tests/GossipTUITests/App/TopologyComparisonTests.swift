@@ -101,7 +101,8 @@ struct TopologyComparisonTests {
     @Test func `The clock waits before the next value, so that the picture can be read`() throws {
         var player = Self.player()
         player.press("t")
-        #expect(player.state.notice == "topology heap: a value starts at n0, grid's worst origin")
+        #expect(
+            player.state.notice.text == "topology heap: a value starts at n0, grid's worst origin")
         #expect(player.model.pacing.readingStop == nil)
         _ = Self.finish(&player)
         let (stop, value) = (try #require(player.model.pacing.readingStop), player.value)
@@ -173,9 +174,11 @@ struct TopologyComparisonTests {
             var player = Self.player(size: (80, 24))
             player.press("t")
             player.press(key)
-            #expect(player.state.shows(.values) && !player.state.shows(.comparison))
+            #expect(
+                ScreenLayout(player.state).includes(.values)
+                    && !ScreenLayout(player.state).includes(.comparison))
             player.press("t")
-            #expect(player.state.shows(.comparison))
+            #expect(ScreenLayout(player.state).includes(.comparison))
         }
     }
 

@@ -33,7 +33,7 @@ struct TopologyEditTests {
         #expect(player.state.run.cluster.snapshot.scenario.nodeCount == 24)
         #expect(player.state.run.cluster.snapshot.names[NodeID(7)] == "n8")
         player.type("kill n7")
-        #expect(player.state.notice?.contains("there is no node 'n7'") == true)
+        #expect(player.state.notice.text?.contains("there is no node 'n7'") == true)
         player.type("kill n8")
         #expect(player.state.run.cluster.snapshot.nodeStates[7] == .down)
         player.type("add-node n24")
@@ -50,8 +50,8 @@ struct TopologyEditTests {
         player.type("select Zürich")
         #expect(player.state.run.selection.node == NodeID(2))
         player.type(#"unlink "New York" 7"#)
-        #expect(player.state.notice?.hasSuffix("has 2 parts that are not connected") == true)
+        #expect(player.state.notice.text?.hasSuffix("has 2 parts that are not connected") == true)
         player.type(#"unlink "New York" 7"#)
-        #expect(player.state.notice == "New York has no link to 7")
+        #expect(player.state.notice.text == "New York has no link to 7")
     }
 }

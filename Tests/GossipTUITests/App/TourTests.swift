@@ -30,7 +30,7 @@ struct TourTests {
     }
 
     private func map(of player: Player) throws -> Canvas {
-        let area = try #require(player.state.clusterArea)
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
         var canvas = Canvas(columns: area.columns, rows: area.rows)
         Screen(state: player.state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
         return canvas
@@ -68,7 +68,7 @@ struct TourTests {
 
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
         let crossing = try #require(player.state.run.cluster.latestChange.healing?.crossing)
-        let layout = player.state.clusterLayout
+        let layout = ScreenGeometry(state: player.state).clusterLayout
         let map = try map(of: player)
         #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))
         for node in [try #require(crossing.source), crossing.node] {

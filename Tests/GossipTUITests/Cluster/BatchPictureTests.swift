@@ -22,10 +22,10 @@ struct BatchPictureTests {
 
         for frame in Int64(0)..<20 {
             player.play(to: .zero + .milliseconds(2_000 + 137 * frame))
-            let area = try #require(player.state.clusterArea)
+            let area = try #require(ScreenGeometry(state: player.state).clusterArea)
             let picture = ClusterPicture(
                 Screen(state: player.state).clusterPane(in: nil),
-                layout: player.state.clusterLayout, columns: area.columns,
+                layout: ScreenGeometry(state: player.state).clusterLayout, columns: area.columns,
                 rows: area.rows)
             let drawn = Set(
                 (0..<area.rows).flatMap { row in

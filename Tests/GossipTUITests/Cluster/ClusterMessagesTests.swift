@@ -136,12 +136,12 @@ struct ClusterMessagesTests {
         let grid = ClusterSnapshot.example(.grid, nodeCount: 25)
             .sending(.useful, from: 6, to: 7, hundredths: 50)
         var state = Scene.state(grid, columns: 120, rows: 40)
-        let (canvas, area) = (render(state), try #require(state.clusterArea))
+        let (canvas, area) = (render(state), try #require(ScreenGeometry(state: state).clusterArea))
         let heads = canvas.cells(styled: .useful).filter { canvas[$0].glyph == "▶" }
         let head = try #require(heads.first(where: area.contains))
-        _ = state.apply(.point(Mouse(action: .press, column: head.column, row: head.row)))
+        _ = state.perform(.point(Mouse(action: .press, column: head.column, row: head.row)))
         let release = Mouse(action: .release, column: head.column, row: head.row)
-        #expect(state.apply(.point(release)) == .message(.selectNumber(0)))
+        #expect(state.perform(.point(release)) == .message(.selectNumber(0)))
     }
 
     @Test func `The text below the picture counts all messages in flight`() {

@@ -149,7 +149,9 @@ struct ClusterNodesTests {
         player.play(to: .zero + .milliseconds(1_750))
         var pane = Screen(state: player.state).clusterPane(in: nil)
         pane.scale = scale
-        let (focus, area) = (try #require(pane.focus), try #require(player.state.clusterArea))
+        let (focus, area) = (
+            try #require(pane.focus), try #require(ScreenGeometry(state: player.state).clusterArea)
+        )
         var canvas = Canvas(columns: area.columns, rows: area.rows)
         let layout = try #require(pane.drawPicture(on: &canvas, in: canvas.bounds))
         try #require(layout.size.hasValueSet && focus.holderCount > 0)

@@ -226,8 +226,9 @@ struct GroupTests {
 
     @Test func `A drag across the line between two groups cuts all links between them`() throws {
         var state = Scene.state(cluster(), columns: 120, rows: 40)
-        let area = try #require(state.clusterArea)
-        let link = try #require(state.clusterLayout.groups?.links.first { $0.ends == [0, 1] })
+        let area = try #require(ScreenGeometry(state: state).clusterArea)
+        let link = try #require(
+            ScreenGeometry(state: state).clusterLayout.groups?.links.first { $0.ends == [0, 1] })
         let middle = link.cells[link.cells.count / 2]
         func mouse(_ action: Mouse.Gesture, down: Int) -> Action {
             .point(
@@ -235,8 +236,8 @@ struct GroupTests {
                     action: action, column: area.column + middle.column,
                     row: area.row + middle.row + down))
         }
-        #expect(state.apply(mouse(.press, down: -2)) == nil)
-        guard case .commands(let commands)? = state.apply(mouse(.release, down: 2)) else {
+        #expect(state.perform(mouse(.press, down: -2)) == nil)
+        guard case .commands(let commands)? = state.perform(mouse(.release, down: 2)) else {
             Issue.record("nothing is cut")
             return
         }

@@ -94,6 +94,7 @@ struct HalvesTests {
         var run = ClusterRun(scenario)
         let state = Self.press(["3"], on: &run)
         #expect(
-            state.notice == "a single node has no links to cut" && run.history.entries.count < 2)
+            state.notice.text == "a single node has no links to cut"
+                && run.history.entries.count < 2)
     }
 }

@@ -9,7 +9,7 @@ import Testing
 /// The hub protocol is drawn as a star, whatever the topology.
 struct HubPictureTests {
     private func linkedNodes(of hub: Int, _ player: Player) throws -> [Int] {
-        let area = try #require(player.state.clusterArea)
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
         let pane = Screen(state: player.state).clusterPane(in: nil)
         return (0..<25).filter {
             pane.line(from: NodeID(hub), to: NodeID($0), inPicture: area) != nil
@@ -24,12 +24,14 @@ struct HubPictureTests {
         player.play(to: .zero + .seconds(1))
         #expect(try linkedNodes(of: 0, player) == Array(1..<25))
         #expect(["*n0", "* hub"].allSatisfy(render(player.state).text.contains))
-        let middle = player.state.clusterLayout.positions[0]
+        let middle = ScreenGeometry(state: player.state).clusterLayout.positions[0]
 
         player.type("kill n0")
         player.play(to: .zero + .seconds(5))
         let hub = try #require(player.state.run.cluster.snapshot.protocolState.center)
-        #expect(hub != NodeID(0) && player.state.clusterLayout.positions[hub.index] == middle)
+        #expect(
+            hub != NodeID(0)
+                && ScreenGeometry(state: player.state).clusterLayout.positions[hub.index] == middle)
         #expect(try linkedNodes(of: hub.index, player).count == 24)
         #expect(render(player.state).text.contains("*\(hub)"))
     }

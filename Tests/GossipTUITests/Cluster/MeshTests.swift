@@ -73,7 +73,7 @@ import Text
         var player = Player(Scenario.playground.withoutAntiEntropy)
         player.state.run.experiment.defersAntiEntropy = true
         let hasSettings = { (player: Player) in
-            player.state.activeParameters.contains { $0.name == "d-lazy" }
+            player.state.menu.rows.contains { $0.name == "d-lazy" }
         }
         #expect(!hasSettings(player))
         player.type("dissemination gossipsub")
@@ -81,7 +81,9 @@ import Text
         #expect(hasSettings(player) && !player.state.run.cluster.snapshot.blockedLinks.isEmpty)
         #expect(player.state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy == nil)
         player.type("dissemination flood")
-        #expect(!hasSettings(player) && player.state.awaitsAntiEntropy)
+        #expect(
+            !hasSettings(player)
+                && player.state.run.experiment.awaitsAntiEntropy(in: player.state.context))
     }
 
     @Test func `Another topology keeps the interval between values`() throws {

@@ -142,15 +142,17 @@ struct TileGridTests {
     @Test("A click finds the node below it")
     func clicksFindNodes() throws {
         var state = Scene.state(cluster, columns: 120, rows: 40)
-        let area = try #require(state.clusterArea)
+        let area = try #require(ScreenGeometry(state: state).clusterArea)
         for node in [0, 33, 517, 1_023] {
-            let point = state.clusterLayout.positions[node]
-            _ = state.apply(
+            let point = ScreenGeometry(state: state).clusterLayout.positions[node]
+            _ = state.perform(
                 .point(
                     Mouse(
                         action: .press, column: area.column + point.column,
                         row: area.row + point.row)))
-            #expect(state.clusterLayout.positions[state.run.selection.node.index] == point)
+            #expect(
+                ScreenGeometry(state: state).clusterLayout.positions[state.run.selection.node.index]
+                    == point)
         }
     }
 

@@ -133,15 +133,15 @@ struct ConfigurationKeysTests {
         state.preferences.keys = keys
         #expect(render(state).text.contains(" p pause "))
         #expect(render(state).text.contains(" P Ctrl-P partition "))
-        _ = state.apply(.help(.toggle))
+        _ = state.perform(.help(.toggle))
         let help = render(state).text
         #expect(help.contains("Partitions, after C"))
         #expect(help.contains("help ── Backspace closes"))
         state.input.popup = .closed
         state.run.cluster.snapshot.phase = .finished
         #expect(render(state).text.contains("1 again · Ctrl-N new seed"))
-        _ = state.apply(.time(.step(nil)))
-        #expect(state.notice == "the run is over: 1 runs it again, Ctrl-N with a new seed")
+        _ = state.perform(.time(.step(nil)))
+        #expect(state.notice.text == "the run is over: 1 runs it again, Ctrl-N with a new seed")
     }
 
     @Test func `What opens the menu of cuts closes it, and Esc does`() throws {

@@ -22,7 +22,7 @@ struct Classroom {
 
     var state: DashboardState { player.state }
 
-    var stage: ChapterState.Stage? { state.lesson?.stage(at: state.run.cluster.now) }
+    var stage: ChapterState.Stage? { state.run.mode.chapter?.stage(at: state.run.cluster.now) }
 
     var text: String { render(state).text }
 
@@ -30,7 +30,7 @@ struct Classroom {
 
     /// Plays for this time, unless the lesson stops the clock.
     mutating func play(_ span: TimeSpan) {
-        player.play(to: min(player.now + span, state.lesson?.stop ?? .distantFuture))
+        player.play(to: min(player.now + span, state.run.mode.chapter?.stop ?? .distantFuture))
     }
 
     /// Returns a click on the last occurrence of `words`.
@@ -44,7 +44,10 @@ struct Classroom {
 
     /// Drags from one node to another; a click if they are the same.
     mutating func drag(from source: Int, to destination: Int) throws {
-        let (area, positions) = (try #require(state.clusterArea), state.clusterLayout.positions)
+        let (area, positions) = (
+            try #require(ScreenGeometry(state: state).clusterArea),
+            ScreenGeometry(state: state).clusterLayout.positions
+        )
         for (isPress, node) in [(true, source), (false, destination)] {
             let (column, row) = (positions[node].column, positions[node].row)
             press(

@@ -64,9 +64,9 @@ import Testing
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .run(.play))
-            #expect(state.apply(.run(.play)) == .restart(.playground.withoutAntiEntropy))
+            #expect(state.perform(.run(.play)) == .restart(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.run.clock.speed == .opening)
-            #expect(state.notice?.contains("t turns the grid into a heap") == true)
+            #expect(state.notice.text?.contains("t turns the grid into a heap") == true)
         }
         #expect(opening.action(for: "q") == .quit && opening.action(for: .control("c")) == .quit)
     }
@@ -92,7 +92,7 @@ import Testing
     func theWaveHasAWallThatFallsAgain() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
         #expect(state.action(for: "w") == .run(.wave))
-        #expect(state.apply(.run(.wave)) == .start([Intro.wave]))
+        #expect(state.perform(.run(.wave)) == .start([Intro.wave]))
         func sides(at seconds: Int64) -> Int {
             Set(Intro.wave.snapshot(at: .seconds(seconds)).sides).count
         }

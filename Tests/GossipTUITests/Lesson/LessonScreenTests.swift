@@ -66,7 +66,7 @@ import Text
         room.play(.seconds(3))
         #expect(room.text.contains("They have \(first) and \(second) nodes."))
         room.press("L")
-        #expect(room.state.lesson == nil && room.state.run.cluster.rivals.isEmpty)
+        #expect(room.state.run.mode.chapter == nil && room.state.run.cluster.rivals.isEmpty)
         #expect(room.state.run.cluster.snapshot.scenario.nodeCount == first)
     }
 
@@ -99,17 +99,17 @@ import Text
             stages.append(room.stage)
         }
         #expect(stages == [.asking, .answering, .answered])
-        #expect(room.state.lesson?.choice == nil)
+        #expect(room.state.run.mode.chapter?.choice == nil)
         room.press(.right)
-        #expect(room.state.lesson?.index == 1 && room.stage == .watching)
+        #expect(room.state.run.mode.chapter?.index == 1 && room.stage == .watching)
         room.press(.left)
-        #expect(room.state.lesson?.index == 0)
+        #expect(room.state.run.mode.chapter?.index == 0)
         room.press(.backspace)
-        #expect(room.state.lesson?.index == 0)
+        #expect(room.state.run.mode.chapter?.index == 0)
         // The last chapter has no next one.
         room = Classroom(chapter: 10)
         for _ in 0..<6 { room.press(.right) }
-        #expect(room.state.lesson?.index == 10 && room.stage == .answered)
+        #expect(room.state.run.mode.chapter?.index == 10 && room.stage == .answered)
         #expect(!room.text.contains("→"))
     }
 
@@ -138,20 +138,20 @@ import Text
         room.press(.right)
         #expect(room.state.action(for: "2") == nil)
         room.press("R")
-        #expect(room.stage == .watching && room.state.lesson?.choice == nil)
+        #expect(room.stage == .watching && room.state.run.mode.chapter?.choice == nil)
     }
 
     @Test func theLessonIsLeftForFreePlayOrForThePreviousCluster() {
         var room = Classroom(chapter: 3)
         #expect(room.state.action(for: .escape) == .run(.back))
         room.press("L")
-        #expect(room.state.lesson == nil)
+        #expect(room.state.run.mode.chapter == nil)
         // The chapter's cluster goes on.
         #expect(room.state.run.cluster.snapshot.scenario.topology == .ring)
         #expect(room.text.contains("cluster ── 25 nodes, 25 links"))
         // The lesson goes on where it was left.
         room.press("L")
-        #expect(room.state.lesson?.index == 3)
+        #expect(room.state.run.mode.chapter?.index == 3)
     }
 
     @Test(
@@ -162,7 +162,9 @@ import Text
             var room = Classroom(chapter: index, columns: columns, rows: rows)
             room.press(.right)
             let lines = room.text.split(separator: "\n", omittingEmptySubsequences: false)
-            let text = room.state.lesson.flatMap { $0.chapter.question?.text.text($0.readings) }
+            let text = room.state.run.mode.chapter.flatMap {
+                $0.chapter.question?.text.text($0.readings)
+            }
             let question = lines.firstIndex {
                 $0.contains(text?.prefix(30) ?? "?")
             }
@@ -215,7 +217,7 @@ import Text
         let start = ContinuousClock.now
         func turns(after seconds: Int) -> Bool {
             autoplay.isOver(
-                room.state.lesson, at: start + .seconds(seconds),
+                room.state.run.mode.chapter, at: start + .seconds(seconds),
                 of: room.state.run.cluster.snapshot.now)
         }
         #expect(!turns(after: 0) && autoplay.deadline == nil)
@@ -231,7 +233,7 @@ import Text
         room.play(.seconds(11))
         #expect(!turns(after: 102) && turns(after: 200))
         room.press(.right)
-        #expect(room.state.lesson?.index == 10)
+        #expect(room.state.run.mode.chapter?.index == 10)
         for _ in 0..<3 { room.press(.right) }
         // The last page stays.
         #expect(!turns(after: 300) && autoplay.deadline == nil && !turns(after: 9_999))

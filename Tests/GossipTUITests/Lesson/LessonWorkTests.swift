@@ -32,7 +32,7 @@ import Testing
             toFile: file.path, atomically: true, encoding: .utf8)
         room.player.model.reloadLesson()
         #expect(room.text.contains("The old text."))
-        let mistake = room.state.lesson?.mistake ?? ""
+        let mistake = room.state.run.mode.chapter?.mistake ?? ""
         #expect(mistake.contains(":2: this takes more than 5,000,000 events"), "\(mistake)")
     }
 

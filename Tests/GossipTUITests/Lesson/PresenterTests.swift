@@ -14,7 +14,7 @@ struct PresenterTests {
     ) throws {
         var room = try Classroom(course, "1", columns: size.0, rows: size.1)
         let forward = room.frames(pressing: .right)
-        #expect(room.state.lesson?.step.next == nil && room.stage == .answered)
+        #expect(room.state.run.mode.chapter?.step.next == nil && room.stage == .answered)
 
         let backward = room.frames(pressing: .left)
         #expect(backward.count == forward.count)
@@ -29,7 +29,7 @@ struct PresenterTests {
         room.press(.right, "1", .right)
         for (index, stage) in [(1, ChapterState.Stage.asking), (1, .reading), (0, .answered)] {
             room.press(.left)
-            #expect(room.state.lesson?.index == index && room.stage == stage)
+            #expect(room.state.run.mode.chapter?.index == index && room.stage == stage)
         }
     }
 
@@ -62,10 +62,10 @@ struct PresenterTests {
         var room = try Classroom("puzzles", "two-links")
         try room.drag(from: 0, to: 24)
         room.press(.right)
-        #expect(room.state.lesson?.chapter.name == "bridges")
+        #expect(room.state.run.mode.chapter?.chapter.name == "bridges")
 
         room.press(.left)
-        #expect(room.state.lesson?.attempts?.current.attempt.line == "link n0 n24")
+        #expect(room.state.run.mode.chapter?.attempts?.current.attempt.line == "link n0 n24")
     }
 
     @Test(arguments: [false, true])
@@ -73,7 +73,7 @@ struct PresenterTests {
         var room = Classroom()
         room.player.state.preferences.isForProjector = isForProjector
         room.press(.pageDown)
-        #expect(room.state.lesson?.index == (isForProjector ? 0 : 1))
+        #expect(room.state.run.mode.chapter?.index == (isForProjector ? 0 : 1))
         #expect(room.stage == (isForProjector ? .asking : .watching))
     }
 

@@ -69,7 +69,7 @@ import Testing
         } else {
             room.player.type(String(input.dropFirst()))
         }
-        #expect(room.state.notice?.contains("this puzzle lets you change only links") == true)
+        #expect(room.state.notice.text?.contains("this puzzle lets you change only links") == true)
         #expect(room.moves == "link n0 n24" && !room.state.input.popup.isOpen)
         #expect(room.player.clusters.first.scenario.overlay.name == "grid+n0-n24")
     }
@@ -98,11 +98,11 @@ import Testing
         room.play(.seconds(60))
         #expect(room.state.run.cluster.isOver && room.stage == .answered)
         room.press(.enter)
-        #expect(room.state.activeParameters.map(\.name) == ["batch-interval", "durable"])
+        #expect(room.state.menu.rows.map(\.name) == ["batch-interval", "durable"])
         room.press(.right, .right, .down, .right, "w")
         #expect(room.state.input.popup == .menu && room.moves == "batch-interval 20ms, durable")
         room.press(.escape, .escape)
-        #expect(room.state.lesson == nil)
+        #expect(room.state.run.mode.chapter == nil)
     }
 
     @Test(.needsOptimizedEngine)
@@ -117,14 +117,16 @@ import Testing
         }
         var room = session(.first)
         room.press(.right, .right, .right)
-        #expect(session(.first).state.lesson?.index == 1)
+        #expect(session(.first).state.run.mode.chapter?.index == 1)
         let (puzzles, index) = try Lesson.find("two-links")
         room = session(puzzles, chapter: index)
         for move in ["link n0 n24", "link n4 n20", "unlink n0 n24"] { room.player.type(move) }
         room = session(puzzles, chapter: index)
         #expect(room.moves == "link n4 n20" && room.text.contains("your best is 2"))
         room.player.type("shortest")
-        #expect(room.state.lesson != nil && room.state.notice?.contains("needs a run") == true)
+        #expect(
+            room.state.run.mode.chapter != nil
+                && room.state.notice.text?.contains("needs a run") == true)
         room.press("c")
         #expect(room.text.ranges(of: " 1/11").count == 2)
     }
@@ -145,11 +147,13 @@ import Testing
     {
         var room = Classroom(try #require(try Lesson.named("puzzles")))
         room.press("a", .up, .enter, "m", .escape, "u", .enter, .enter)
-        #expect(room.state.lesson?.index == 0 && room.state.lesson?.showsMore == false)
+        #expect(
+            room.state.run.mode.chapter?.index == 0
+                && room.state.run.mode.chapter?.showsMore == false)
         room.press("?")
         #expect(room.text.contains("add or remove a link") && !room.text.contains("crash"))
         room.press("n")
-        #expect(room.state.lesson?.index == 0 && !room.text.contains("any key closes"))
+        #expect(room.state.run.mode.chapter?.index == 0 && !room.text.contains("any key closes"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -159,13 +163,15 @@ import Testing
         #expect(!room.state.run.isMoving)
         for course in Course.all { #expect(room.text.contains(course.lesson.title)) }
         room.press(.up, .down, .right, .down, .enter)
-        #expect(room.state.lesson?.lesson.name == "article" && room.state.lesson?.index == 1)
+        #expect(
+            room.state.run.mode.chapter?.lesson.name == "article"
+                && room.state.run.mode.chapter?.index == 1)
         room.press("c")
         room.press(try room.click(on: "Gossip in eleven"))
         room.press(try room.click(on: "A ring"))
         #expect(room.text.contains("4 of 11  A ring"))
         room.press("c", .escape, "n")
-        #expect(room.state.lesson?.index == 4)
+        #expect(room.state.run.mode.chapter?.index == 4)
     }
 
     @Test(.needsOptimizedEngine, arguments: 0..<3)
@@ -196,7 +202,8 @@ import Testing
             }
             room.play(.milliseconds(60))
             #expect(render(room.state).rows == room.state.rows)
-            let attempt = try #require(room.state.lesson?.attempts?.current.attempt, "seed \(seed)")
+            let attempt = try #require(
+                room.state.run.mode.chapter?.attempts?.current.attempt, "seed \(seed)")
             #expect(room.player.clusters.first.scenario == attempt.scenario, "seed \(seed)")
         }
     }
@@ -207,7 +214,7 @@ import Testing
         let lesson = try #require(try Lesson.named(name))
         for (index, chapter) in LongTests.sample(lesson.chapters.enumerated(), oneIn: 4) {
             var room = Classroom(lesson, chapter: index)
-            let progress = try #require(room.state.lesson)
+            let progress = try #require(room.state.run.mode.chapter)
             func expect(_ prose: Prose) {
                 let text = room.text
                 for line in prose.lines(width: 76, progress.readings) {
@@ -244,5 +251,5 @@ import Testing
 }
 
 extension Classroom {
-    fileprivate var moves: String? { state.lesson?.attempts?.current.attempt.line }
+    fileprivate var moves: String? { state.run.mode.chapter?.attempts?.current.attempt.line }
 }

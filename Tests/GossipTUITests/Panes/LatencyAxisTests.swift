@@ -134,7 +134,7 @@ import Text
 
     private func toggled() -> DashboardState {
         var state = Scene.state(Scene.busy(), columns: 120, rows: 40)
-        _ = state.action(for: "y").map { state.apply($0) }
+        _ = state.action(for: "y").map { state.perform($0) }
         return state
     }
 }

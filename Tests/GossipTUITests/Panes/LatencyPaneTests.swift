@@ -126,12 +126,12 @@ import Testing
 
     @Test func `H goes through the measures`() {
         var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        _ = state.apply(.display(.histogram(.delivery)))
+        _ = state.perform(.display(.histogram(.delivery)))
         for words in [
             "time to the last node", "stable, as Maelstrom measures it",
             "time until a node has the value",
         ] {
-            _ = state.action(for: "H").map { state.apply($0) }
+            _ = state.action(for: "H").map { state.perform($0) }
             #expect(LatencyPane(state).title == "latency ── \(words)")
         }
     }

@@ -94,7 +94,7 @@ import Testing
         state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy = nil
         state.run.cluster.snapshot.scenario.workload.rate = 2
         func legend() -> String {
-            let signs = ClusterLegend(state, of: state.clusterLayout).entries
+            let signs = ClusterLegend(state, of: ScreenGeometry(state: state).clusterLayout).entries
             return HelpOverlay.lines(of: signs, width: 60).map(plain).joined(separator: "\n")
         }
         #expect(legend().contains("a message with the followed value"))

@@ -46,8 +46,7 @@ extension Scene {
         var state = state(snapshot, columns: columns, rows: rows)
         state.run.cluster.realNodes = RealNodes(
             title: ["g-counter", "counter.py"], isRecording: true)
-        state.show(.example, of: state.run.cluster.snapshot.scenario)
-        state.notice = nil
+        _ = state.show(.example, of: state.run.cluster.snapshot.scenario)
         return state
     }
 }

@@ -193,8 +193,8 @@ import Text
 
     private func typing(_ text: String, columns: Int) -> String {
         var state = Scene.state(Scene.quiet(), columns: columns, rows: 1)
-        _ = state.apply(.input(.type("")))
-        for character in text { _ = state.apply(.input(.edit(.character(character)))) }
+        _ = state.perform(.input(.type("")))
+        for character in text { _ = state.perform(.input(.edit(.character(character)))) }
         return render(state).text
     }
 
@@ -209,13 +209,15 @@ import Text
 
     @Test func `Long completions and notices go above the line`() {
         var state = Scene.state(Scene.quiet(), columns: 40, rows: 12)
-        _ = state.apply(.input(.type("")))
-        for character in "topology " { _ = state.apply(.input(.edit(.character(character)))) }
+        _ = state.perform(.input(.type("")))
+        for character in "topology " { _ = state.perform(.input(.edit(.character(character)))) }
         let typing = render(state).text.split(separator: "\n")
         #expect(typing.last == " :topology")
         #expect(typing.suffix(7).contains(" grid line total tree2 tree3 tree4 ring"))
         state.input.popup = .closed
-        state.notice = "a notice of many words " + String(repeating: "word ", count: 12) + "end"
+        state.notice.show(
+            Notice("a notice of many words " + String(repeating: "word ", count: 12) + "end"),
+            at: .now)
         let notice = render(state).text.split(separator: "\n")
         #expect(notice.suffix(4).first == " a notice of many words word word word")
         #expect(notice.suffix(2).first?.hasSuffix("word end") == true)

@@ -204,7 +204,7 @@ struct OneFigureTests {
         player.press("t")
         #expect(
             player.now >= .zero + .milliseconds(300) && !player.state.run.cluster.hasPreviousRun)
-        #expect(player.state.notice?.contains("the nodes do not use its links") == true)
+        #expect(player.state.notice.text?.contains("the nodes do not use its links") == true)
     }
 
     @Test(arguments: [
@@ -225,7 +225,8 @@ struct OneFigureTests {
         var player = try Player(options: "--protocol hub")
         player.type(line)
         #expect(player.state.run.cluster.rivals.isEmpty)
-        #expect(player.state.notice == "hub uses no topology, so both would tie: try :race flood")
+        #expect(
+            player.state.notice.text == "hub uses no topology, so both would tie: try :race flood")
     }
 
     // MARK: The frame
@@ -234,7 +235,7 @@ struct OneFigureTests {
         var player = try Self.player(after: ["t", "i"])
         player.type("latency 50")
         player.play(for: 500)
-        player.state.notice = nil
+        player.state.notice.clear()
         player.state.preferences.seenSteps = Set(TourStep.allCases)
         let line = Self.text(of: player).split(separator: "\n")[38]
         #expect(line.drop { $0 != "◀" }.prefix { $0 != "┃" }.filter { $0 != "━" } == "◀ti:")
@@ -263,7 +264,7 @@ struct OneFigureTests {
         var player = try Player(options: "", columns: 200, rows: 10)
         #expect(Self.text(of: player).contains("The map needs a taller window."))
         player.type("race heap")
-        player.state.notice = nil
+        player.state.notice.clear()
         #expect(Self.text(of: player).contains("The maps need a taller window."))
     }
 

@@ -43,7 +43,7 @@ struct ScreenPainterTests {
         let second = later(first)
         let (old, new) = (render(first), render(second))
         let brief = picture(of: second, after: first, seconds: 0.033)
-        let area = try #require(first.clusterArea)
+        let area = try #require(ScreenGeometry(state: first).clusterArea)
         #expect(brief.cells(in: area) == new.cells(in: area))
         #expect(brief.cells(in: area) != old.cells(in: area))
         // The header has the clock.
@@ -63,7 +63,8 @@ struct ScreenPainterTests {
             let canvas = painter.picture(of: player.state, at: Double(frame) / 30)
             guard let match = canvas.text.firstMatch(of: /(\d+) of 25 nodes have/) else { continue }
             let (area, layout) = (
-                try #require(player.state.clusterArea), player.state.clusterLayout
+                try #require(ScreenGeometry(state: player.state).clusterArea),
+                ScreenGeometry(state: player.state).clusterLayout
             )
             let litCount = (0..<25).map(layout.area).count {
                 (Style.heard + [.holder]).contains(

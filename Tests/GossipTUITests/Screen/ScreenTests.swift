@@ -69,7 +69,7 @@ import Text
         for (columns, rows) in [(80, 24), (20, 3), (12, 2)] {
             var state = Scene.state(Scene.busy(), columns: columns, rows: rows)
             let without = render(state).text.split(separator: "\n")
-            state.notice = "topology: ring"
+            state.notice.show(Notice("topology: ring"), at: .now)
             let with = render(state).text.split(separator: "\n")
             #expect(with.count == without.count)
             let changed = zip(with, without).enumerated().filter { $0.element.0 != $0.element.1 }
@@ -81,8 +81,8 @@ import Text
 
     private func help(rows: Int, offset: Int = 0) -> String {
         var state = Scene.state(Scene.busy(), columns: 80, rows: rows)
-        _ = state.apply(.help(.toggle))
-        for _ in 0..<offset { _ = state.apply(.help(.scroll(1))) }
+        _ = state.perform(.help(.toggle))
+        for _ in 0..<offset { _ = state.perform(.help(.scroll(1))) }
         return render(state).text
     }
 
@@ -94,10 +94,10 @@ import Text
         #expect(help(rows: 15, offset: 130) == help(rows: 15, offset: 200))
         #expect(help(rows: 120, offset: 5) == help(rows: 120))
         var state = Scene.state(Scene.busy(), columns: 80, rows: 15)
-        _ = state.apply(.help(.toggle))
+        _ = state.perform(.help(.toggle))
         #expect(state.action(for: .down) == .help(.scroll(1)))
         #expect(state.action(for: "k") == .help(.scroll(-1)))
-        #expect(state.apply(.help(.scroll(-1))) == nil)
+        #expect(state.perform(.help(.scroll(-1))) == nil)
         #expect(state.input.popup.helpBrowser?.offset == 0)
     }
 
@@ -106,7 +106,7 @@ import Text
         let pages = [0, 20, 40, 60, 80].map { help(rows: 24, offset: $0) }
         let lines = pages.flatMap { $0.split(separator: "\n").map(String.init) }
         // Some keys are for real nodes only.
-        let idle = Scene.state(Scene.busy(), columns: 80, rows: 24).inapplicableActions
+        let idle = Scene.state(Scene.busy(), columns: 80, rows: 24).context.inapplicableActions
         for binding in KeyTable.watching + KeyTable.partitionMenu
         where !idle.contains(binding.action) {
             let words = binding.summary.wrapped(to: 20)[0]

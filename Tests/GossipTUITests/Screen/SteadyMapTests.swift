@@ -17,10 +17,10 @@ struct SteadyMapTests {
     @Test(arguments: [(80, 24), (120, 40), (60, 24), (60, 50)])
     func `The box of a message hides no node`(columns: Int, rows: Int) throws {
         var player = player(columns: columns, rows: rows)
-        let picture = try #require(player.state.clusterArea)
+        let picture = try #require(ScreenGeometry(state: player.state).clusterArea)
         player.press("o")
         let box = try #require(MessageBox(player.state, in: ScreenLayout(player.state))).area
-        #expect(player.state.clusterArea == picture)
+        #expect(ScreenGeometry(state: player.state).clusterArea == picture)
         #expect(box.column >= picture.endColumn || box.row >= picture.endRow)
         #expect(render(player.state).text.contains(#"{"src":"#))
     }
@@ -28,10 +28,15 @@ struct SteadyMapTests {
     @Test(arguments: [(80, 24), (120, 40)])
     func `An added link moves no node`(columns: Int, rows: Int) {
         var player = player(columns: columns, rows: rows)
-        let (picture, layout) = (player.state.clusterArea, player.state.clusterLayout)
+        let (picture, layout) = (
+            ScreenGeometry(state: player.state).clusterArea,
+            ScreenGeometry(state: player.state).clusterLayout
+        )
         player.type("link n0 n24")
         #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
-        #expect(player.state.clusterArea == picture && player.state.clusterLayout == layout)
+        #expect(
+            ScreenGeometry(state: player.state).clusterArea == picture
+                && ScreenGeometry(state: player.state).clusterLayout == layout)
     }
 
     @Test func `An arrow right after a new node selects a node that exists`() {

@@ -19,9 +19,9 @@ import Text
         for view in ViewKind.allCases {
             #expect(
                 state.run.views.current == view && lines(state)[21].contains("[\(view.rawValue)]"))
-            _ = state.action(for: .control("i")).flatMap { state.apply($0) }
+            _ = state.action(for: .control("i")).flatMap { state.perform($0) }
         }
-        _ = state.action(for: .backTab).flatMap { state.apply($0) }
+        _ = state.action(for: .backTab).flatMap { state.perform($0) }
         #expect(state.run.views.current == ViewKind.allCases.last)
     }
 
@@ -30,7 +30,7 @@ import Text
         for view in ViewKind.allCases.reversed() {
             let line = lines(state)[21]
             let start = try #require(line.firstRange(of: view.rawValue)).lowerBound
-            _ = state.apply(.point(Mouse(action: .press, column: line[..<start].count, row: 21)))
+            _ = state.perform(.point(Mouse(action: .press, column: line[..<start].count, row: 21)))
             #expect(state.run.views.current == view)
         }
     }
@@ -38,14 +38,14 @@ import Text
     @Test func `P switches between the map and the statistics`() {
         var state = state
         for view in [ViewKind.statistics, .map] {
-            _ = state.action(for: "P").flatMap { state.apply($0) }
+            _ = state.action(for: "P").flatMap { state.perform($0) }
             #expect(state.run.views.current == view)
         }
     }
 
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
-        state.notice = "a notice"
+        state.notice.show(Notice("a notice"), at: .now)
         for entry in ["t topology", "p partition", "i batch", "Tab view", "space", "? help"] {
             #expect(lines(state)[23].contains(entry))
         }
@@ -65,14 +65,14 @@ import Text
 
     @Test func `The first page of the help has the keys that matter`() {
         var state = state
-        _ = state.apply(.help(.toggle))
+        _ = state.perform(.help(.toggle))
         let essential = KeyTable.watching.filter { $0.group == .essential }
         #expect(essential.count == 14)
         let labels = Set(essential.map(\.label))
         #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d", "Y"]))
         let page = render(state).text
         for binding in essential { #expect(page.contains(binding.summary.prefix(20))) }
-        _ = state.apply(.help(.search("theme of the screen")))
+        _ = state.perform(.help(.search("theme of the screen")))
         #expect(render(state).text.contains("/theme of the screen (Esc shows all) "))
     }
 

@@ -123,7 +123,7 @@ import Testing
     @Test func `Arrow keys follow the tree, and a click selects without a broadcast`() throws {
         var player = try player("topology heap", columns: 120, rows: 40)
         player.play(to: player.now + .milliseconds(500))
-        let area = try #require(player.state.clusterArea)
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
         let place = try #require(
             places(of: try picture(of: player.state), in: area).first { $0.node == NodeID(9) })
         let (column, row) = (area.column + place.area.column, area.row + place.area.row)

@@ -4,7 +4,7 @@ import Lessons
 
 /// A user's request, from a key, a typed command or the mouse.
 ///
-/// `DashboardState.apply` updates the screen at once, and returns an `Effect` for the rest.
+/// `DashboardState.apply` updates the screen at once, and returns an `ActionResult` for the rest.
 enum Action: Hashable {
     case quit
     /// Closes the open popup or the selection, or leaves the mode.

@@ -75,11 +75,3 @@ enum MessageEffect: Hashable {
     /// Writes the diagram to a file; nil for files of both kinds.
     case export(String?)
 }
-
-/// The result of offering an action to a mode or a view, which may give it a meaning of its own.
-enum Response {
-    /// The action has its usual meaning.
-    case ignored
-    /// The action is done, except for the effect.
-    case handled(Effect?)
-}

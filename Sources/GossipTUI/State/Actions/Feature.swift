@@ -106,38 +106,3 @@ extension LiveCommand {
         }
     }
 }
-
-/// The reasons for refusing actions.
-extension DashboardState {
-    /// Returns the reason why `feature` is missing now; nil if it is there.
-    func refusal(of feature: Feature) -> String? {
-        if let realNodes = run.cluster.realNodes { return realNodes.refusal(of: feature, in: self) }
-        return feature == .realNodes
-            ? "this applies only to your own nodes: run 'gossip-tui test'"
-            : run.mode.behavior.refusal(of: feature, in: self)
-    }
-
-    /// Returns the reason why `action` is not possible now; nil if it is.
-    func refusal(of action: Action) -> String? {
-        for feature in action.features {
-            if let reason = refusal(of: feature) { return reason }
-        }
-        return nil
-    }
-
-    /// The keys that work at the moment.
-    var activeBindings: [KeyBinding] {
-        keys.watching.filter { binding in
-            var needsTime = binding.action == .time(.togglePause)
-            if case .cluster = binding.action { needsTime = true }
-            return !(needsTime && run.cluster.isOver) && refusal(of: binding.action) == nil
-        }
-    }
-
-    /// The bound actions that the help leaves out, because they never apply to this run.
-    var inapplicableActions: [Action] {
-        keys.watching.map(\.action).filter { action in
-            action.features.contains { !$0.isAlwaysInHelp && refusal(of: $0) != nil }
-        }
-    }
-}

@@ -22,7 +22,7 @@ struct IntroMode: ModeBehavior, Hashable {
 
     func action(for mouse: Mouse, in state: DashboardState) -> Action? { .run(.play) }
 
-    func close(in state: inout DashboardState) -> Effect? { state.play() }
+    func close(in state: inout DashboardState) -> ActionResult { state.play() }
 
     func isKept(after effect: Effect) -> Bool { false }
 }

@@ -76,7 +76,7 @@ extension LessonMode {
                 if: puzzle.changes.contains(.drops)),
             entry(
                 .cluster(.killOrRestart), "or click: crash", if: puzzle.changes.contains(.crashes)),
-            entry(.menu(.open), "settings", if: !state.parameters.isEmpty),
+            entry(.menu(.open), "settings", if: !state.menu.parameters.isEmpty),
             shown.isLast ? nil : (next, next.label, nextWord),
             isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
             more.map { ("m", "m", shown.showsMore ? "back" : $0) },

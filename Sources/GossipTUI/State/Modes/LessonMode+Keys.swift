@@ -80,7 +80,7 @@ extension LessonMode {
     private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
         switch action {
         case .menu(.open) where state.run.selection.linkStart != nil: .cluster(.toggleLink)
-        case .menu(.open) where state.parameters.isEmpty: nil
+        case .menu(.open) where state.menu.parameters.isEmpty: nil
         case .message(.alter(.drop, nil))
         where puzzle.dragsDrop && state.run.selectedMessage == nil:
             .cluster(.toggleLink)

@@ -26,109 +26,109 @@ struct LessonMode: ModeBehavior, Hashable {
         return traits
     }
 
-    func respond(to action: Action, in state: inout DashboardState) -> Response {
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
         switch action {
-        case .lesson(let action): return .handled(apply(action, in: &state))
-        case .help(.toggle): return .handled(apply(.toggleHelp, in: &state))
+        case .lesson(let action): return apply(action, in: &state)
+        case .help(.toggle): return apply(.toggleHelp, in: &state)
         case .display(.nextLatencyScale):
             var next = self
             next.shown.chosenMeasure = shown.measure.other
             state.run.mode = .lesson(next)
-            return .handled(nil)
+            return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
             state.run.views.spread.isShown = false
             state.run.views.open(shown.viewWithoutSpread)
-            return .handled(nil)
+            return .done
         case .selection(.move), .cluster(.toggleLink):
             // These actions keep their usual effects. The lesson only notes the keyboard's use.
             var next = self
             next.shown.hasSelectedByKey = true
             state.run.mode = .lesson(next)
-            return .ignored
+            return nil
         case .input(.runLine)
         where shown.puzzle != nil && state.input.popup.commandLine?.text.contains(",") == true:
-            return .handled(.puzzle(.add(state.input.takeCommand())))
+            return .perform(.puzzle(.add(state.input.takeCommand())))
         case .menu(.change)
         where state.run.views.menuRow.steps.isEmpty
-            && state.inactiveReason(of: state.run.views.menuRow) == nil:
-            return .handled(state.apply(.menu(.typeValue)))
-        case .run(.shrink) where shown.puzzle != nil: return .handled(leaveAndShrink(in: &state))
+            && state.menu.inactiveReason(of: state.run.views.menuRow) == nil:
+            return state.apply(.menu(.typeValue))
+        case .run(.shrink) where shown.puzzle != nil: return leaveAndShrink(in: &state)
         case .run(.shrink):
-            return .handled(
-                state.refuse("a lesson cannot be shrunk; L leaves it, and keeps its cluster"))
+            return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .puzzle, .pareto, .output:
-            return .ignored
+            return nil
         }
     }
 
-    private func apply(_ action: LessonAction, in state: inout DashboardState) -> Effect? {
+    private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult {
         var next = self
         switch action {
         case .chapter(nil): return leave(in: &state)
-        case .chapter(let index?): return .openLesson(LessonStep(shown.step.lesson, index: index))
+        case .chapter(let index?):
+            return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
         case .open(let lesson, let index):
-            return .openLesson(state.preferences.catalog.step(in: lesson, chapter: index))
-        case .step(let step): return .openLesson(step)
-        case .returnTo(let step): return .openLesson(step, atAnswer: true)
+            return .perform(.openLesson(state.preferences.catalog.step(in: lesson, chapter: index)))
+        case .step(let step): return .perform(.openLesson(step))
+        case .returnTo(let step): return .perform(.openLesson(step, atAnswer: true))
         case .back:
-            guard let earlier = shown.previousFrame else { return nil }
+            guard let earlier = shown.previousFrame else { return .done }
             next.shown = earlier
             state.run.mode = .lesson(next)
             state.run.clock.playback = .playing
-            return state.run.cluster.now > earlier.stop ? .seek(earlier.stop) : nil
+            return state.run.cluster.now > earlier.stop ? .perform(.seek(earlier.stop)) : .done
         case .showContents(let selection): next.shown.contents = selection
         case .answer(let choice): next.shown.answer(choice)
         case .toggleMore: next.shown.showsMore.toggle()
         case .toggleHelp: next.shown.showsHelp.toggle()
-        case .forward where shown.puzzle != nil: return shown.step.next.map { .openLesson($0) }
+        case .forward where shown.puzzle != nil:
+            return .perform(shown.step.next.map { .openLesson($0) })
         case .forward:
             next.shown.hasReadIntroduction = true
             switch shown.stage(at: state.run.cluster.now) {
             case .reading: break
             case .watching, .answering:
                 state.run.mode = .lesson(next)
-                return .advance(Waypoint(limit: shown.stop, resumesPlayback: true))
+                return .perform(.advance(Waypoint(limit: shown.stop, resumesPlayback: true)))
             case .asking: next.shown.answer(nil)
-            case .answered: return shown.step.next.map { .openLesson($0) }
+            case .answered: return .perform(shown.step.next.map { .openLesson($0) })
             }
         }
         state.run.mode = .lesson(next)
-        return nil
+        return .done
     }
 
     /// Keeps the chapter's cluster running in the playground, or races its clusters.
-    private func leave(in state: inout DashboardState) -> Effect? {
+    private func leave(in state: inout DashboardState) -> ActionResult {
         guard clusterNames.isEmpty else {
             let first = shown.scenes[0]
             guard shown.scenes.allSatisfy({ $0.scenario.nodeCount == first.scenario.nodeCount })
             else {
                 state.run = state.run.next(first.scenario)
-                state.notice =
+                let notice =
                     "A race needs clusters of one size, so this is '\(first.name)' alone."
-                return .start([first])
+                return .perform(.start([first]), notice: notice)
             }
             return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
         }
         state.run.mode = .playground(PlaygroundMode())
         state.run.selection.linkStart = nil
-        state.notice =
-            "Try anything. \(state.keys.label(for: .lesson(.chapter(nil)))) opens the lesson again."
-        return nil
+        let key = state.keys.label(for: .lesson(.chapter(nil)))
+        return .notice("Try anything. \(key) opens the lesson again.")
     }
 
     /// Leaves a puzzle to shrink its run, or else stays and says why the run cannot be shrunk.
-    private func leaveAndShrink(in state: inout DashboardState) -> Effect? {
-        let (mode, linkStart) = (state.run.mode, state.run.selection.linkStart)
+    private func leaveAndShrink(in state: inout DashboardState) -> ActionResult {
+        let previous = state.run
         _ = leave(in: &state)
-        let effect = state.apply(.run(.shrink))
-        if case .playground(let next) = state.run.mode, next.shrinking.isSearching { return effect }
-        state.run.mode = mode
-        state.run.selection.linkStart = linkStart
-        return nil
+        let result = state.apply(.run(.shrink))
+        if case .playground(let next) = state.run.mode, next.shrinking.isSearching { return result }
+
+        state.run = previous
+        return result
     }
 
-    func close(in state: inout DashboardState) -> Effect? { .popRun() }
+    func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
     /// A puzzle has only the settings that it allows.
     func parameters(in state: DashboardState) -> [Parameter] {
@@ -167,31 +167,9 @@ struct LessonMode: ModeBehavior, Hashable {
     func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }
 }
 
-extension DashboardState {
-    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
-    mutating func show(_ shown: ChapterState) {
-        let scenarios = shown.scenes.map(\.scenario)
-        var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
-        // The user's choice lasts through the attempts at a puzzle.
-        if case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
-            old.shown.index == shown.index, shown.puzzle != nil
-        {
-            hasSpread = run.views.showsSpread
-        }
-        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()))
-        var lesson = LessonMode(shown: shown)
-        lesson.shown.hasEnded = false
-        run.mode = .lesson(lesson)
-        run.clock.speed = preferences.lessonSpeed ?? shown.speed
-        run.views.spread.isShown = false
-        run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
-        run.views.messages.scope = .all
-    }
-}
-
 extension ChapterState {
     /// The view that the chapter has while the spread is not shown.
-    fileprivate var viewWithoutSpread: ViewKind {
+    var viewWithoutSpread: ViewKind {
         ViewKind.allCases.first { $0.rawValue == chapter.view.rawValue } ?? .map
     }
 }

@@ -20,16 +20,16 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     /// The speed at which the run starts.
     var speed: Speed { .slowest(showing: run.length, within: Self.maxPlaybackTime) }
 
-    func respond(to action: Action, in state: inout DashboardState) -> Response {
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
         // The run is only for viewing, so the user's own run starts again instead.
         let effects: [Action: Effect] = [
             .run(.again): .popRun(then: .again), .run(.newSeed): .popRun(then: .newSeed),
             .run(.shrink): .showMinimalRun(run), .output(.share): .share(run.command),
         ]
-        return effects[action].map(Response.handled) ?? .ignored
+        return effects[action].map { .perform($0) }
     }
 
-    func close(in state: inout DashboardState) -> Effect? { .popRun() }
+    func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
     func isKept(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
@@ -41,7 +41,8 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
-        state.usualFooter.calling(.run(.back), "your run").calling(.run(.shrink), "from the start")
+        FooterKeys.usual(in: state).calling(.run(.back), "your run").calling(
+            .run(.shrink), "from the start")
     }
 
     /// Playback pauses so that each line can be read, unless the user has raised the speed.
@@ -63,22 +64,6 @@ struct MinimalRunMode: ModeBehavior, Hashable {
         }
         let limit = next - Self.lead
         return limit > state.run.cluster.now ? Waypoint(limit: limit, resumesPlayback: true) : nil
-    }
-}
-
-extension DashboardState {
-    /// Shows a minimal run from its start and slowly.
-    mutating func show(_ found: MinimalRun, of scenario: Scenario) {
-        run = run.next(scenario)
-        let minimal = MinimalRunMode(run: found)
-        run.mode = .minimalRun(minimal)
-        run.clock.speed = minimal.speed
-        run.views.current = .map
-        input.popup = .closed
-        run.selection.isMarked = false
-        notice =
-            "the minimal failing run, at \(run.clock.speed.label); \(keys.label(for: .run(.back))) returns "
-            + "to yours"
     }
 }
 

@@ -25,6 +25,9 @@ enum Mode: Hashable {
     }
 
     var traits: ModeTraits { behavior.traits }
+
+    /// The chapter on the screen, for the code that runs lessons; nil in other modes.
+    var chapter: ChapterState? { if case .lesson(let lesson) = self { lesson.shown } else { nil } }
 }
 
 /// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
@@ -41,12 +44,12 @@ protocol ModeBehavior {
     func action(for key: Key, in state: DashboardState) -> Action?
     /// Returns the action of a mouse event; nil if it has none.
     func action(for mouse: Mouse, in state: DashboardState) -> Action?
-    /// Handles the actions that have a meaning of their own in this mode.
-    func respond(to action: Action, in state: inout DashboardState) -> Response
+    /// Handles the actions that have a meaning of their own in this mode. Returns nil for the others.
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
     /// Handles `Action.close` when nothing is open or selected.
-    func close(in state: inout DashboardState) -> Effect?
+    func close(in state: inout DashboardState) -> ActionResult
     /// Returns the reason why the mode lacks `feature`; nil if it has it.
-    func refusal(of feature: Feature, in state: DashboardState) -> String?
+    func refusal(of feature: Feature, keys: KeyMap) -> String?
     /// Returns the parameters of the menu.
     func parameters(in state: DashboardState) -> [Parameter]
 
@@ -54,7 +57,7 @@ protocol ModeBehavior {
 
     /// Starts the new run that the typed `line` asks for, or throws an error for the user.
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
-        -> Effect?
+        -> ActionResult
     /// Returns true if the user can return to this run after `effect` has replaced it.
     func isKept(after effect: Effect) -> Bool
     /// Reacts to a command that changes the cluster.
@@ -90,12 +93,12 @@ extension ModeBehavior {
             ?? (state.input.popup.helpBrowser != nil ? nil : .point(mouse))
     }
 
-    func respond(to action: Action, in state: inout DashboardState) -> Response { .ignored }
-    func refusal(of feature: Feature, in state: DashboardState) -> String? { nil }
-    func parameters(in state: DashboardState) -> [Parameter] { state.usualParameters }
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
+    func refusal(of feature: Feature, keys: KeyMap) -> String? { nil }
+    func parameters(in state: DashboardState) -> [Parameter] { state.menu.usualParameters }
 
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
-        -> Effect?
+        -> ActionResult
     {
         state.restart(as: scenario, typed: line)
     }
@@ -103,7 +106,7 @@ extension ModeBehavior {
     func isKept(after effect: Effect) -> Bool { true }
     func noteCommand(in state: inout DashboardState) {}
 
-    func footer(in state: DashboardState) -> FooterKeys { state.usualFooter }
+    func footer(in state: DashboardState) -> FooterKeys { FooterKeys.usual(in: state) }
 
     func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
         -> [ScenarioPhrase]

@@ -7,47 +7,50 @@ import Text
 struct PlaygroundMode: ModeBehavior, Hashable {
     @Indirect var shrinking = ShrinkState.idle
 
-    func respond(to action: Action, in state: inout DashboardState) -> Response {
-        action == .run(.shrink) ? .handled(shrink(in: &state)) : .ignored
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
+        action == .run(.shrink) ? shrink(in: &state) : nil
     }
 
-    func close(in state: inout DashboardState) -> Effect? {
+    func close(in state: inout DashboardState) -> ActionResult {
         if let comparison = state.run.cluster.latestChange.comparison {
-            return .closeComparison(comparison.id)
+            return .perform(.closeComparison(comparison.id))
         }
         if state.run.hasUplinkBesideMap {
             state.run.selection.isMarked = false
-            return nil
+            return .done
         }
-        return state.run.cluster.hasPreviousRun && state.run.cluster.snapshot.scenario == .wave
-            ? .popRun() : nil
+        let isWave = state.run.cluster.snapshot.scenario == .wave
+        return isWave && state.run.cluster.hasPreviousRun ? .perform(.popRun()) : .done
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
-        state.usualFooter.calling(.run(.shrink), shrinkWord(in: state))
+        FooterKeys.usual(in: state).calling(.run(.shrink), shrinkWord(in: state))
     }
 
-    func nextStop(in state: DashboardState) -> PlaybackStop? { state.slowMotionStop }
+    func nextStop(in state: DashboardState) -> PlaybackStop? {
+        AutomaticSpeed(state.run.cluster, state.preferences)?.slowMotionStop
+    }
 
-    func speed(in state: DashboardState) -> Speed? { state.automaticSpeed }
+    func speed(in state: DashboardState) -> Speed? {
+        AutomaticSpeed(state.run.cluster, state.preferences)?.speed
+    }
 
     // MARK: Shrinking
 
     /// Starts or stops the search, or shows the run that it found.
-    private func shrink(in state: inout DashboardState) -> Effect? {
-        var next = self
+    private func shrink(in state: inout DashboardState) -> ActionResult {
         switch shrinking {
-        case .found(let run): return .showMinimalRun(run)
+        case .found(let run): return .perform(.showMinimalRun(run))
         case .searching:
-            next.shrinking = .idle
-            state.notice =
-                "the search has stopped; \(state.keys.label(for: .run(.shrink))) starts it again"
+            state.run.mode = .playground(PlaygroundMode(shrinking: .idle))
+            return .notice(
+                "the search has stopped; \(state.keys.label(for: .run(.shrink))) starts it again")
         case .idle:
-            if let obstacle = shrinkingObstacle(in: state) { return state.refuse(obstacle) }
-            next.shrinking = .searching(ShrinkState.Progress())
+            if let obstacle = shrinkingObstacle(in: state) { return .notice(obstacle) }
+            state.run.mode = .playground(
+                PlaygroundMode(shrinking: .searching(ShrinkState.Progress())))
+            return .done
         }
-        state.run.mode = .playground(next)
-        return nil
     }
 
     /// Returns the reason why the run cannot be shrunk; nil if it can.
@@ -80,41 +83,5 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     func shrinkHint(in state: DashboardState) -> StyledText? {
         guard !shrinking.isSearching, let word = shrinkWord(in: state) else { return nil }
         return StyledText(state.keys.label(for: .run(.shrink)), .key) + .label(" \(word)")
-    }
-}
-
-/// Starting runs in the playground.
-extension DashboardState {
-    /// Starts the first cluster.
-    mutating func play() -> Effect {
-        run = run.next(.playground)
-        run.selection.node = NodeID(Scenario.playground.nodeCount / 2)
-        run.clock.speed = .opening
-        run.views.current = .map
-        notice =
-            "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
-            + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
-            + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
-        run.experiment.defersAntiEntropy = true
-        return .restart(.playground.withoutAntiEntropy)
-    }
-
-    mutating func startWave() -> Effect {
-        run = run.next(.wave)
-        run.clock.speed = .real
-        run.views.current = .map
-        notice =
-            "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
-            + "\(keys.label(for: .run(.back))) goes back"
-        return .start([Intro.wave])
-    }
-
-    /// Starts the cluster's scenario again with `seed`.
-    mutating func again(seed: UInt64) -> Effect {
-        var scenario = run.cluster.snapshot.scenario
-        scenario.seed = seed
-        run = run.next(scenario, isVariation: true)
-        notice = "new run, seed \(seed)"
-        return .restart(scenario)
     }
 }

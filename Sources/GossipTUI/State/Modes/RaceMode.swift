@@ -19,42 +19,41 @@ struct RaceMode: ModeBehavior, Hashable {
 
     // MARK: Actions
 
-    func respond(to action: Action, in state: inout DashboardState) -> Response {
+    func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
         let seed = state.run.cluster.snapshot.scenario.seed
         switch action {
-        case .run(.toggleRace): return .handled(close(in: &state))
-        case .run(.again): return .handled(again(seed: seed, in: &state))
-        case .run(.newSeed): return .handled(again(seed: seed &+ 1, in: &state))
+        case .run(.toggleRace): return close(in: &state)
+        case .run(.again): return again(seed: seed, in: &state)
+        case .run(.newSeed): return again(seed: seed &+ 1, in: &state)
         case .run(.race(let scenarios, let names)):
-            return .handled(start(scenarios, names, in: &state))
+            return start(scenarios, names, in: &state)
         case .run(.shrink):
             let key = state.keys.label(for: .run(.toggleRace))
-            return .handled(state.refuse("a race cannot be shrunk; \(key) ends it"))
+            return .notice("a race cannot be shrunk; \(key) ends it")
         case .display(.nextLatencyScale) where showsChart(in: state):
             var next = self
             next.race.measure = race.measure.other
             state.run.mode = .race(next)
-            return .handled(nil)
+            return .done
         // Once the user has chosen a node, a broadcast starts there.
         case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked,
             .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
-            return .handled(startNextValue(in: &state))
+            return startNextValue(in: &state)
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
-            return .ignored
+            return nil
         }
     }
 
     /// Ends the race: its first cluster continues alone.
-    func close(in state: inout DashboardState) -> Effect? {
-        state.notice = "the race is over; \(race.names[0]) continues"
+    func close(in state: inout DashboardState) -> ActionResult {
         state.run.mode = .playground(PlaygroundMode())
         state.run.clock.speed = .opening
         state.run.cluster.rivals = []
-        return .endRace
+        return .perform(.endRace, notice: "the race is over; \(race.names[0]) continues")
     }
 
-    func refusal(of feature: Feature, in state: DashboardState) -> String? {
+    func refusal(of feature: Feature, keys: KeyMap) -> String? {
         let reason: String? =
             switch feature {
             case .clusterSettings: "in a race each cluster keeps its topology and protocol"
@@ -64,18 +63,18 @@ struct RaceMode: ModeBehavior, Hashable {
                 .nodeCount, .liveNodes, .givenLinks, .commands:
                 nil
             }
-        return reason.map { "\($0); \(state.keys.label(for: .run(.toggleRace))) ends the race" }
+        return reason.map { "\($0); \(keys.label(for: .run(.toggleRace))) ends the race" }
     }
 
     /// A typed setting restarts all clusters.
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
-        -> Effect?
+        -> ActionResult
     {
         let words = Command.words(of: line)
         if Scenario.editVerbs.contains(words.first ?? ""),
-            let reason = refusal(of: .clusterSettings, in: state)
+            let reason = refusal(of: .clusterSettings, keys: state.keys)
         {
-            return state.refuse(reason)
+            return .notice(reason)
         }
         let scenarios =
             try [scenario] + state.run.cluster.rivals.map { try $0.scenario.changed(by: words) }
@@ -86,22 +85,22 @@ struct RaceMode: ModeBehavior, Hashable {
         return start(scenarios, names, in: &state)
     }
 
-    private func again(seed: UInt64, in state: inout DashboardState) -> Effect {
+    private func again(seed: UInt64, in state: inout DashboardState) -> ActionResult {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
     /// Starts another race, which keeps the workload of the load test.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
-        -> Effect
+        -> ActionResult
     {
         state.start(
             race: scenarios, names: names, workload: race.scenarios.first?.workload ?? Workload())
     }
 
-    private func startNextValue(in state: inout DashboardState) -> Effect? {
+    private func startNextValue(in state: inout DashboardState) -> ActionResult {
         let node = race.course.nextOrigin(in: state.run.cluster.snapshot)
-        return state.change(
-            by: [.broadcast(at: node)],
+        return state.commands.request(
+            [.broadcast(at: node)],
             notice: "the next value starts at \(state.run.cluster.snapshot.names[node])")
     }
 
@@ -165,37 +164,6 @@ struct RaceMode: ModeBehavior, Hashable {
     func isMeasuring(in state: DashboardState) -> Bool {
         state.run.views.current == .statistics && state.run.cluster.fileStatus.failure == nil
             && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
-    }
-}
-
-extension DashboardState {
-    /// Starts a race in slow motion. In the load test, `workload` replaces a workload without
-    /// clients or without a time limit.
-    mutating func start(
-        race scenarios: [Scenario], names: [String], workload: Workload = Workload()
-    ) -> Effect {
-        let scenarios = scenarios.map { given in
-            var scenario = given
-            if given.workload.rate == 0 || given.workload.timeLimit == nil {
-                scenario.workload = workload
-                scenario.workload.valueSize = given.workload.valueSize
-            }
-            return scenario
-        }
-        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
-        input.popup = .closed
-        run.views.current = .map
-        let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
-        let race = Race(
-            names: names,
-            course: RaceCourse(scenarios), scenarios: scenarios,
-            expectedTime: times.reduce(.zero, max))
-        run.clock.speed = .slowMotion(of: race.expectedTime)
-        run.mode = .race(RaceMode(race: race))
-        notice =
-            "\(Race.title(of: names)): the same value starts in \(race.everyone). "
-            + "\(keys.label(for: .run(.toggleRace))) ends the race"
-        return .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) })
     }
 }
 

@@ -37,6 +37,18 @@ struct InputState: Hashable {
     /// Keeps a mistyped `command` for correction. The menu's commands are not in the history, and
     /// are not kept.
     mutating func reject(_ command: String) { if history.last == command { rejected = command } }
+
+    /// Applies `action` to the help, of which `overflow` lines do not fit on the screen.
+    mutating func apply(_ action: HelpAction, overflow: () -> Int) {
+        switch action {
+        case .toggle: popup = popup.helpBrowser == nil ? .help(HelpBrowser()) : .closed
+        case .scroll(let lines):
+            guard var browser = popup.helpBrowser else { return }
+            browser.offset = min(max(0, browser.offset + lines), overflow())
+            popup = .help(browser)
+        case .search(let text): popup = .help(HelpBrowser(search: text))
+        }
+    }
 }
 
 /// A part of the screen that takes the keys while it is open.

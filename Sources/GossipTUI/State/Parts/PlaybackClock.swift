@@ -30,17 +30,107 @@ struct PlaybackClock: Hashable {
         return next
     }
 
+    mutating func apply(
+        _ action: TimeAction, in context: ActionContext, _ preferences: inout Preferences
+    ) -> ActionResult {
+        let cluster = context.cluster
+        switch action {
+        case .togglePause: playback = playback == .paused ? .playing : .paused
+        case .pause(let isPaused): playback = isPaused ? .paused : .playing
+        case .faster, .slower:
+            if action == .faster { speed.goFaster() } else { speed.goSlower() }
+            preferences.hasAutomaticSpeed = false
+        case .speed(let speed):
+            self.speed = speed
+            preferences.hasAutomaticSpeed = false
+            return .notice("speed \(speed.label)")
+        case .stopAtMistake: return toggleStop(of: cluster.realNodes)
+        case .nextStepUnit:
+            let unit = StepUnit.all.element(1, after: preferences.stepUnit)
+            preferences.stepUnit = unit
+            return .notice("a step is \(unit.eventName.map { "one \($0)" } ?? unit.name)")
+        case .step(let unit):
+            preferences.stepUnit = unit ?? preferences.stepUnit
+            let next = preferences.stepUnit(in: cluster)
+            if let jumpTarget, case .time(let span) = next {
+                return seek(to: jumpTarget + span, in: context)
+            }
+            playback = .paused
+            return context.whileRunning(.step(next))
+        case .stepBack(let unit):
+            playback = .paused
+            preferences.stepUnit = unit ?? preferences.stepUnit
+            return .perform(.stepBack(preferences.stepUnit(in: cluster)))
+        case .skip(let span): return seek(to: (jumpTarget ?? cluster.now) + span, in: context)
+        case .seek(let instant): return seek(to: instant, in: context)
+        case .goLive:
+            playback = .playing
+            keepPace(with: cluster.realNodes)
+            return .perform(.seek(cluster.timeline.end))
+        }
+        return .done
+    }
+
+    /// Shows `instant`, which may still lie in the future, and pauses there.
+    mutating func seek(to instant: Instant, in context: ActionContext) -> ActionResult {
+        playback = .paused
+        guard instant > context.cluster.timeline.end else {
+            return .perform(.seek(max(.zero, instant)))
+        }
+        return context.whileRunning(.advance(Waypoint(limit: instant)))
+    }
+
+    /// The instant at which an unfinished jump will pause; nil if there is no such jump.
+    private var jumpTarget: Instant? {
+        guard case .heading(let goal) = playback, goal.milestone == nil, !goal.resumesPlayback
+        else { return nil }
+        return goal.limit
+    }
+
+    // MARK: Steps through an uplink, which is busy too briefly to be caught by pausing
+
+    /// Steps to the end of the present copy or, from an idle uplink, to the
+    /// next upload.
+    mutating func stepInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
+        let cluster = context.cluster
+        let next = cluster.details.uplink?.copies.map(\.end).filter { $0 > cluster.now }
+            .min()
+        if let next { return seek(to: next, in: context) }
+        playback = .paused
+        return context.whileRunning(.step(.upload(node)))
+    }
+
+    /// Steps to the start of the previous copy or, from an idle uplink, to
+    /// the start of its latest busy period.
+    mutating func stepBackInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
+        let cluster = context.cluster
+        guard let uplink = cluster.details.uplink, !uplink.copies.isEmpty else {
+            return .notice("\(cluster.snapshot.names[node]) has sent no value yet")
+        }
+        guard cluster.now < uplink.end else { return seek(to: uplink.start, in: context) }
+        let previous = ([uplink.start] + uplink.copies.map(\.end)).filter { $0 < cluster.now }
+            .max()
+        return seek(to: previous ?? uplink.start - .microseconds(1), in: context)
+    }
+
+    // MARK: Real nodes
+
     /// Raises the playback speed to real time for nodes that cannot be slowed down, so that the
     /// screen does not fall behind.
-    mutating func keepPace(with realNodes: RealNodes?) {
+    private mutating func keepPace(with realNodes: RealNodes?) {
         guard let realNodes, !realNodes.isRecording, !realNodes.isPaced else { return }
         if !speed.isReal { speed = .real }
     }
 
-    /// The instant at which an unfinished jump will pause; nil if there is no such jump.
-    var jumpTarget: Instant? {
-        guard case .heading(let goal) = playback, goal.milestone == nil, !goal.resumesPlayback
-        else { return nil }
-        return goal.limit
+    private mutating func toggleStop(of realNodes: RealNodes?) -> ActionResult {
+        if let reason = realNodes?.realTimeReason {
+            return .notice("the nodes cannot stop: they run in real time, because \(reason)")
+        }
+
+        stopsAtMistake.toggle()
+        return .notice(
+            stopsAtMistake
+                ? "all nodes will stop at the next mistake" : "the nodes no longer stop at mistakes"
+        )
     }
 }

@@ -27,6 +27,67 @@ struct Preferences: Hashable {
     var lessonSpeed: Speed?
     /// True if all chapters open with the spread.
     var opensChaptersWithSpread = false
+
+    mutating func apply(_ action: DisplayAction, on display: Display, in context: ActionContext)
+        -> ActionResult
+    {
+        switch action {
+        case .redraw: return .done
+        case .toggleMouse:
+            usesMouse.toggle()
+            return .notice(usesMouse ? "mouse on" : "mouse off: the terminal can select text")
+        case .theme where !display.hasColor:
+            return .notice(
+                "no colours: the terminal has none, or NO_COLOR is set, which --theme overrides")
+        case .theme(let chosen):
+            theme = chosen ?? Theme.allCases.element(1, after: theme)
+            return .notice("theme: \(theme.rawValue)")
+        case .glyphs where !display.hasUnicode:
+            return .notice("this terminal shows only ASCII, or --glyphs ascii is set")
+        case .glyphs(let chosen):
+            glyphs = chosen ?? GlyphSet.allCases.element(1, after: glyphs)
+            return .notice("symbols: \(glyphs.rawValue)")
+        case .histogram(let measure): return showHistogram(of: measure, in: context)
+        case .nextLatencyScale:
+            latencyScale = LatencyScale.allCases.element(
+                1, after: latencyScale)
+            return .notice("latency axis: \(latencyScale.rawValue)")
+        }
+    }
+
+    /// Shows `measure` in the histogram; nil for the next measure.
+    private mutating func showHistogram(of measure: LatencyMeasure?, in context: ActionContext)
+        -> ActionResult
+    {
+        let measures = LatencyMeasure.allCases.filter { $0 != .stable || context.cluster.hasReads }
+        let next =
+            measure
+            ?? measures.element(1, after: self.measure(of: context.cluster, in: context.mode))
+        latencyMeasure = next
+
+        guard measures.contains(next) else {
+            return .notice(
+                "stable latency needs reads, which these clients do not send: try :rate 100")
+        }
+        return .notice("histogram: \(next.descriptions[0])")
+    }
+
+    /// Returns the measure that the histogram shows.
+    func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
+        // A challenge's limits do not apply to a partition, whose summary is about deliveries.
+        let isAboutPartition = cluster.latestChange.comparison?.isAboutPartition ?? false
+        let asked =
+            mode.traits.latencyMeasure ?? latencyMeasure
+            ?? (isAboutPartition ? .delivery : .standard(for: cluster.snapshot.scenario))
+
+        // Without reads, there is only the latency that the stable latency estimates.
+        return asked == .stable && !cluster.hasReads ? .lastNode : asked
+    }
+
+    /// Returns the unit of a step. Without values there are no waves, so it ends at a delivery.
+    func stepUnit(in cluster: ClusterState) -> StepUnit {
+        stepUnit == .wave && !cluster.snapshot.protocolState.hasValues ? .delivery : stepUnit
+    }
 }
 
 /// The size and the capabilities of the terminal.

@@ -41,6 +41,14 @@ struct RunState: Hashable {
             }
     }
 
+    /// The speed of real nodes, in thousandths of real time: 0 while playback is paused or in the
+    /// past, and nil during a step.
+    var speedOfNodes: Int? {
+        if cluster.isPast { return 0 }
+        if case .heading = clock.playback { return nil }
+        return isMoving ? clock.speed.thousandths : 0
+    }
+
     /// True if the map has the uplink of the selected node beside it.
     var hasUplinkBesideMap: Bool {
         views.mainPane == .uplink

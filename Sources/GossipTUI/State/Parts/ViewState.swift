@@ -46,8 +46,31 @@ struct ViewState: Hashable {
         current = named == .spread ? .map : named
     }
 
-    /// Shows the spread, or the map again.
-    mutating func toggleSpread() {
-        if current == .map { spread.isShown.toggle() } else { open(.spread) }
+    /// Applies `action`. `showsLog` is true if the log is on the screen.
+    mutating func apply(_ action: ViewAction, in context: ActionContext, showsLog: Bool)
+        -> ActionResult
+    {
+        let snapshot = context.cluster.snapshot
+        switch action {
+        case .next: mainPane = ViewKind.allCases.element(1, after: current).mainPane
+        case .previous: mainPane = ViewKind.allCases.element(-1, after: current).mainPane
+        case .open(let view): open(view)
+        case .show(let pane): mainPane = pane
+        case .toggleStatistics: current = current == .map ? .statistics : .map
+        case .toggleSpread: if current == .map { spread.isShown.toggle() } else { open(.spread) }
+        case .toggleUplink: if mainPane == .uplink { current = .map } else { mainPane = .uplink }
+        case .zoom(let wanted):
+            isZoomed = wanted ?? !isZoomed
+            let key = context.keys.label(for: .view(.zoom(nil)))
+            if isZoomed { return .notice("\(key) brings the other panes back") }
+        case .scroll(let lines) where showsLog:
+            log.scroll(by: lines, eventCount: context.cluster.details.eventCount)
+        case .scroll(let columns): values.scroll(by: columns, valueCount: snapshot.valueCount)
+        case .filterLog(let filter):
+            mainPane = .log
+            log = LogBrowser(filter: filter ?? log.nextFilter(in: snapshot.scenario))
+            return .notice("the log shows \(snapshot.names.naming(log.filter.words))")
+        }
+        return .done
     }
 }

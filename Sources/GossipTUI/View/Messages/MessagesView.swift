@@ -28,7 +28,7 @@ enum MessagesView: DashboardView {
     }
 
     /// While the diagram is on the screen, general actions apply to it.
-    static func respond(to action: Action, in state: inout DashboardState) -> Response {
+    static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
         let meaning: MessageAction? =
             switch action {
             case .selection(.move(.up)): .move(-1)
@@ -42,13 +42,13 @@ enum MessagesView: DashboardView {
                 .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil
             }
-        guard let meaning, state.messagesArea != nil else { return .ignored }
-        return .handled(state.browse(meaning))
+        guard let meaning, area(in: state) != nil else { return nil }
+        return apply(meaning, in: &state)
     }
 
     /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
     private static func meaning(of mouse: Mouse, in state: DashboardState) -> MessageAction? {
-        guard let area = state.messagesArea, area.contains(mouse.point) else { return nil }
+        guard let area = area(in: state), area.contains(mouse.point) else { return nil }
         switch mouse.action {
         case .wheelUp: return .move(-3)
         case .wheelDown: return .move(3)

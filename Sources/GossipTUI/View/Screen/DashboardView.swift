@@ -45,8 +45,8 @@ protocol DashboardView: Sendable {
     static func footer(in state: DashboardState) -> FooterKeys
     /// Returns the action of a key that has a meaning of its own now; nil for its usual meaning.
     static func action(for key: Key, in state: DashboardState) -> Action?
-    /// Handles the actions that have a meaning of their own in this view.
-    static func respond(to action: Action, in state: inout DashboardState) -> Response
+    /// Handles the actions that have a meaning of their own in this view. Returns nil for the others.
+    static func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
 }
 
 extension DashboardView {
@@ -59,7 +59,7 @@ extension DashboardView {
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? { nil }
-    static func respond(to action: Action, in state: inout DashboardState) -> Response { .ignored }
+    static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
 /// The way to create a pane from the state.

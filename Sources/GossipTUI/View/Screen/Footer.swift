@@ -119,7 +119,7 @@ extension Footer {
             keys = keys.calling(.time(.togglePause), "resume")
         }
         self.init(
-            bindings: keys.naming(state.activeBindings), priorities: keys.actions,
+            bindings: keys.naming(state.context.activeBindings), priorities: keys.actions,
             commandLine: state.input.popup.commandLine)
         if commandLine?.offersUsualRace == true {
             let scenario = state.run.cluster.snapshot.scenario

@@ -178,7 +178,7 @@ struct Header {
     /// The keys that start another run.
     private var again: StyledText {
         let again = StyledText.key(state.keys.label(for: .run(.again)), "again")
-        guard state.refusal(of: .run(.newSeed)) == nil else { return again }
+        guard state.context.refusal(of: .run(.newSeed)) == nil else { return again }
         return again + .label(" · ") + .key(state.keys.label(for: .run(.newSeed)), "new seed")
     }
 }

@@ -81,7 +81,7 @@ struct HelpOverlay {
     /// The key bindings that currently apply, by group, followed by the legend. A search also
     /// covers the commands.
     var sections: [Section] {
-        let inapplicableActions = state.inapplicableActions
+        let inapplicableActions = state.context.inapplicableActions
         let bindings = (keys.watching + keys.partitionMenu).filter {
             !inapplicableActions.contains($0.action)
         }
@@ -174,9 +174,4 @@ struct HelpOverlay {
         let height = { (columns: [[StyledText]]) in columns.map(\.count).max() ?? 0 }
         return choices.min { height($0) < height($1) } ?? []
     }
-}
-
-extension DashboardState {
-    /// The help for the cluster on the screen.
-    var help: HelpOverlay { HelpOverlay(state: self) }
 }

@@ -17,4 +17,16 @@ struct NoticeLine {
         canvas.fill(area, with: .blank)
         canvas.write(lines, in: area.droppingColumns(1))
     }
+
+    /// Returns the notice, or else the instruction for a link; nil if there is neither.
+    static func text(of state: DashboardState) -> String? {
+        let run = state.run
+        guard state.notice.text == nil, run.selection.linkDraft != nil else {
+            return state.notice.text
+        }
+        return LinkPrompt(
+            selection: run.selection, snapshot: run.cluster.snapshot, meaning: run.mode.traits.drag,
+            keys: state.keys, hasKeys: !state.input.popup.isOpen
+        ).text
+    }
 }

@@ -93,46 +93,8 @@ extension LimitStatus {
 }
 
 extension DashboardState {
-    /// The challenges in which a simulated run is judged.
-    var challenges: [BroadcastChallenge] {
-        let chosen = preferences.challenge
-        // The two challenges with limits have the same run.
-        let showsBoth =
-            chosen?.limits != nil && ChallengeLimits.areMeant(for: run.cluster.snapshot.scenario)
-        return BroadcastChallenge.judging(
-            run.cluster.snapshot.scenario, chosen: showsBoth ? nil : chosen)
-    }
-
-    /// True if the run is judged: it has real nodes, or a challenge applies to it.
-    var hasOutcome: Bool {
-        run.mode.traits.isJudged
-            && (run.cluster.realNodes != nil || !challenges.isEmpty)
-    }
-
     /// The word that explains names such as `3d` in the outcomes of a simulated run.
     var outcomeHeading: String {
         run.cluster.realNodes == nil && run.cluster.fileStatus.failure == nil ? "challenge" : ""
-    }
-
-    /// The results so far.
-    var outcomes: [Outcome] {
-        guard hasOutcome else { return [] }
-        if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
-        if let failure = run.cluster.fileStatus.failure {
-            return [Outcome("ERROR", failure.place, .broken)]
-        }
-        return challenges.map { Outcome(of: run.cluster.snapshot, in: $0) }
-    }
-}
-
-extension RealNodes {
-    /// The verdict or, before the end, the first mistake.
-    var outcomes: [Outcome] {
-        if let verdict { return challenges.isEmpty ? [verdict] : challenges }
-        if let counterexample { return [Outcome("MISTAKE", counterexample.summary, .broken)] }
-        if let mistake = mistakes.first { return [Outcome("MISTAKE", mistake.brief, .broken)] }
-        return isStarting
-            ? [Outcome("STARTING", "the nodes are getting ready", .unmeasured)]
-            : [Outcome("RUNNING", "no mistakes so far", .unmeasured)]
     }
 }

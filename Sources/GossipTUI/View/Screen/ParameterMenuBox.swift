@@ -11,7 +11,7 @@ import Text
 /// │ network    latency               100 ms                │
 /// ```
 struct ParameterMenuBox {
-    let state: DashboardState
+    let menu: ParameterMenu
     /// The whole area, border included.
     let area: Rect
 
@@ -20,9 +20,9 @@ struct ParameterMenuBox {
     private static let fullColumns = 52
 
     /// Creates the menu at the lower edge of `area`, as tall as its content if that fits.
-    init(state: DashboardState, in area: Rect) {
-        self.state = state
-        self.area = area.lowest(state.activeParameters.count + 2)
+    init(_ menu: ParameterMenu, in area: Rect) {
+        self.menu = menu
+        self.area = area.lowest(menu.rows.count + 2)
     }
 
     func draw(on canvas: inout Canvas) {
@@ -30,10 +30,10 @@ struct ParameterMenuBox {
         canvas.drawFrame(area, title: "menu ── ↑ ↓ choose  ← → change  Enter: type")
         let shown = shown
         // Arrows in the border indicate more lines above or below.
-        if shown.first != state.activeParameters.first {
+        if shown.first != menu.rows.first {
             canvas[area.endColumn - 3, area.row] = Cell(glyph: "↑", style: .key)
         }
-        if shown.last != state.activeParameters.last {
+        if shown.last != menu.rows.last {
             canvas[area.endColumn - 3, area.endRow - 1] = Cell(glyph: "↓", style: .key)
         }
         let lines = zip(shown, [""] + shown.map(\.group)).map { parameter, groupAbove in
@@ -50,9 +50,9 @@ struct ParameterMenuBox {
 
     /// The parameters that fit, centred on the selected parameter.
     private var shown: ArraySlice<Parameter> {
-        let all = state.activeParameters
+        let all = menu.rows
         let rows = min(max(0, area.rows - 2), all.count)
-        let chosen = all.firstIndex(of: state.run.views.menuRow) ?? 0
+        let chosen = all.firstIndex(of: menu.selected) ?? 0
         let first = min(max(0, chosen - rows / 2), all.count - rows)
         return all[first..<first + rows]
     }
@@ -61,19 +61,19 @@ struct ParameterMenuBox {
     private var nameColumns: Int { area.columns >= 30 ? 21 : max(6, area.columns - 14) }
 
     private func line(for parameter: Parameter, of group: String) -> StyledText {
-        let isChosen = parameter == state.run.views.menuRow
+        let isChosen = parameter == menu.selected
         let hasGroups = area.columns - 4 >= Self.fullColumns
         let lead = hasGroups ? StyledText.faint(group.padded(to: Self.groupColumns)) : .empty
-        let inactiveReason = state.inactiveReason(of: parameter)
+        let inactiveReason = menu.inactiveReason(of: parameter)
         let name = StyledText(
             parameter.label.shortened(to: nameColumns - 1),
             isChosen ? .selected : inactiveReason == nil ? .label : .faint)
         let start = lead + name.padded(to: nameColumns)
         if let inactiveReason { return start + .faint(inactiveReason) }
-        let phrase = StyledText.metric(state.phrase(of: parameter))
+        let phrase = StyledText.metric(menu.phrase(of: parameter))
         guard isChosen else { return start + phrase }
         func value(_ step: Int) -> String? {
-            parameter.value(step, after: state.value(of: parameter))
+            parameter.value(step, after: menu.value(of: parameter))
                 .map { parameter == .topology ? parameter.phrase(for: $0) : $0 }
         }
         let (previous, next) = (value(-1).map { "\($0) " } ?? "", value(1).map { " \($0)" } ?? "")

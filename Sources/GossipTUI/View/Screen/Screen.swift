@@ -65,7 +65,7 @@ struct Screen {
             timeline.draw(on: &canvas, row: row)
             clearColumns = timeline.lineColumns
         }
-        if let notice = state.notice ?? state.linkPrompt {
+        if let notice = NoticeLine.text(of: state) {
             NoticeLine(text: notice)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
@@ -83,7 +83,7 @@ struct Screen {
             !state.input.popup.isOpen,
             canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
-            (state.notice?.columns ?? 0) < 2 * state.columns
+            (state.notice.text?.columns ?? 0) < 2 * state.columns
         else { return false }
         let layout = ScreenLayout(state)
         switch state.run.mode {
@@ -165,10 +165,12 @@ struct Screen {
     private func drawPopup(on canvas: inout Canvas) {
         switch state.input.popup {
         case .closed, .awaitingPartitionDigit, .commandLine: break
-        case .menu: ParameterMenuBox(state: state, in: state.menuArea).draw(on: &canvas)
-        case .help(let browser): state.help.draw(on: &canvas, skipping: browser.offset)
+        case .menu:
+            ParameterMenuBox(state.menu, in: ScreenLayout(state).popupArea).draw(on: &canvas)
+        case .help(let browser):
+            HelpOverlay(state: state).draw(on: &canvas, skipping: browser.offset)
         case .partitionMenu:
-            PartitionMenu(bindings: state.keys.partitionMenu, in: state.menuArea)
+            PartitionMenu(bindings: state.keys.partitionMenu, in: ScreenLayout(state).popupArea)
                 .draw(on: &canvas)
         }
     }

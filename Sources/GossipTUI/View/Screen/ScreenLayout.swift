@@ -140,7 +140,7 @@ struct ScreenLayout: Hashable {
 
     /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
     /// or else the lower part of the screen.
-    fileprivate var popupArea: Rect {
+    var popupArea: Rect {
         if content.filling == .clusters { return lowerPart }
         if content.frame != .main, body.rows >= Self.minMenuRows {
             return body.inset(columns: max(0, (body.columns - 80) / 2))
@@ -167,7 +167,7 @@ struct ScreenLayout: Hashable {
     /// True if the pane has more than a line.
     func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
-    /// True if the pane has a frame or a line.
+    /// True if the pane has a frame or a line. Only then are its details fetched.
     func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
 
     /// The row of views; nil if the screen is too small for frames.
@@ -221,12 +221,4 @@ struct ScreenLayout: Hashable {
             lines.append(Line(pane: pane, row: row + offset))
         }
     }
-}
-
-extension DashboardState {
-    /// The area for menus.
-    var menuArea: Rect { ScreenLayout(self).popupArea }
-
-    /// True if the screen has this pane, or its summary line. Only then are its details fetched.
-    func shows(_ pane: PaneKind) -> Bool { ScreenLayout(self).includes(pane) }
 }

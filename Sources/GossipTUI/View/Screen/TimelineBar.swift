@@ -98,8 +98,8 @@ struct TimelineBar {
     /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
     /// line stays in its place.
     private func drawHint(on canvas: inout Canvas, row: Int) {
-        guard let step = state.nextTourStep, !state.run.cluster.isPast, state.notice == nil,
-            state.linkPrompt == nil
+        guard let step = TourStep.next(in: state.run, state.preferences), !state.run.cluster.isPast,
+            NoticeLine.text(of: state) == nil
         else { return }
 
         let hint = .label("next: ") + .key(state.keys.label(for: step.action), "\(step.words)  ")

@@ -59,7 +59,8 @@ struct SpreadPane: Pane {
     private static func placeholder(in state: DashboardState) -> String {
         func hint(_ action: Action, _ words: String) -> String {
             let key = state.keys.label(for: action)
-            let works = state.run.mode.traits.hasMainKeys && state.refusal(of: action) == nil
+            let works =
+                state.run.mode.traits.hasMainKeys && state.context.refusal(of: action) == nil
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
         if state.run.cluster.snapshot.answers != nil {

@@ -1,19 +1,15 @@
 import Engine
 
-extension DashboardState {
+extension SpreadState {
     /// The largest cluster in which the shown value is simulated in advance.
     private static let maxForecastNodes = 2_048
 
     /// Looks ahead at the tree of the shown value, once for each value and after each command.
-    mutating func updateForecasts(from clusters: Clusters) {
-        let previous = run.views.spread.forecasts
-        guard run.views.showsSpread, run.cluster.snapshot.nodeStates.count <= Self.maxForecastNodes
-        else {
-            if !previous.isEmpty { run.views.spread.forecasts = [] }
-            return
-        }
-        run.views.spread.forecasts = zip(clusters.all, run.shownValue.arrivals).enumerated().map {
-            side, cluster in
+    mutating func updateForecasts(from clusters: Clusters, for shown: ShownValue) {
+        guard shown.cluster.snapshot.nodeStates.count <= Self.maxForecastNodes else { return }
+
+        let previous = forecasts
+        forecasts = zip(clusters.all, shown.arrivals).enumerated().map { side, cluster in
             guard let actual = cluster.1 else { return nil }
             let (run, entries) = (cluster.0.history.run, cluster.0.history.entries)
             let commands = Array(entries.prefix { $0.moment <= run.moment })
@@ -22,10 +18,11 @@ extension DashboardState {
             {
                 return known
             }
+
             // The last nodes may wait for several rounds of gossip.
             let round = run.currentScenario.broadcastProtocol.roundInterval ?? .zero
             return run.expectedArrivals(of: actual.value, patience: max(.seconds(3), round * 8))
-                .map { SpreadState.Forecast(arrivals: $0, commands: commands) }
+                .map { Forecast(arrivals: $0, commands: commands) }
         }
     }
 }

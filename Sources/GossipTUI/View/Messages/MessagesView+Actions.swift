@@ -2,49 +2,51 @@ import Drawing
 import Engine
 
 /// The effects of actions about messages on the screen. The model has the messages themselves.
-extension DashboardState {
-    /// The area of the diagram's pane; nil if it is not on the screen.
-    var messagesArea: Rect? {
-        guard run.views.current == .messages else { return nil }
-        return ScreenLayout(self).frame(of: .messages).map(PaneFrame.inside(of:))
+extension MessagesView {
+    /// Returns the area of the diagram's pane; nil if it is not on the screen.
+    static func area(in state: DashboardState) -> Rect? {
+        guard state.run.views.current == .messages else { return nil }
+        return ScreenLayout(state).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
-    /// The number of messages that the diagram has room for.
-    var messageRowCount: Int {
-        messagesArea.map { MessagesPane(state: self).parts(of: $0).rows.rows } ?? 0
+    /// Returns the number of messages that the diagram has room for.
+    static func rowCount(in state: DashboardState) -> Int {
+        area(in: state).map { MessagesPane(state: state).parts(of: $0).rows.rows } ?? 0
     }
 
-    /// Applies `action`, and returns the work for the model; nil if there is none.
-    mutating func browse(_ action: MessageAction) -> Effect? {
+    static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {
         switch action {
-        case .filter(let scope):
-            run.views.mainPane = .messages
-            run.views.messages = MessageBrowser(scope: scope ?? nextScope)
-            if run.views.messages.scope == .followedValue, run.selection.value == nil {
-                notice = "no value is followed, so all messages are shown"
-            }
-            return .message(.fetch)
-        case .move(let step) where messagesArea == nil: return selectOnMap(step)
-        case .move(let step): return .message(.move(step))
-        case .page(let count): return browse(.move(count * max(1, messageRowCount - 1)))
+        case .filter(let given):
+            let scope = given ?? nextScope(in: state.run)
+            state.run.views.mainPane = .messages
+            state.run.views.messages = MessageBrowser(scope: scope)
+
+            let lacksValue = scope == .followedValue && state.run.selection.value == nil
+            return .perform(
+                .message(.fetch),
+                notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
+        case .move(let step) where area(in: state) == nil: return selectOnMap(step, in: state.run)
+        case .move(let step): return .perform(.message(.move(step)))
+        case .page(let count):
+            return apply(.move(count * max(1, rowCount(in: state) - 1)), in: &state)
         case .alter(let effect, nil):
-            guard let selected = run.selectedMessage else {
-                let key = keys.label(for: .message(.move(1)))
-                return refuse("no message is selected: press \(key), or click one")
+            guard let selected = state.run.selectedMessage else {
+                let key = state.keys.label(for: .message(.move(1)))
+                return .notice("no message is selected: press \(key), or click one")
             }
             guard let number = selected.number else {
-                return refuse("this works on messages between nodes, not on those of clients")
+                return .notice("this works on messages between nodes, not on those of clients")
             }
-            return .message(.alter(MessageCommand(effect, .number(number))))
+            return .perform(.message(.alter(MessageCommand(effect, .number(number)))))
         case .alter(let effect, let target?):
-            return .message(.alter(MessageCommand(effect, target)))
-        case .selectEvent(let event): return .message(.selectEvent(event))
-        case .selectNumber(let number): return .message(.selectNumber(number))
-        case .export(let path): return .message(.export(path))
+            return .perform(.message(.alter(MessageCommand(effect, target))))
+        case .selectEvent(let event): return .perform(.message(.selectEvent(event)))
+        case .selectNumber(let number): return .perform(.message(.selectNumber(number)))
+        case .export(let path): return .perform(.message(.export(path)))
         }
     }
 
-    private var nextScope: MessageBrowser.Scope {
+    private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
         switch run.views.messages.scope {
         case .followedValue where run.cluster.snapshot.answers == nil: .all
         case .followedValue, .all: .nodes(NodeSet([run.selection.node]))
@@ -55,27 +57,24 @@ extension DashboardState {
 
     /// Selects another message in flight, in the order of sending. The first selection prefers a
     /// useful message of the followed value.
-    private mutating func selectOnMap(_ step: Int) -> Effect? {
+    private static func selectOnMap(_ step: Int, in run: RunState) -> ActionResult {
         let numbers = run.cluster.snapshot.messages.map(\.number).sorted()
         guard let first = numbers.first, let last = numbers.last else {
-            return refuse("no message is in flight; the messages view has the earlier ones")
+            return .notice("no message is in flight; the messages view has the earlier ones")
         }
+
         guard let current = run.selectedMessage?.number else {
             let useful = run.cluster.snapshot.messages.filter {
                 $0.role != .redundant && run.selection.value.map($0.content.carries) ?? true
             }.map(\.number)
-            return .message(.selectNumber(step > 0 ? useful.min() ?? first : useful.max() ?? last))
+            return .perform(
+                .message(.selectNumber(step > 0 ? useful.min() ?? first : useful.max() ?? last)))
         }
+
         let next =
             step > 0
             ? numbers.first { $0 > current } ?? first : numbers.last { $0 < current } ?? last
-        return .message(.selectNumber(next))
-    }
-
-    /// Clears the selection, and returns false if there was none.
-    mutating func deselectMessage() -> Bool {
-        defer { run.views.messages = MessageBrowser(scope: run.views.messages.scope) }
-        return run.selectedMessage != nil
+        return .perform(.message(.selectNumber(next)))
     }
 }
 
@@ -86,7 +85,7 @@ extension WatchedRun {
         window.selected = state.run.views.messages.selection.flatMap(message(event:))
         window.batchWait = window.selected.flatMap(batchWait)
         window.hasForgottenMessages = hasForgottenMessages
-        let count = state.messageRowCount
+        let count = MessagesView.rowCount(in: state)
         guard count > 0 else { return window }
         window.rows = messages(count, near: state.run.firstMessageRow, window.filter)
         if let top = window.rows.first, let bottom = window.rows.last {

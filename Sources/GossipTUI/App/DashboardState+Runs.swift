@@ -1,0 +1,239 @@
+import Drawing
+import Engine
+import Formats
+import Lessons
+import Search
+import Text
+
+/// Starting runs. Each replaces `run` with its successor, and sets what is special about it.
+extension DashboardState {
+    mutating func startRun(_ action: RunAction) -> ActionResult {
+        switch action {
+        case .again: return again(seed: run.cluster.snapshot.scenario.seed)
+        case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
+        case .restart(let scenario): return .perform(.restart(scenario))
+        case .toggleRace: return apply(.input(.type("race ")))
+        case .race(let scenarios, let names): return start(race: scenarios, names: names)
+        case .intro:
+            run.mode = .intro(IntroMode())
+            run.cluster.rivals = []
+            return .perform(.start([Intro.scene]))
+        case .play: return play()
+        case .wave: return startWave()
+        case .back: return .perform(.popRun())
+        // Each mode shrinks, or says why it cannot.
+        case .shrink: return .done
+        }
+    }
+
+    // MARK: The playground
+
+    /// Starts the first cluster.
+    mutating func play() -> ActionResult {
+        run = run.next(.playground)
+        run.selection.node = NodeID(Scenario.playground.nodeCount / 2)
+        run.clock.speed = .opening
+        run.views.current = .map
+        run.experiment.defersAntiEntropy = true
+
+        let notice =
+            "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
+            + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
+            + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
+        return .perform(.restart(.playground.withoutAntiEntropy), notice: notice)
+    }
+
+    private mutating func startWave() -> ActionResult {
+        run = run.next(.wave)
+        run.clock.speed = .real
+        run.views.current = .map
+        let notice =
+            "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
+            + "\(keys.label(for: .run(.back))) goes back"
+        return .perform(.start([Intro.wave]), notice: notice)
+    }
+
+    /// Starts the cluster's scenario again with `seed`.
+    private mutating func again(seed: UInt64) -> ActionResult {
+        var scenario = run.cluster.snapshot.scenario
+        scenario.seed = seed
+        run = run.next(scenario, isVariation: true)
+        return .perform(.restart(scenario), notice: "new run, seed \(seed)")
+    }
+
+    /// Starts a new run of one cluster, which the typed `line` asks for.
+    mutating func restart(as typed: Scenario, typed line: String) -> ActionResult {
+        run = run.next(typed, isVariation: true)
+        let words = Command.words(of: line)
+        run.experiment.noteCommand(words)
+        // A preset runs in real time, as it does when the program starts with it.
+        if preferences.hasAutomaticSpeed, words.contains("preset") {
+            run.clock.speed = .real
+        }
+
+        let getsRepair =
+            run.experiment.defersAntiEntropy && typed.needsAntiEntropy
+            && typed.acceptsDeferredAntiEntropy
+        let scenario = getsRepair ? typed.withAntiEntropy : typed
+        let notice =
+            "new run: \(line)" + changedFanouts(in: scenario)
+            + run.cluster.snapshot.topologyWarning(in: scenario)
+        return .perform(.restart(scenario), notice: notice)
+    }
+
+    /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are
+    /// none.
+    private func changedFanouts(in scenario: Scenario) -> String {
+        guard scenario.nodeCount < run.cluster.snapshot.scenario.nodeCount else { return "" }
+        return ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named).map { setting in
+            let value = setting.value(scenario)
+            return value == setting.value(run.cluster.snapshot.scenario) || value == .absent
+                ? "" : "; \(setting.name) is reduced to \(value.text)"
+        }.joined()
+    }
+
+    /// Starts a new run with a node that is linked to the selected node, or without the selected
+    /// node.
+    mutating func addOrRemoveNode(isAdded: Bool) -> ActionResult {
+        let snapshot = run.cluster.snapshot
+        let node = run.selection.node
+        let edited: Scenario
+        do {
+            edited =
+                try isAdded
+                ? snapshot.scenario.addingNode(linkedTo: [node])
+                : snapshot.scenario.removingNode(node)
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
+        }
+
+        // A removed node leaves the selection to a neighbour, whose number may have gone down.
+        let last = NodeID(edited.nodeCount - 1)
+        let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
+        let successor = NodeID(neighbor.index - (neighbor > node ? 1 : 0))
+        run = run.next(edited, isVariation: true)
+        run.selection.mark(isAdded ? last : min(successor, last))
+
+        let name = snapshot.names[node]
+        let words =
+            isAdded
+            ? "with \(edited.overlay.nodeNames[last]), linked to \(name)" : "without \(name)"
+        let notice = "new run \(words); \(keys.label(for: .run(.back))) goes back"
+        return .perform(.restart(edited), notice: notice + snapshot.topologyWarning(in: edited))
+    }
+
+    /// Applies the chosen combination to the cluster, without a restart if possible.
+    mutating func runCombination() -> ActionResult {
+        guard let choice = paretoSearch.choice else { return .done }
+        // The cluster must be visible.
+        if !ScreenLayout(self).includes(.cluster) { run.views.current = .map }
+
+        let present = run.cluster.snapshot.scenario
+        let scenario = choice.scenario(from: present)
+        let rate = scenario.workload.rate
+        let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
+        let load = size + (rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s")
+        let back = "; \(keys.label(for: .run(.back))) brings yours back"
+        // Beside the name, the notice has up to 60 columns.
+        let name = choice.name.count + 60 <= columns ? choice.name : choice.label
+        guard scenario != present else { return .notice("the cluster is \(name) already") }
+
+        paretoSearch.made = scenario
+        if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
+            let notice = "the cluster is now \(name)\(load)\(back)"
+            return .perform(.commands(changes.map(LiveCommand.change)), notice: notice)
+        }
+        run = run.next(scenario)
+        return .perform(.restart(scenario), notice: "a new run of \(name)\(load)\(back)")
+    }
+
+    /// True if the cluster is a combination that the user has chosen, and not the user's own.
+    var isCombination: Bool { paretoSearch.made == run.cluster.snapshot.scenario }
+
+    // MARK: Other modes
+
+    /// Starts a race in slow motion. In the load test, `workload` replaces a workload without
+    /// clients or without a time limit.
+    mutating func start(
+        race scenarios: [Scenario], names: [String], workload: Workload = Workload()
+    ) -> ActionResult {
+        let scenarios = scenarios.map { given in
+            var scenario = given
+            if given.workload.rate == 0 || given.workload.timeLimit == nil {
+                scenario.workload = workload
+                scenario.workload.valueSize = given.workload.valueSize
+            }
+            return scenario
+        }
+
+        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()), isVariation: true)
+        input.popup = .closed
+        run.views.current = .map
+
+        let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
+        let race = Race(
+            names: names,
+            course: RaceCourse(scenarios), scenarios: scenarios,
+            expectedTime: times.reduce(.zero, max))
+        run.clock.speed = .slowMotion(of: race.expectedTime)
+        run.mode = .race(RaceMode(race: race))
+
+        let notice =
+            "\(Race.title(of: names)): the same value starts in \(race.everyone). "
+            + "\(keys.label(for: .run(.toggleRace))) ends the race"
+        return .perform(
+            .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) }), notice: notice)
+    }
+
+    /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
+    mutating func show(_ shown: ChapterState) {
+        let scenarios = shown.scenes.map(\.scenario)
+        var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
+        // The user's choice lasts through the attempts at a puzzle.
+        if case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
+            old.shown.index == shown.index, shown.puzzle != nil
+        {
+            hasSpread = run.views.showsSpread
+        }
+
+        run = run.next(scenarios[0], rivals: Array(scenarios.dropFirst()))
+        var lesson = LessonMode(shown: shown)
+        lesson.shown.hasEnded = false
+        run.mode = .lesson(lesson)
+        run.clock.speed = preferences.lessonSpeed ?? shown.speed
+
+        run.views.spread.isShown = false
+        run.views.open(hasSpread ? .spread : shown.viewWithoutSpread)
+        run.views.messages.scope = .all
+    }
+
+    /// Shows a minimal run from its start and slowly.
+    mutating func show(_ found: MinimalRun, of scenario: Scenario) -> Notice {
+        run = run.next(scenario)
+        let minimal = MinimalRunMode(run: found)
+        run.mode = .minimalRun(minimal)
+        run.clock.speed = minimal.speed
+        run.views.current = .map
+        input.popup = .closed
+        run.selection.isMarked = false
+
+        let key = keys.label(for: .run(.back))
+        return Notice("the minimal failing run, at \(minimal.speed.label); \(key) returns to yours")
+    }
+}
+
+extension ParetoSearch.Combination {
+    /// Returns `present` with the cluster, the load and the protocol of the combination.
+    fileprivate func scenario(from present: Scenario) -> Scenario {
+        var wanted = present
+        // Faults may name nodes that a smaller cluster lacks.
+        if present.nodeCount != scenario.nodeCount { wanted.faults = [] }
+        wanted.nodeCount = scenario.nodeCount
+        wanted.network = scenario.network
+        wanted.workload.rate = scenario.workload.rate
+        wanted.workload.valueSize = scenario.workload.valueSize
+        wanted.broadcastProtocol = scenario.broadcastProtocol
+        if SearchSpace.includes("topology", for: scenario) { wanted.overlay = scenario.overlay }
+        return wanted
+    }
+}

@@ -1,0 +1,59 @@
+import Engine
+
+/// The facts that decide whether an action is possible, and the keys that its notice may name.
+struct ActionContext {
+    let mode: Mode
+    let cluster: ClusterState
+    let keys: KeyMap
+
+    /// Returns the reason why `feature` is missing now; nil if it is there.
+    func refusal(of feature: Feature) -> String? {
+        if let realNodes = cluster.realNodes { return realNodes.refusal(of: feature, in: self) }
+        return feature == .realNodes
+            ? "this applies only to your own nodes: run 'gossip-tui test'"
+            : mode.behavior.refusal(of: feature, keys: keys)
+    }
+
+    /// Returns the reason why `action` is not possible now; nil if it is.
+    func refusal(of action: Action) -> String? {
+        for feature in action.features {
+            if let reason = refusal(of: feature) { return reason }
+        }
+        return nil
+    }
+
+    /// The keys that work at the moment.
+    var activeBindings: [KeyBinding] {
+        keys.watching.filter { binding in
+            var needsTime = binding.action == .time(.togglePause)
+            if case .cluster = binding.action { needsTime = true }
+            return !(needsTime && cluster.isOver) && refusal(of: binding.action) == nil
+        }
+    }
+
+    /// The bound actions that the help leaves out, because they never apply to this run.
+    var inapplicableActions: [Action] {
+        keys.watching.map(\.action).filter { action in
+            action.features.contains { !$0.isAlwaysInHelp && refusal(of: $0) != nil }
+        }
+    }
+
+    /// Returns `effect` with its `notice`, or a refusal if the run is over.
+    func whileRunning(_ effect: Effect, notice: String? = nil) -> ActionResult {
+        if !cluster.isOver || mode.traits.commandsAreMoves {
+            return .perform(effect, notice: notice)
+        }
+
+        if cluster.fileStatus.failure != nil {
+            return .notice(
+                "the run has stopped at an error: save the file, or go back with "
+                    + keys.label(for: .time(.stepBack(nil))))
+        }
+        let reason =
+            cluster.isFull
+            ? "the limit of \(cluster.maxValues) values is reached" : "the run is over"
+        return .notice(
+            "\(reason): \(keys.label(for: .run(.again))) runs it again, "
+                + "\(keys.label(for: .run(.newSeed))) with a new seed")
+    }
+}
