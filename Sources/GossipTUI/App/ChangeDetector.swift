@@ -22,7 +22,7 @@ struct ChangeDetector {
     private static let trials = Cache<Scenario, TrafficCounts?>()
 
     @Indirect private var cluster: ClusterRun
-    @Indirect private var state: DashboardState
+    @Indirect private var state: RunState
     /// The commands up to the moment shown.
     private let commands: ArraySlice<RunHistory.Entry>
     /// The subject of the latest change, and the number of commands up to it.
@@ -31,10 +31,10 @@ struct ChangeDetector {
     private var hasHealedAfterSetting = false
 
     private var run: WatchedRun { cluster.history.run }
-    private var snapshot: ClusterSnapshot { state.run.cluster.snapshot }
+    private var snapshot: ClusterSnapshot { state.cluster.snapshot }
 
-    /// Creates the detector for `cluster`. The snapshot and the topologies of `state` must be its own.
-    init(of cluster: ClusterRun, for state: DashboardState) {
+    /// The snapshot and the topologies of `state` must be those of `cluster`.
+    init(of cluster: ClusterRun, for state: RunState) {
         self.cluster = cluster
         self.state = state
         commands = cluster.pastCommands
@@ -55,9 +55,7 @@ struct ChangeDetector {
     }
 
     var change: LatestChange {
-        guard state.run.cluster.rivals.isEmpty, snapshot.answers == nil else {
-            return LatestChange()
-        }
+        guard state.cluster.rivals.isEmpty, snapshot.answers == nil else { return LatestChange() }
         let comparison: Comparison? =
             switch latest.subject {
             case .settings: comparisonOfSettings
@@ -92,15 +90,15 @@ struct ChangeDetector {
     /// True if the protocol works towards another result than spread values. Playback is neither
     /// auto-paused nor fast-forwarded for a value then.
     private var hasOwnResult: Bool {
-        state.run.cluster.hasMembership || !snapshot.protocolState.hasValues
+        state.cluster.hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
     /// True if the user plays with simulated nodes that only spread values. Other clusters have a
     /// result of their own, which matters more than the effect of a partition or of batches.
     private var isAboutValues: Bool {
-        guard case .playground = state.run.mode else { return false }
-        return state.run.cluster.realNodes == nil && !hasOwnResult
+        guard case .playground = state.mode else { return false }
+        return state.cluster.realNodes == nil && !hasOwnResult
     }
 
     private func id(at start: Instant) -> LatestChange.ID {
@@ -139,8 +137,7 @@ struct ChangeDetector {
         }
 
         guard old.overlay != snapshot.scenario.overlay,
-            let topologies = state.run.experiment.topologies.comparison(
-                with: old.overlay, in: snapshot)
+            let topologies = state.experiment.topologies.comparison(with: old.overlay, in: snapshot)
         else { return .settings }
         return .topology(topologies)
     }
@@ -168,15 +165,12 @@ struct ChangeDetector {
 
         return Comparison(
             id: id(at: isPartitioned ? cut.period.start : cut.period.end),
-            kind: isPartitioned
-                ? .partition : .healing(healing(recovery)),
+            kind: isPartitioned ? .partition : .healing(healing(recovery)),
             before: ComparedPeriod(.all, of: recovery.before, in: run, snapshot),
             since: ComparedPeriod(.all, of: recovery.since, in: run, snapshot))
     }
 
-    private func healing(_ recovery: PartitionRecovery)
-        -> LatestChange.Healing
-    {
+    private func healing(_ recovery: PartitionRecovery) -> LatestChange.Healing {
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < recovery.valueCount ?? 0
         }
@@ -194,7 +188,7 @@ struct ChangeDetector {
     // MARK: The value to follow
 
     private func demonstration(of comparison: Comparison?) -> Demonstration? {
-        guard state.run.mode.traits.demonstratesCommands else { return nil }
+        guard state.mode.traits.demonstratesCommands else { return nil }
         guard let comparison else { return latestBroadcast ?? opening }
         let start = comparison.id.start
 
@@ -258,7 +252,7 @@ struct ChangeDetector {
     /// the next topology is compared with it.
     private var opening: Demonstration? {
         let scenario = run.scenario
-        guard commands.count == 1, !state.run.clock.speed.isReal,
+        guard commands.count == 1, !state.clock.speed.isReal,
             scenario.openingBroadcast != scenario.firstBroadcast,
             commands.first?.liveCommand == scenario.openingBroadcast
         else { return nil }

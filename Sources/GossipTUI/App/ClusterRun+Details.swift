@@ -15,39 +15,38 @@ extension ClusterRun {
         let run = history.run
         var details = RunDetails()
         details.eventCount = run.journal.eventCount
+        let node = state.run.selection.node
         let layout = ScreenLayout(state)
+
         if layout.includes(.log) {
+            let log = state.run.views.log
             let entries = run.journal.latest(
-                state.rows + state.run.views.log.offset, of: state.run.views.log.filter.kinds,
-                about: state.run.views.log.filter.node, before: state.run.views.log.end ?? .max)
+                state.rows + log.offset, of: log.filter.kinds,
+                about: log.filter.node, before: log.end ?? .max)
             // However far the log is scrolled, its oldest events stay visible.
             details.entries = Array(
-                entries.prefix(
-                    max(entries.count - state.run.views.log.offset, min(entries.count, 10)))
-            )
+                entries.prefix(max(entries.count - log.offset, min(entries.count, 10))))
             if failure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
             for entry in details.entries {
                 details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
                 details.messages[entry.number] = nodes?.recording.words(atEvent: entry.number)
             }
         }
+
         details.losses = losses
         details.messageWindow = run.messageWindow(for: state)
         if layout.includes(.load) { details.loads = run.loads }
-        details.failureRumor = run.failureRumor(
-            about: state.run.selection.node, memory: .seconds(4))
-        if layout.includes(.node) {
-            details.memberView = run.memberView(of: state.run.selection.node)
-        }
+        details.failureRumor = run.failureRumor(about: node, memory: .seconds(4))
+        if layout.includes(.node) { details.memberView = run.memberView(of: node) }
         if layout.includes(.uplink), state.run.cluster.hasUplinks {
-            details.uplink = run.uplink(of: state.run.selection.node)
+            details.uplink = run.uplink(of: node)
         }
-        details.nodeReport = run.report(of: state.run.selection.node)
+        details.nodeReport = run.report(of: node)
         details.arrivals = state.run.selection.value.flatMap(run.arrivals)
         if layout.includes(.statistics) {
             details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(run.arrivals)
         }
-        if layout.includes(.path) { details.path = path(for: state) }
+        if layout.includes(.path) { details.path = path(for: state.run) }
         details.nextValueTime = run.nextValueTime
 
         let period = run.currentPeriod
@@ -70,13 +69,14 @@ extension ClusterRun {
 
     /// Returns the path of the shown value to the node that the user has chosen, if it has got
     /// there, or else a path of the explained value.
-    private func path(for state: DashboardState) -> ValuePath? {
+    private func path(for run: RunState) -> ValuePath? {
         func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
             value.flatMap { ValuePath(of: $0, to: node, in: history.run) }
         }
-        let (value, node) = (state.run.shownValue.explainedValue, state.run.selection.node)
-        guard state.run.views.spread.followsSelection else { return path(of: value, to: nil) }
-        return path(of: state.run.selection.value, to: node) ?? path(of: value, to: node)
+        let value = run.shownValue.explainedValue
+        let node = run.selection.node
+        guard run.views.spread.followsSelection else { return path(of: value, to: nil) }
+        return path(of: run.selection.value, to: node) ?? path(of: value, to: node)
             ?? path(of: value, to: nil)
     }
 

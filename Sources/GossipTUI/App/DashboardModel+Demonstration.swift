@@ -43,8 +43,7 @@ extension DashboardModel {
     var demonstratesCommands: Bool {
         state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
             && state.run.cluster.snapshot.answers == nil
-            && state.run.cluster.snapshot.protocolState.hasValues
-            && !clusters.isOver
+            && state.run.cluster.snapshot.protocolState.hasValues && !clusters.isOver
     }
 
     /// Shows a value from the worst origin of the slower of the compared topologies. Returns false
@@ -61,11 +60,9 @@ extension DashboardModel {
 
     private var worstOriginNotice: String? {
         guard let topologies = state.run.cluster.latestChange.topologies,
-            topologies.isFromWorstOrigin,
-            let origin = topologies.origin
+            topologies.isFromWorstOrigin, let origin = topologies.origin
         else { return nil }
-        return
-            "topology \(state.run.cluster.snapshot.overlay.title): a value starts at "
+        return "topology \(state.run.cluster.snapshot.overlay.title): a value starts at "
             + "\(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
 

@@ -6,28 +6,27 @@ import Files
 extension DashboardModel {
     /// Starts a new run of `scenario`. If only nodes were added or removed since `previous`, the
     /// value on the map starts again at the same node. Another topology gets its comparison.
-    mutating func restart(as scenario: Scenario, after previous: DashboardState) {
+    mutating func restart(as scenario: Scenario, after previous: RunState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
-        let (old, new) = (previous.run.cluster.snapshot.scenario.overlay, scenario.overlay)
+        let earlier = previous.cluster.snapshot
+        let (old, new) = (earlier.scenario.overlay, scenario.overlay)
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
+
         updateState()
         guard new.base.unseeded == old.base.unseeded else {
-            guard demonstratesCommands,
-                let origin = state.run.cluster.latestChange.topologies?.origin
-            else {
-                return
-            }
+            let origin = state.run.cluster.latestChange.topologies?.origin
+            guard demonstratesCommands, let origin else { return }
             if !clusters.first.moveFirstValue(to: origin) { demonstrateTopology() }
             return
         }
-        let origin = previous.run.cluster.snapshot.spread(of: previous.run.selection.value)?.origin
+
         // A checked run must not get extra requests.
-        guard state.run.clock.speed.isWatchable, !state.hasOutcome,
-            state.run.cluster.realNodes == nil,
-            let node = clusters.first.scenario.counterpart(
-                of: origin ?? previous.run.selection.node,
-                in: previous.run.cluster.snapshot.scenario)
+        let takesValues = !state.hasOutcome && state.run.cluster.realNodes == nil
+        let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
+        guard state.run.clock.speed.isWatchable, takesValues,
+            let node = clusters.first.scenario.counterpart(of: origin, in: earlier.scenario)
         else { return }
+
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
         if scenario.workload.isPaced { _ = clusters.drain() }
@@ -44,18 +43,14 @@ extension DashboardModel {
 
     /// Lays out the graphs on the screen, so that the main loop finds them in the cache.
     func prepareLayouts() {
-        guard state.run.cluster.snapshots.contains(where: { $0.overlay.base.outline == .free })
-        else { return }
-        _ = ScreenGeometry(state: state).pictures
-        guard let transition = state.run.views.transition,
-            let area = ScreenGeometry(state: state).clusterArea
-        else {
-            return
-        }
-        _ = ClusterLayout(
-            before: transition, nodeCount: state.run.cluster.snapshot.neighbors.count,
-            columns: area.columns,
-            rows: area.rows)
+        let snapshots = state.run.cluster.snapshots
+        guard snapshots.contains(where: { $0.overlay.base.outline == .free }) else { return }
+
+        let screen = ScreenGeometry(state: state)
+        _ = screen.pictures
+        guard let start = state.run.views.transition, let area = screen.clusterArea else { return }
+        let count = snapshots[0].neighbors.count
+        _ = ClusterLayout(before: start, nodeCount: count, columns: area.columns, rows: area.rows)
     }
 }
 
@@ -67,8 +62,6 @@ extension Scenario {
         guard new.edits.count > old.edits.count, new.edits.starts(with: old.edits),
             new.base == old.base, new.baseNodeCount == old.baseNodeCount ?? earlier.nodeCount
         else { return nil }
-        return min(
-            new.node(withEditNumber: old.editNumber(of: node)),
-            NodeID(nodeCount - 1))
+        return min(new.node(withEditNumber: old.editNumber(of: node)), NodeID(nodeCount - 1))
     }
 }

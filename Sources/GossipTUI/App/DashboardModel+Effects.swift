@@ -21,7 +21,8 @@ extension DashboardModel {
 
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
-        let previous = state
+        let previous = state.run
+        let wasCombination = state.isCombination
         // A key ends a pause for reading, unless it only shows or exports the same moment.
         switch action {
         case .view, .display, .output: break
@@ -41,11 +42,8 @@ extension DashboardModel {
         if !playPuzzle(effect, from: previous) {
             // While the user tries combinations, only the original cluster is kept on the stack.
             let isUndoable =
-                action == .pareto(.run)
-                ? !previous.isCombination : effect.canBeUndone(in: previous.run.cluster)
-            if isUndoable, previous.run.mode.behavior.isKept(after: effect) {
-                pushRun(previous.run)
-            }
+                action == .pareto(.run) ? !wasCombination : effect.canBeUndone(in: previous.cluster)
+            if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
             announce(execute(effect, from: previous))
         }
 
@@ -53,9 +51,9 @@ extension DashboardModel {
         if !hasQuit { updateState() }
     }
 
-    /// Performs `effect`; `previous` is the screen before its action. Returns the notice that
+    /// Performs `effect`; `previous` is the run before its action. Returns the notice that
     /// replaces the action's own, if there is more to say.
-    private mutating func execute(_ effect: Effect, from previous: DashboardState) -> Notice? {
+    private mutating func execute(_ effect: Effect, from previous: RunState) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
         case .seek(let instant): return seek(to: instant)
@@ -121,7 +119,7 @@ extension DashboardModel {
         }
         if state.run.mode.traits.isUserRun { return Notice("there is no previous run") }
 
-        let previous = state
+        let previous = state.run
         return state.perform(.run(.play), at: clock.now).flatMap { execute($0, from: previous) }
     }
 
@@ -167,9 +165,7 @@ extension DashboardModel {
             let command = try given ?? clusters.first.command(in: state.preferences.challenge)
             copiedText = command
             return .long(command)
-        } catch {
-            return .long("the run is too long for a line, and \(error)")
-        }
+        } catch { return .long("the run is too long for a line, and \(error)") }
     }
 
     /// Writes the file at `path`, or files of all kinds if it is nil.

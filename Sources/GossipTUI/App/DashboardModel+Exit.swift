@@ -60,7 +60,7 @@ extension DashboardModel {
                 : clusters.first.shortCommand(in: challenge)
         else { return [] }
         let remark = state.run.mode.behavior.clusterNames.first.map {
-            "# That is \($0) without its \(state.run.cluster.rivals.count == 1 ? "rival" : "rivals")."
+            "# That is \($0) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
         let lines = [command] + [remark].compactMap(\.self)
         guard let folder = UserFolder.state.path() else { return lines }

@@ -8,16 +8,14 @@ import Text
 extension DashboardModel {
     private var run: WatchedRun { clusters.first.history.run }
 
-    /// Performs `effect`; `previous` is the screen before its action. Returns its notice.
-    mutating func execute(_ effect: MessageEffect, from previous: DashboardState) -> String? {
+    /// Performs `effect`; `previous` is the run before its action. Returns its notice.
+    mutating func execute(_ effect: MessageEffect, from previous: RunState) -> String? {
         switch effect {
         case .fetch: break
         case .move(let step): return moveSelection(by: step)
         case .selectEvent(let event): run.message(event: event).map { select($0) }
         case .selectNumber(let number):
-            guard let record = run.message(number: number) else {
-                return absence(of: number)
-            }
+            guard let record = run.message(number: number) else { return absence(of: number) }
             select(record)
         case .alter(let command): return alter(command, from: previous)
         case .export(let path): return exportDiagram(to: path)
@@ -37,9 +35,8 @@ extension DashboardModel {
     /// Selects a message and pauses, so that it can be read. The diagram scrolls as little as
     /// possible.
     private mutating func select(_ record: MessageRecord) {
-        let (rows, count) = (
-            state.run.cluster.details.messageWindow.rows, MessagesView.rowCount(in: state)
-        )
+        let rows = state.run.cluster.details.messageWindow.rows
+        let count = MessagesView.rowCount(in: state)
         var first = min(record.event, rows.first?.event ?? .max)
         if record.event > rows.last?.event ?? .max {
             let page = run.messages(count, before: record.event + 1, state.run.messageFilter)
@@ -75,11 +72,8 @@ extension DashboardModel {
 
     // MARK: Commands
 
-    private mutating func alter(_ command: MessageCommand, from previous: DashboardState) -> String?
-    {
-        if let reason = obstacle(to: command) {
-            return reason
-        }
+    private mutating func alter(_ command: MessageCommand, from previous: RunState) -> String? {
+        if let reason = obstacle(to: command) { return reason }
 
         var changed = clusters
         changed.reachRoundTime(of: state)
@@ -88,7 +82,7 @@ extension DashboardModel {
             return "this message took no time, at the very start: use some latency"
         }
 
-        pushRun(previous.run)
+        pushRun(previous)
         clusters = changed
         state.run.clock.sessionEnd = nil
         if case .delay = command.effect, let selected = state.run.selectedMessage,
@@ -134,7 +128,8 @@ extension DashboardModel {
     // MARK: Export
 
     private mutating func exportDiagram(to path: String?) -> String? {
-        let (filter, names) = (state.run.messageFilter, state.run.cluster.snapshot.names)
+        let filter = state.run.messageFilter
+        let names = state.run.cluster.snapshot.names
         let first = state.run.firstMessageRow
         let records = run.messages(DiagramExport.maxMessages, near: first, filter)
         guard let top = records.first, let bottom = records.last else {

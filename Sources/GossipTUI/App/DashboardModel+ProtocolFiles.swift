@@ -130,7 +130,8 @@ extension DashboardModel {
         if racing.race.names == Race.names(of: previous, given: unnamed) {
             racing.race.names = Race.names(of: scenarios, given: unnamed)
         }
-        (racing.race.scenarios, racing.race.trials) = (scenarios, [])
+        racing.race.scenarios = scenarios
+        racing.race.trials = []
         racing.race.course = RaceCourse(scenarios)
         state.run.mode = .race(racing)
     }

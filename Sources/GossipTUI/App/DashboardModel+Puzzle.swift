@@ -6,8 +6,8 @@ import Lessons
 extension DashboardModel {
     /// Handles `effect` if it belongs to the puzzle that `previous` shows. Returns false if it does
     /// not.
-    mutating func playPuzzle(_ effect: Effect, from previous: DashboardState) -> Bool {
-        guard var shown = previous.run.mode.chapter, let puzzle = shown.puzzle,
+    mutating func playPuzzle(_ effect: Effect, from previous: RunState) -> Bool {
+        guard var shown = previous.mode.chapter, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
         else { return false }
         do {
@@ -36,7 +36,7 @@ extension DashboardModel {
             }
         } catch {
             // A typed setting has already reset the screen for a new run.
-            state.run = previous.run
+            state.run = previous
             state.run.selection.linkStart = nil
             announce(Notice("\(error)".replacing("\n", with: " ")))
         }

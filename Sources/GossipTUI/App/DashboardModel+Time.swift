@@ -33,9 +33,8 @@ extension DashboardModel {
         let next = isBusy || !state.run.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
             isBusy || state.run.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
-            state.notice.deadline,
-            shrinker == nil ? nil : last + Self.progressInterval, autoplay?.deadline,
-            watchesLessonFile ? last + Self.lessonPollInterval : nil,
+            state.notice.deadline, shrinker == nil ? nil : last + Self.progressInterval,
+            autoplay?.deadline, watchesLessonFile ? last + Self.lessonPollInterval : nil,
             watchedProtocols.contains { $0 != nil } ? last + Self.protocolPollInterval : nil,
             clusters.first.canBeRebuilt ? last + Self.rebuildPollInterval : nil,
         ]
@@ -55,7 +54,10 @@ extension DashboardModel {
         } else if let start = transitionStart {
             let share = (clock.now - start) / Self.transitionDuration
             state.run.views.transition?.share = share
-            if share >= 1 { (transitionStart, state.run.views.transition) = (nil, nil) }
+            if share >= 1 {
+                transitionStart = nil
+                state.run.views.transition = nil
+            }
         }
     }
 
@@ -102,28 +104,25 @@ extension DashboardModel {
             clusters.first.runNodes(
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
-        let mistakes = clusters.first.refresh(
-            isFollowing: isPaced
-                || state.run.clock.playback == .playing && state.run.clock.speed.isReal)
+
+        let isRealTime = state.run.clock.playback == .playing && state.run.clock.speed.isReal
+        let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
             state.run = state.run.next(nodes.recording.scenario)
             return announce(.long(notice))
         }
+
         let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.run.clock.playback = .paused }
         let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
         let words = [mistake, advice].compactMap(\.self)
-        if !words.isEmpty {
-            announce(.long(words.joined(separator: " · ")))
-        }
+        if !words.isEmpty { announce(.long(words.joined(separator: " · "))) }
+
         // Playback cannot run ahead of nodes in real time.
-        if clusters.first.hasRunningNodes, !isPaced, isLatest,
-            state.run.clock.speed.thousandths > 1_000
-        {
-            state.run.clock.speed = .real
-        }
+        let followsNodes = clusters.first.hasRunningNodes && !isPaced && isLatest
+        if followsNodes, state.run.clock.speed.thousandths > 1_000 { state.run.clock.speed = .real }
     }
 
     /// Advances the clusters. `before` is their time before the latest events of real nodes were
@@ -162,9 +161,8 @@ extension DashboardModel {
         if let end = state.run.clock.sessionEnd, clusters.now >= end {
             state.run.clock.sessionEnd = nil
             state.run.clock.playback = .paused
-            announce(
-                .long(
-                    "the session ends here; \(state.keys.label(for: .time(.togglePause))) resumes"))
+            let key = state.keys.label(for: .time(.togglePause))
+            announce(.long("the session ends here; \(key) resumes"))
         }
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             // A value may have begun in this very frame. The nodes then agree only after it.
@@ -204,14 +202,12 @@ extension DashboardModel {
         state.run.clock.speed = speed
         state.run.clock.actualSpeed = nil
         pace = SpeedMeter()
+
         guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice.text == nil
-        else {
-            return
-        }
+        else { return }
         let keys = [Action.time(.faster), .time(.slower)].map(state.keys.label(for:))
-        announce(
-            .medium(
-                "slow motion while a value spreads; \(keys[0]) or \(keys[1]) sets a fixed speed"))
+        let advice = "\(keys[0]) or \(keys[1]) sets a fixed speed"
+        announce(.medium("slow motion while a value spreads; \(advice)"))
     }
 
     private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
@@ -241,7 +237,9 @@ extension DashboardModel {
 
     /// The race whose load test is on the screen and still running; nil if there is none.
     var measuredRace: Race? {
-        guard case .race(let mode) = state.run.mode, mode.isMeasuring(in: state) else { return nil }
+        guard case .race(let mode) = state.run.mode, mode.isMeasuring(in: state.run) else {
+            return nil
+        }
         return mode.race
     }
 

@@ -28,11 +28,7 @@ extension DashboardState {
         case .quit: return .perform(.quit)
         case .close: return close()
         case .point(let mouse): return point(mouse)
-        case .help(let action):
-            let help = HelpOverlay(state: self)
-            input.apply(action) { [display] in
-                help.overflow(columns: display.columns, rows: display.rows)
-            }
+        case .help(let action): input.apply(action, overflow: HelpOverlay(state: self).overflow)
         case .menu(let action): return useMenu(action)
         case .input(let action): return takeInput(action)
         case .display(let action): return preferences.apply(action, on: display, in: context)
@@ -87,26 +83,11 @@ extension DashboardState {
         return run.views.apply(action, in: context, showsLog: ScreenLayout(self).includes(.log))
     }
 
-    private mutating func select(_ action: SelectionAction) -> ActionResult {
-        switch action {
-        case .move(let direction):
-            run.selection.isMarked = true
-            run.views.spread.followsSelection = true
-            run.selection.node = ScreenGeometry(state: self).neighbor(
-                of: run.selection.node, toward: direction)
-            return .done
-        case .node(let node):
-            run.selection.mark(node)
-            run.views.spread.followsSelection = true
-            return .notice("\(run.cluster.snapshot.names[node]) is selected")
-        case .toggleValue: return run.selection.toggleValue(in: context, showingIn: &run.views)
-        case .follow(let value):
-            return run.selection.follow(value, in: context, showingIn: &run.views)
-        case .slowestValue:
-            return run.selection.followSlowestValue(in: context, showingIn: &run.views)
-        case .olderValue: return run.selection.moveValue(by: -1, in: context, showingIn: &run.views)
-        case .newerValue: return run.selection.moveValue(by: 1, in: context, showingIn: &run.views)
-        }
+    mutating func select(_ action: SelectionAction) -> ActionResult {
+        // A marked node may get a pane of its own, which moves the nodes on the map.
+        if case .move = action { run.selection.isMarked = true }
+        let geometry = ScreenGeometry(state: self)
+        return run.selection.apply(action, in: context, &run.views, neighbor: geometry.neighbor)
     }
 
     private mutating func controlTime(_ action: TimeAction) -> ActionResult {

@@ -13,18 +13,17 @@ extension DashboardState {
         if clusters.rivals.isEmpty {
             run.experiment.topologies.update(from: clusters.first.history)
         }
-        run.cluster.latestChange = ChangeDetector(of: clusters.first, for: self).change
+        run.cluster.latestChange = ChangeDetector(of: clusters.first, for: run).change
         show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
 
         // While playback is paused, a change of speed must not change the picture.
-        if run.clock.playback != .paused || run.cluster.snapshot.now != previous
-            || run.selection.focus == nil
-        {
+        let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previous
+        if !isStill || run.selection.focus == nil {
             run.clock.pictureSpeed = run.clock.speed
             run.selection.moveFocus(in: context, at: run.clock.speed, after: demonstration)
         }
         if run.selection.followedValue == nil {
-            run.selection.focus = run.mode.behavior.focus(in: self)
+            run.selection.focus = run.mode.behavior.focus(in: run)
         } else if !run.selection.isPinned {
             run.selection.followedValue = run.selection.focus ?? run.selection.followedValue
         }
@@ -69,9 +68,7 @@ extension DashboardState {
     private mutating func show(_ failure: ProtocolFailure?) {
         guard failure != run.cluster.fileStatus.failure else { return }
         run.cluster.fileStatus.failure = failure
-        if let node = failure?.occasion?.node {
-            run.selection.mark(node)
-        }
+        if let node = failure?.occasion?.node { run.selection.mark(node) }
     }
 
     /// Takes the rivals and the real nodes, and lets the mode follow them.
@@ -89,8 +86,7 @@ extension DashboardState {
             guard !rivals.isEmpty else { break }
             let runs = clusters.all
             let faults = runs.flatMap(\.faultPeriods)
-            racing.race.course.follow([run.cluster.snapshot] + rivals, faults: faults) {
-                side, value in
+            racing.race.course.follow(run.cluster.snapshots, faults: faults) { side, value in
                 runs[side].arrivals(of: value)
             }
             run.mode = .race(racing)

@@ -76,9 +76,7 @@ extension DashboardState {
         guard case .run(.restart(let scenario)) = action else { return apply(action) }
         let keepsNodes = scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
         let refusalOfNodes = keepsNodes ? nil : context.refusal(of: .nodeCount)
-        if let reason = refusalOfNodes ?? context.refusal(of: action) {
-            return .notice(reason)
-        }
+        if let reason = refusalOfNodes ?? context.refusal(of: action) { return .notice(reason) }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
 

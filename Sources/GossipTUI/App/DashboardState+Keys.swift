@@ -3,9 +3,8 @@ extension DashboardState {
     private static let menuActions: [Key: Action] = [
         .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-8)),
         .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(8)),
-        .left: .menu(.change(-1)), "h": .menu(.change(-1)),
-        .right: .menu(.change(1)), "l": .menu(.change(1)),
-        .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
+        .left: .menu(.change(-1)), "h": .menu(.change(-1)), .right: .menu(.change(1)),
+        "l": .menu(.change(1)), .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
     ]
 
     /// Returns the action that `key` stands for at the moment; nil if there is none.

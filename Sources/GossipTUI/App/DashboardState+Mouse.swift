@@ -58,12 +58,14 @@ extension DashboardState {
 
     private mutating func press(_ mouse: Mouse) -> ActionResult {
         let node = geometry.node(at: mouse.point)
-        run.selection.drag.node = node
-        run.selection.node = node ?? run.selection.node
-        if node != nil, run.views.showsSpread { run.views.spread.followsSelection = true }
         let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
+        run.selection.drag.node = node
         run.selection.drag.start = isOnPicture ? mouse : nil
-        guard node == nil else { return .done }
+        if let node {
+            run.selection.node = node
+            if run.views.showsSpread { run.views.spread.followsSelection = true }
+            return .done
+        }
 
         if let moment = geometry.moment(at: mouse.point) {
             return run.clock.seek(to: moment, in: context)
@@ -71,7 +73,7 @@ extension DashboardState {
         if let view = ScreenLayout(self).viewBar?.view(at: mouse.point) {
             run.views.mainPane = view.mainPane
         } else if let value = geometry.value(at: mouse.point) {
-            return run.selection.follow(value, in: context, showingIn: &run.views)
+            return select(.follow(value))
         }
         return .done
     }
@@ -81,8 +83,7 @@ extension DashboardState {
         guard run.selection.drag.node != nil, run.selection.drag.start != nil,
             let area = geometry.clusterArea
         else { return }
-        let point = mouse.point.relative(to: area)
-        run.selection.drag.pointer = point
+        run.selection.drag.pointer = mouse.point.relative(to: area)
         run.selection.drag.target = geometry.node(at: mouse.point)
     }
 

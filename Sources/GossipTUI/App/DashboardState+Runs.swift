@@ -48,15 +48,14 @@ extension DashboardState {
         run.clock.speed = .real
         run.views.current = .map
         let notice =
-            "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, and "
-            + "\(keys.label(for: .run(.back))) goes back"
+            "a wave through \(Scenario.wave.nodeCount.grouped) nodes; a partition starts at 6 s, "
+            + "and \(keys.label(for: .run(.back))) goes back"
         return .perform(.start([Intro.wave]), notice: notice)
     }
 
     /// Starts the cluster's scenario again with `seed`.
     private mutating func again(seed: UInt64) -> ActionResult {
-        var scenario = run.cluster.snapshot.scenario
-        scenario.seed = seed
+        let scenario = run.cluster.snapshot.scenario.seeded(seed)
         run = run.next(scenario, isVariation: true)
         return .perform(.restart(scenario), notice: "new run, seed \(seed)")
     }
@@ -67,9 +66,7 @@ extension DashboardState {
         let words = Command.words(of: line)
         run.experiment.noteCommand(words)
         // A preset runs in real time, as it does when the program starts with it.
-        if preferences.hasAutomaticSpeed, words.contains("preset") {
-            run.clock.speed = .real
-        }
+        if preferences.hasAutomaticSpeed, words.contains("preset") { run.clock.speed = .real }
 
         let getsRepair =
             run.experiment.defersAntiEntropy && typed.needsAntiEntropy
@@ -103,9 +100,7 @@ extension DashboardState {
                 try isAdded
                 ? snapshot.scenario.addingNode(linkedTo: [node])
                 : snapshot.scenario.removingNode(node)
-        } catch {
-            return .notice(snapshot.names.naming("\(error)"))
-        }
+        } catch { return .notice(snapshot.names.naming("\(error)")) }
 
         // A removed node leaves the selection to a neighbour, whose number may have gone down.
         let last = NodeID(edited.nodeCount - 1)
@@ -172,8 +167,7 @@ extension DashboardState {
 
         let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
         let race = Race(
-            names: names,
-            course: RaceCourse(scenarios), scenarios: scenarios,
+            names: names, course: RaceCourse(scenarios), scenarios: scenarios,
             expectedTime: times.reduce(.zero, max))
         run.clock.speed = .slowMotion(of: race.expectedTime)
         run.mode = .race(RaceMode(race: race))
@@ -181,8 +175,8 @@ extension DashboardState {
         let notice =
             "\(Race.title(of: names)): the same value starts in \(race.everyone). "
             + "\(keys.label(for: .run(.toggleRace))) ends the race"
-        return .perform(
-            .start(scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) }), notice: notice)
+        let scenes = scenarios.map { Chapter.Scene(name: "", scenario: $0.forRace) }
+        return .perform(.start(scenes), notice: notice)
     }
 
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.

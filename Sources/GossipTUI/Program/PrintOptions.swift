@@ -70,8 +70,9 @@ struct PrintOptions: ParsableArguments {
             showing: start, size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: speed)
         prepare(&state)
-        let text = text(in: state.preferences.theme, still: { state.screen(following: run) }) {
-            state.forEachScreen(from: start, to: run, rate: $0, $1)
+        let player = RunPlayer(initial: state)
+        let text = text(in: state.preferences.theme, still: { player.screen(following: run) }) {
+            player.forEachScreen(from: start, to: run, rate: $0, $1)
         }
         for warning in run.history.run.warnings { StandardError.writeLine(warning) }
         try finish(with: text, after: run.failure)
@@ -105,13 +106,14 @@ struct PrintOptions: ParsableArguments {
             clusters.trial = trial
         }
         let end = at.map { .zero + $0 } ?? Self.defaultMoment
+        let player = RunPlayer(initial: state)
         var last = state
         let still = { () -> Canvas in
-            last = state.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
+            last = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
             return render(last)
         }
         let text = text(in: state.preferences.theme, still: still) { rate, body in
-            last = state.race(clusters, until: end, rate: rate) { body(render($0), $1) }
+            last = player.race(clusters, until: end, rate: rate) { body(render($0), $1) }
         }
         try finish(with: text, after: last.run.cluster.fileStatus.failure)
         return true
@@ -147,15 +149,20 @@ struct PrintOptions: ParsableArguments {
     }
 }
 
-extension DashboardState {
+/// Plays a run or a race frame by frame, without a clock.
+private struct RunPlayer {
+    let initial: DashboardState
+
+    private var speed: Speed { initial.run.clock.speed }
+
     /// The largest cluster for which the focus is replayed as on a terminal. Larger clusters would
     /// take too long.
     private static let largestFollowed = 2_000
 
     /// Returns the screen of `run` as a terminal would show it. The last 2.5 s are replayed, so
     /// that the focus is on a value that has been spreading, not on the newest value.
-    fileprivate func screen(following run: ClusterRun) -> Canvas {
-        var state = self
+    func screen(following run: ClusterRun) -> Canvas {
+        var state = initial
         if run.scenario.nodeCount <= Self.largestFollowed {
             var earlier = run
             for quarter in (1...10).reversed() {
@@ -169,18 +176,18 @@ extension DashboardState {
 
     /// Calls `body` with each screen from `start` to `last`, at `rate` frames a second, and with
     /// its time in seconds.
-    fileprivate func forEachScreen(
+    func forEachScreen(
         from start: ClusterRun, to last: ClusterRun, rate: Int64,
         _ body: (_ screen: Canvas, _ time: Double) -> Void
     ) {
         let end = last.now
         var run = start
-        var state = self
+        var state = initial
         var frame: Int64 = 0
         var now = Instant.zero
         repeat {
             let elapsed = frame * 1_000_000 / rate
-            now = min(end, .zero + self.run.clock.speed.clusterTime(of: .microseconds(elapsed)))
+            now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
             if now < end { run.advance(to: now) }
             // The state keeps the value in focus from frame to frame.
             state.updateState(from: Clusters(now < end ? run : last))
@@ -191,19 +198,19 @@ extension DashboardState {
 
     /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
     /// `body` with each state and its time in seconds. Returns the last state.
-    fileprivate func race(
+    func race(
         _ clusters: Clusters, until end: Instant, rate: Int64,
         _ body: (_ state: DashboardState, _ time: Double) -> Void
     ) -> DashboardState {
-        var (state, clusters) = (self, clusters)
+        var state = initial
+        var clusters = clusters
         state.updateState(from: clusters)
         // The steps are those of the first speed, so a quicker playback skips some of the same run.
         var frame = 0.0
         var nextFrame = 0.0
         for step in Int64(0)... {
             let now = min(
-                end, .zero + run.clock.speed.clusterTime(of: .microseconds(step * 1_000_000 / rate))
-            )
+                end, .zero + speed.clusterTime(of: .microseconds(step * 1_000_000 / rate)))
             clusters.advance(to: now)
             if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
             state.updateState(from: clusters)
@@ -216,7 +223,7 @@ extension DashboardState {
                 nextFrame += 1
             }
             if isLast { break }
-            frame += Double(run.clock.speed.thousandths) / Double(state.run.clock.speed.thousandths)
+            frame += Double(speed.thousandths) / Double(state.run.clock.speed.thousandths)
         }
         return state
     }

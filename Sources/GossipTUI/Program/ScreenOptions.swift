@@ -145,7 +145,7 @@ struct ScreenOptions: ParsableArguments {
         }
         model.speedAdvice = UnoptimizedBuild.advice
         prepare(&model)
-        if projector, !state.canShowLargeText {
+        if projector, !LargeText.fits(state) {
             let missing = state.glyphs == .ascii ? "block characters" : Self.projectorNeeds
             model.announce(Notice("the large letters of --projector need \(missing)"))
         }

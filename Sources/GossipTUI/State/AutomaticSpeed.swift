@@ -26,10 +26,7 @@ struct AutomaticSpeed {
 
     /// The moment at which slow motion begins; nil if there is none ahead.
     var slowMotionStop: PlaybackStop? {
-        guard let next = cluster.details.nextValueTime, !isValueStarting
-        else {
-            return nil
-        }
+        guard let next = cluster.details.nextValueTime, !isValueStarting else { return nil }
         return PlaybackStop(instant: next - Self.margin)
     }
 
@@ -37,9 +34,7 @@ struct AutomaticSpeed {
     private var isValueStarting: Bool {
         cluster.details.nextValueTime.map { $0 - cluster.now <= Self.margin } == true
             || cluster.awaitedValue != nil
-            || snapshot.valueCount > snapshot.recentValues.last.map {
-                $0.value.index + 1
-            } ?? 0
+            || snapshot.valueCount > snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0
     }
 
     private var isValueSpreading: Bool {

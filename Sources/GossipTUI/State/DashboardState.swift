@@ -34,7 +34,8 @@ struct DashboardState: Hashable {
     var shownTheme: Theme { display.hasColor ? preferences.theme : .monochrome }
 
     var arrivalScale: ArrivalScale {
-        shownTheme == .monochrome ? .digits : display.hasFewColors ? .digitsOnColors : .colors
+        if shownTheme == .monochrome { return .digits }
+        return display.hasFewColors ? .digitsOnColors : .colors
     }
 
     // MARK: Facts that need several parts
@@ -53,17 +54,15 @@ struct DashboardState: Hashable {
     /// The challenges in which a simulated run is judged.
     var challenges: [BroadcastChallenge] {
         let chosen = preferences.challenge
+        let scenario = run.cluster.snapshot.scenario
         // The two challenges with limits have the same run.
-        let showsBoth =
-            chosen?.limits != nil && ChallengeLimits.areMeant(for: run.cluster.snapshot.scenario)
-        return BroadcastChallenge.judging(
-            run.cluster.snapshot.scenario, chosen: showsBoth ? nil : chosen)
+        let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: scenario)
+        return BroadcastChallenge.judging(scenario, chosen: showsBoth ? nil : chosen)
     }
 
     /// True if the run is judged: it has real nodes, or a challenge applies to it.
     var hasOutcome: Bool {
-        run.mode.traits.isJudged
-            && (run.cluster.realNodes != nil || !challenges.isEmpty)
+        run.mode.traits.isJudged && (run.cluster.realNodes != nil || !challenges.isEmpty)
     }
 
     /// The results so far.

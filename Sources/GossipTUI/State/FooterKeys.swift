@@ -64,8 +64,7 @@ struct FooterKeys {
         var footer = view.definition.footer(in: state)
         let next: [Action] = [.time(.togglePause), .menu(.open)]
         if run.views.mainPane == .uplink {
-            footer.actions =
-                [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
+            footer.actions = [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.calling(.view(.toggleUplink), "close")
         } else if run.cluster.hasUplinks, view == .map || view == .nodes {
             footer.actions = [.view(.toggleUplink)] + footer.actions
@@ -73,9 +72,7 @@ struct FooterKeys {
 
         footer.actions = first + footer.actions
         // The map is the first screen, where more keys would hide those that matter.
-        if view != .map {
-            footer.actions += KeyTable.ofViews.map(\.action) + next + common
-        }
+        if view != .map { footer.actions += KeyTable.ofViews.map(\.action) + next + common }
 
         if run.views.showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }

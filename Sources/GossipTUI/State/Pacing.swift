@@ -29,7 +29,7 @@ struct Pacing {
         repairedValue =
             followsRepair
             ? state.run.cluster.latestChange.healing?.pending.incomplete.last?.value : nil
-        readingStop = Self.readingStop(in: state)
+        readingStop = Self.readingStop(in: state.run)
     }
 
     /// Returns true if playback is auto-paused at the wall time `now`.
@@ -45,47 +45,44 @@ struct Pacing {
     }
 
     /// Returns the exception that the screen names at the wall time `now`.
-    func status(of state: DashboardState, at now: ContinuousClock.Instant) -> Status {
-        guard case .playground = state.run.mode, state.run.clock.playback == .playing else {
-            return .usual
-        }
+    func status(of run: RunState, at now: ContinuousClock.Instant) -> Status {
+        guard case .playground = run.mode, run.clock.playback == .playing else { return .usual }
         if isAutoPaused(at: now) { return .autoPaused }
-        return awaitsRepair(in: state.run.cluster.snapshot) ? .fastForward : .usual
+        return awaitsRepair(in: run.cluster.snapshot) ? .fastForward : .usual
     }
 
     // MARK: Pausing at a result
 
     /// A replay does not pause.
-    private static func readingStop(in state: DashboardState) -> PlaybackStop? {
-        guard case .playground = state.run.mode, !state.run.cluster.isPast,
-            state.run.clock.sessionEnd == nil,
-            let shown = state.run.cluster.latestChange.demonstration,
-            let margin = state.run.cluster.snapshot.settlingTime
+    private static func readingStop(in run: RunState) -> PlaybackStop? {
+        guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil,
+            let shown = run.cluster.latestChange.demonstration,
+            let margin = run.cluster.snapshot.settlingTime
         else { return nil }
 
         let stop: PlaybackStop?
-        if state.run.cluster.latestChange.comparesBatches {
-            stop = stopAmongBatches(of: shown, in: state)
-        } else if let time = shown.readingTime, let end = end(of: shown, in: state) {
+        if run.cluster.latestChange.comparesBatches {
+            stop = stopAmongBatches(of: shown, in: run)
+        } else if let time = shown.readingTime, let end = end(of: shown, in: run) {
             stop = PlaybackStop(
                 instant: end + margin, readingTime: .microseconds(time.microseconds))
         } else {
             stop = nil
         }
-        return stop.flatMap { state.run.cluster.snapshot.now < $0.instant ? $0 : nil }
+        return stop.flatMap { run.cluster.snapshot.now < $0.instant ? $0 : nil }
     }
 
     /// Returns the moment at which a quarter of the nodes have sent their first batches, since a
     /// finished picture has none. Nil if the interval is so long that few would be in flight
     /// together.
     private static func stopAmongBatches(
-        of shown: LatestChange.Demonstration, in state: DashboardState
+        of shown: LatestChange.Demonstration, in run: RunState
     ) -> PlaybackStop? {
-        let scenario = state.run.cluster.snapshot.scenario
+        let scenario = run.cluster.snapshot.scenario
         let hop = scenario.network.meanLatencies.lowerBound
-        guard shown.start == state.run.cluster.latestChange.comparison?.id.start,
+        guard shown.start == run.cluster.latestChange.comparison?.id.start,
             let interval = scenario.broadcastProtocol.batching.interval, interval < hop,
-            let path = state.run.cluster.details.arrivals, path.value == shown.value,
+            let path = run.cluster.details.arrivals, path.value == shown.value,
             let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first
         else { return nil }
 
@@ -96,15 +93,11 @@ struct Pacing {
     }
 
     /// Returns the time at which the picture of a demonstration was finished; nil before.
-    private static func end(of shown: LatestChange.Demonstration, in state: DashboardState)
-        -> Instant?
-    {
-        guard state.run.cluster.latestChange.healing == nil else { return shown.agreement }
-        guard let path = state.run.cluster.details.arrivals, path.value == shown.value else {
-            return nil
-        }
+    private static func end(of shown: LatestChange.Demonstration, in run: RunState) -> Instant? {
+        guard run.cluster.latestChange.healing == nil else { return shown.agreement }
+        guard let path = run.cluster.details.arrivals, path.value == shown.value else { return nil }
 
-        let valueState = state.run.cluster.snapshot.valueStates.state(of: path.value)
+        let valueState = run.cluster.snapshot.valueStates.state(of: path.value)
         let isAtCut = shown.hasFilledItsSide && !valueState.isMoving
         return valueState == .complete || isAtCut ? path.arrivals.last?.at : nil
     }

@@ -49,10 +49,7 @@ struct ParameterMenu {
         case "theme": return state.preferences.theme.rawValue
         case "glyphs": return state.glyphs.rawValue
         default:
-            guard let value = Setting.named(parameter.name)?.value(scenario)
-            else {
-                return ""
-            }
+            guard let value = Setting.named(parameter.name)?.value(scenario) else { return "" }
             if case .flag(let isSet) = value { return isSet ? "on" : "off" }
             return value == .absent ? "none" : value.text
         }
@@ -60,24 +57,14 @@ struct ParameterMenu {
 
     /// Returns the value of `parameter` as the menu shows it.
     func phrase(of parameter: Parameter) -> String {
-        if parameter.name == "rate", case let workload = scenario.workload,
-            workload.isPaced
-        {
+        if parameter.name == "rate", case let workload = scenario.workload, workload.isPaced {
             let count =
                 scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)"
             return workload.valueInterval.map { "one every \($0.spaced)" } ?? "\(count) at a time"
         }
-        if parameter.name == "rest", scenario.workload.valueInterval != nil {
-            return "none"
-        }
-        if parameter.name == "dissemination", let file = scenario.protocolFile {
-            return file.name
-        }
-        if parameter.name == "dissemination",
-            let name = scenario.textbookGossipName
-        {
-            return name
-        }
+        if parameter.name == "rest", scenario.workload.valueInterval != nil { return "none" }
+        if parameter.name == "dissemination", let file = scenario.protocolFile { return file.name }
+        if parameter.name == "dissemination", let name = scenario.textbookGossipName { return name }
         return parameter.phrase(for: value(of: parameter))
     }
 

@@ -143,8 +143,7 @@ extension ClusterRun {
             guard case .restart = effect else { return #expect(Bool(false), "no new run") }
             #expect(
                 state.run.selection.followedValue == nil && state.run.views.values.end == nil
-                    && state.run.views.log.offset == 0
-                    && state.run.views.log.end == nil)
+                    && state.run.views.log.offset == 0 && state.run.views.log.end == nil)
             #expect(state.run.selection.drag.node == nil && state.run.selection.focus == nil)
             #expect(state.run.selection.node == NodeID(line == nil ? 20 : 4))
         }

@@ -26,8 +26,7 @@ import Testing
                 #expect(state.perform(mouse(.press, index, right: right)) == nil)
                 #expect(state.run.selection.node == NodeID(index))
                 let release = mouse(.release, index, right: right)
-                #expect(
-                    state.perform(release) == .commands([.broadcast(at: NodeID(index))]))
+                #expect(state.perform(release) == .commands([.broadcast(at: NodeID(index))]))
             }
         }
     }
@@ -148,8 +147,7 @@ import Testing
 
     private func drag(from start: Point, to end: Point) -> Effect? {
         var state = state
-        _ = state.perform(
-            .point(Mouse(action: .press, column: start.column, row: start.row)))
+        _ = state.perform(.point(Mouse(action: .press, column: start.column, row: start.row)))
         return state.perform(.point(Mouse(action: .release, column: end.column, row: end.row)))
     }
 
@@ -189,7 +187,7 @@ import Testing
         let cells = (area.row..<area.endRow).flatMap { row in
             (area.column..<area.endColumn).map { Point(column: $0, row: row) }
         }
-        let pane = ValuesPane(state)
+        let pane = NodesView.valueSets(of: state, in: ScreenLayout(state))
         let point = try #require(cells.first { pane.value(at: $0, in: area) == ValueID(1_239) })
         _ = state.perform(.point(Mouse(action: .press, column: point.column, row: point.row)))
         #expect(state.run.selection.followedValue == ValueID(1_239))

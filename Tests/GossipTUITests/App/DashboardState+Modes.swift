@@ -1,3 +1,4 @@
+import Engine
 import Search
 
 @testable import GossipTUI
@@ -32,5 +33,9 @@ extension DashboardState {
     mutating func type(_ line: String) -> Effect? {
         input.openCommandLine(with: line)
         return perform(.input(.runLine))
+    }
+
+    var headline: ProtocolState.Headline {
+        MapView.headline(of: self).content(suspicion: run.suspicionView?.rumor)
     }
 }

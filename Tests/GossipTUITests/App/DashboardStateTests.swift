@@ -83,8 +83,7 @@ struct DashboardStateTests {
         last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
         #expect(
             state.perform(.cluster(.previousTopology))
-                == .commands([.change(.overlay(last.overlay))])
-        )
+                == .commands([.change(.overlay(last.overlay))]))
     }
 
     @Test func whereNoValuesAreSentThereAreNoBatches() {

@@ -79,8 +79,7 @@ import Testing
                 && state.notice.text == "no value has reached every node yet")
         let slowest = state.run.cluster.snapshot.recentValues[2].value
         state.run.cluster.snapshot.statistics.slowestValue = slowest
-        _ = state.type("value slowest").flatMap { _ in state.perform(.selection(.slowestValue))
-        }
+        _ = state.type("value slowest").flatMap { _ in state.perform(.selection(.slowestValue)) }
         #expect(state.run.selection.followedValue == slowest && state.run.views.mainPane == .value)
     }
 

@@ -66,8 +66,7 @@ struct EditingTests {
         let times: [TimeSpan] =
             player.state.run.cluster.latestChange.topologies?.sides.compactMap {
                 $0.profile.floods.first?.time
-            }
-            ?? []
+            } ?? []
         #expect(times.count == 2 && times[0] < .milliseconds(500) && times[1] > .milliseconds(700))
         player.type("link n4 n20")
         #expect(

@@ -55,8 +55,8 @@ struct MessageViewTests {
         #expect(player.state.run.views.messages.selection == rows[rows.count - 2])
         player.press(.pageUp)
         #expect(player.state.run.views.messages.selection == rows[0])
-        let area = MessagesPane(state: player.state).parts(
-            of: try #require(MessagesView.area(in: player.state))
+        let area = MessagesPane.parts(
+            of: try #require(MessagesView.area(in: player.state)), in: player.state.run.mode
         ).rows
         player.press(.mouse(Mouse(action: .wheelDown, column: area.column, row: area.row)))
         #expect(player.state.run.views.messages.selection == rows[3])
@@ -122,8 +122,7 @@ struct MessageViewTests {
         player.type(line)
         #expect(
             player.state.notice.text?.contains(words) == true
-                && !player.state.run.cluster.hasPreviousRun
-        )
+                && !player.state.run.cluster.hasPreviousRun)
     }
 
     @Test(arguments: [

@@ -50,8 +50,7 @@ import Testing
         state.input.popup = .closed
         for hide in [
             { $0.run.views.current = .log }, { $0.run.views.current = .map },
-            { $0.paretoSearch = ParetoSearch() },
-            { $0.display.rows = 4 },
+            { $0.paretoSearch = ParetoSearch() }, { $0.display.rows = 4 },
         ] as [(inout DashboardState) -> Void] {
             var other = state
             hide(&other)

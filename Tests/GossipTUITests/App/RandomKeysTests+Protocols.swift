@@ -170,9 +170,7 @@ private struct LatenessAudit {
             || state.run.cluster.snapshot.protocolState.markings.contains(where: \.hasColors)
         guard let path = state.run.shownValue.arrivals[0], !hasOwnColors,
             state.run.cluster.awaitedValue == nil
-        else {
-            return
-        }
+        else { return }
 
         // The ends of the message that crossed the cut have a colour of their own.
         let crossing =

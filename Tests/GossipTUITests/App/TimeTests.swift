@@ -22,9 +22,7 @@ import Text
 
     @Test func keysSeek() {
         var state = scene(isLive: false)
-        func effect(of key: Key) -> Effect? {
-            state.action(for: key).flatMap { state.perform($0) }
-        }
+        func effect(of key: Key) -> Effect? { state.action(for: key).flatMap { state.perform($0) } }
         #expect(effect(of: "[") == .seek(seconds(11)))
         #expect(effect(of: "]") == .seek(seconds(13)))
         #expect(effect(of: "{") == .seek(seconds(2)))

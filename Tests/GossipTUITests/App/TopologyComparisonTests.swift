@@ -190,8 +190,7 @@ struct TopologyComparisonTests {
             let plot = try #require(
                 OriginPlot(
                     comparison, in: player.state.run.cluster.snapshot.scenario, glyphs: .ascii,
-                    columns: columns
-                ))
+                    columns: columns))
             let lines = plot.lines(depth: 25)
             #expect(lines.allSatisfy { $0.columns <= columns })
             let text = lines.dropFirst().flatMap(\.spans).map(\.text).joined()

@@ -19,7 +19,8 @@ struct TopologyTableTests {
 
     private func text(of player: Player, columns: Int, rows: Int) -> String {
         var canvas = Canvas(columns: columns, rows: rows)
-        TopologiesPane(player.state).draw(on: &canvas, in: canvas.bounds)
+        TopologiesPane(player.state.run.experiment.topologies, of: player.state.run.cluster).draw(
+            on: &canvas, in: canvas.bounds)
         return canvas.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 

@@ -32,7 +32,7 @@ struct TourTests {
     private func map(of player: Player) throws -> Canvas {
         let area = try #require(ScreenGeometry(state: player.state).clusterArea)
         var canvas = Canvas(columns: area.columns, rows: area.rows)
-        Screen(state: player.state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
+        MapView.mainMap(of: player.state, in: nil).drawPicture(on: &canvas, in: canvas.bounds)
         return canvas
     }
 

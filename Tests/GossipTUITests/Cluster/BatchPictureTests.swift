@@ -24,7 +24,7 @@ struct BatchPictureTests {
             player.play(to: .zero + .milliseconds(2_000 + 137 * frame))
             let area = try #require(ScreenGeometry(state: player.state).clusterArea)
             let picture = ClusterPicture(
-                Screen(state: player.state).clusterPane(in: nil),
+                MapView.mainMap(of: player.state, in: nil),
                 layout: ScreenGeometry(state: player.state).clusterLayout, columns: area.columns,
                 rows: area.rows)
             let drawn = Set(

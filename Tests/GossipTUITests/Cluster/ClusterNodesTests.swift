@@ -147,7 +147,7 @@ struct ClusterNodesTests {
     ) throws {
         var player = Player()
         player.play(to: .zero + .milliseconds(1_750))
-        var pane = Screen(state: player.state).clusterPane(in: nil)
+        var pane = MapView.mainMap(of: player.state, in: nil)
         pane.scale = scale
         let (focus, area) = (
             try #require(pane.focus), try #require(ScreenGeometry(state: player.state).clusterArea)

@@ -10,7 +10,7 @@ import Testing
 struct HubPictureTests {
     private func linkedNodes(of hub: Int, _ player: Player) throws -> [Int] {
         let area = try #require(ScreenGeometry(state: player.state).clusterArea)
-        let pane = Screen(state: player.state).clusterPane(in: nil)
+        let pane = MapView.mainMap(of: player.state, in: nil)
         return (0..<25).filter {
             pane.line(from: NodeID(hub), to: NodeID($0), inPicture: area) != nil
         }

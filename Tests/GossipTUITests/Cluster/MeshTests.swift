@@ -20,7 +20,7 @@ import Text
 
     @Test func `A dense topology has lines only to the mesh of the selected node`() throws {
         let state = try Self.player().state
-        let pane = Screen(state: state).clusterPane(in: nil)
+        let pane = MapView.mainMap(of: state, in: nil)
         let mesh = try #require(state.run.cluster.details.nodeReport?.links)
         let area = Rect(columns: 72, rows: 33)
         let lined = (0..<25).map(NodeID.init).filter {
@@ -35,7 +35,7 @@ import Text
     @Test func `A large cluster marks the mesh with letters`() throws {
         let state = try Self.player(nodeCount: 300).state
         var canvas = Canvas(columns: 72, rows: 33)
-        Screen(state: state).clusterPane(in: nil).drawPicture(on: &canvas, in: canvas.bounds)
+        MapView.mainMap(of: state, in: nil).drawPicture(on: &canvas, in: canvas.bounds)
         let count = try #require(state.run.cluster.details.nodeReport?.links).count
         #expect(canvas.text.count { $0 == "m" } == count)
         #expect(canvas.text.count { $0 == "p" } == 20 - count)
@@ -64,7 +64,9 @@ import Text
         player.play(to: .zero + .seconds(9))
         #expect(player.state.run.shownValue.arrivalMaps[0]?.repairedNodes.isEmpty == false)
         player.state.display.columns = 200
-        let legend = HelpOverlay.lines(of: ClusterLegend(player.state).entries, width: 100)
+        let legend = HelpOverlay.lines(
+            of: ClusterLegend(player.state.run.cluster, glyphs: player.state.glyphs).entries,
+            width: 100)
         let text = render(player.state).text + legend.map(plain).joined()
         #expect(text.contains("IHAVE and IWANT") && !text.contains("anti-entropy"), "\(text)")
     }

@@ -132,7 +132,11 @@ import Testing
             "time until a node has the value",
         ] {
             _ = state.action(for: "H").map { state.perform($0) }
-            #expect(LatencyPane(state).title == "latency ── \(words)")
+            #expect(
+                LatencyPane(
+                    state.run.cluster, state.run.mode, state.preferences,
+                    in: state.run.views.current
+                ).title == "latency ── \(words)")
         }
     }
 }

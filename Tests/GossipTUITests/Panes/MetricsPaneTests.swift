@@ -89,34 +89,6 @@ import Testing
         #expect(!text(snapshot).contains("messages per operation: –"))
     }
 
-    @Test func `The legend has the symbols of this run, and keeps them`() {
-        var state = Scene.state(Scene.quiet(), columns: 120, rows: 40)
-        state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy = nil
-        state.run.cluster.snapshot.scenario.workload.rate = 2
-        func legend() -> String {
-            let signs = ClusterLegend(state, of: ScreenGeometry(state: state).clusterLayout).entries
-            return HelpOverlay.lines(of: signs, width: 60).map(plain).joined(separator: "\n")
-        }
-        #expect(legend().contains("a message with the followed value"))
-        #expect(!legend().contains("anti-entropy") && !legend().contains("cut"))
-        let links = BlockedLinks.between([NodeID(0)], [NodeID(1)], nodeCount: 25)
-        for (number, event) in [RunEvent.cut(links), .cut(.none)].enumerated() {
-            state.run.cluster.timeline.marks.append(
-                NumberedEvent(number: number, instant: .zero + .seconds(1), event: event))
-            #expect(legend().contains("a link that is cut"))
-        }
-        state.run.cluster.snapshot.scenario.broadcastProtocol.antiEntropy =
-            .push(every: .seconds(1), fanout: 1, relays: true)
-        #expect(legend().contains("anti-entropy"))
-        // Without links, nodes have the mark.
-        state.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
-            fanout: 3)
-        #expect(legend().contains("a node that is cut off") && !legend().contains("a link"))
-        // Messages of a large cluster are not drawn.
-        state.run.cluster.snapshot = Scene.quiet(nodeCount: 1_024)
-        #expect(legend().contains("a node that lacks it") && !legend().contains("redundant"))
-    }
-
     @Test(.needsOptimizedEngine)
     func `With little room numbers are small, and with none nothing is drawn`() {
         #expect(drawn(pane(), columns: 30, rows: 5).text.contains("776 ms"))

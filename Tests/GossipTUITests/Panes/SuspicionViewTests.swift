@@ -95,13 +95,18 @@ struct SuspicionViewTests {
         #expect(small.contains("No cut, but nobody probes the dead."))
         #expect(small.contains("sees:  ? suspect  ✗ dead  else alive"))
         // Here a row stands for several observers.
-        #expect(MembershipPane(state)?.title.contains("observers in rows") == true)
-        var map = ClusterPane(state)
+        #expect(
+            MembershipPane(state.run.cluster, state.run.selection, glyphs: state.glyphs)?.title
+                .contains("observers in rows") == true)
+        var map = MapView.map(of: state)
         state.run.suspicionView?.show(in: &map)
         #expect(map.membership?.statuses.count { $0 == .dead } == 16)
         // Although the halves are random, the matrix has two blocks.
-        let lines = drawn(try #require(MembershipPane(state)), columns: 40, rows: 19).text
-            .split(separator: "\n").dropFirst().prefix(16).map { String($0.suffix(32)) }
+        let lines = drawn(
+            try #require(
+                MembershipPane(state.run.cluster, state.run.selection, glyphs: state.glyphs)),
+            columns: 40, rows: 19
+        ).text.split(separator: "\n").dropFirst().prefix(16).map { String($0.suffix(32)) }
         let (alive, dead) = (String(repeating: "·", count: 16), String(repeating: "█", count: 16))
         #expect(lines == (0..<16).map { $0 < 8 ? alive + dead : dead + alive })
     }

@@ -97,7 +97,11 @@ import Testing
             player.state.run.cluster.snapshot.messages.first { $0.number == copy.message.number })
         #expect(message.departure == copy.start && message.progress(at: copy.start) == 0)
         player.type("message \(message.number)")
-        let lines = try #require(MessageDetails(player.state)).lines(columns: 200, rows: 5)
+        let lines = try #require(
+            MessageDetails(
+                of: player.state.run.selectedMessage, in: player.state.run.cluster,
+                glyphs: player.state.glyphs)
+        ).lines(columns: 200, rows: 5)
         let text = lines.map(plain).joined(separator: " ")
         #expect(text.contains("waits in the uplink of n12") && text.contains("upload 20 ms"))
     }

@@ -83,13 +83,11 @@ struct ScreenPainterTests {
         for change in [
             { (state: inout DashboardState) in state.run.clock.playback = .paused },
             { $0.run.cluster.snapshot.phase = .finished },
-            { $0.input.popup = .help(HelpBrowser()) },
-            { $0.input.popup = .partitionMenu },
+            { $0.input.popup = .help(HelpBrowser()) }, { $0.input.popup = .partitionMenu },
             { $0.display.columns = 100 }, { $0.display.rows = 30 },
             {
                 $0.run.mode = .lesson(LessonMode(shown: ChapterState(LessonStep(.first, index: 2))))
-            },
-            { $0.run.mode = .intro(IntroMode()) },
+            }, { $0.run.mode = .intro(IntroMode()) },
             { ($0.display.columns, $0.display.rows) = (20, 6) },
         ] {
             var other = second

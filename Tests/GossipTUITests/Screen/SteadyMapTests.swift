@@ -19,7 +19,11 @@ struct SteadyMapTests {
         var player = player(columns: columns, rows: rows)
         let picture = try #require(ScreenGeometry(state: player.state).clusterArea)
         player.press("o")
-        let box = try #require(MessageBox(player.state, in: ScreenLayout(player.state))).area
+        let box = try #require(
+            MessageBox(
+                for: player.state.run.selectedMessage, player.state.run.cluster,
+                glyphs: player.state.glyphs, in: ScreenLayout(player.state))
+        ).area
         #expect(ScreenGeometry(state: player.state).clusterArea == picture)
         #expect(box.column >= picture.endColumn || box.row >= picture.endRow)
         #expect(render(player.state).text.contains(#"{"src":"#))

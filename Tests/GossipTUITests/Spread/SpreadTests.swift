@@ -23,7 +23,7 @@ import Testing
     private func picture(of state: DashboardState) throws -> SpreadPicture {
         SpreadPicture(
             try #require(state.run.cluster.details.arrivals),
-            expected: state.run.views.spread.forecasts.first??.arrivals, on: ClusterPane(state))
+            expected: state.run.views.spread.forecasts.first??.arrivals, on: MapView.map(of: state))
     }
 
     private func places(of picture: SpreadPicture, in area: Rect) -> [SpreadPicture.Place] {

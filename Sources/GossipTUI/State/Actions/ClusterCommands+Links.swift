@@ -13,27 +13,20 @@ extension ClusterCommands {
 
         let isNew = !snapshot.hasLink(between: one, and: other)
         do {
-            let edited = try snapshot.scenario.setting(
-                link: (one, other), isPresent: isNew)
+            let edited = try snapshot.scenario.setting(link: (one, other), isPresent: isNew)
             let ends = "\(snapshot.names[one]) and \(snapshot.names[other])"
             let words = isNew ? "linked \(ends); do it again to unlink" : "unlinked \(ends)"
-            let remark =
-                snapshot.isTopologyUnused
-                ? "; this protocol does not use the links" : ""
+            let remark = snapshot.isTopologyUnused ? "; this protocol does not use the links" : ""
             return request(
                 [.change(.overlay(edited.overlay))],
                 notice: words + remark + snapshot.topologyWarning(in: edited))
-        } catch {
-            return .notice(snapshot.names.naming("\(error)"))
-        }
+        } catch { return .notice(snapshot.names.naming("\(error)")) }
     }
 
     /// Handles a drag between two nodes. It adds a link if there is none, and removes an added
     /// link. Any other link is cut in both directions, or healed.
     func join(_ source: NodeID, _ destination: NodeID) -> ActionResult {
-        guard max(source, destination).index < snapshot.neighbors.count else {
-            return .done
-        }
+        guard max(source, destination).index < snapshot.neighbors.count else { return .done }
         if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }
 
         let isOriginal =
@@ -49,9 +42,7 @@ extension ClusterCommands {
     func cutOrHeal(_ links: [LinkGroup]) -> ActionResult {
         guard let first = links.first else { return .notice("no link crossed") }
 
-        let name =
-            links.count == 1
-            ? snapshot.names.naming("\(first)") : "\(links.count) links"
+        let name = links.count == 1 ? snapshot.names.naming("\(first)") : "\(links.count) links"
         let areCut = links.allSatisfy { link in
             snapshot.faults.contains { fault in
                 if case .cut(let cut) = fault { link.isSame(as: cut) } else { false }

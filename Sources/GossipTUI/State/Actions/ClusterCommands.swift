@@ -63,9 +63,7 @@ struct ClusterCommands {
     /// Heals all partitions, or partitions the cluster in halves if there are none.
     func toggleCut() -> ActionResult {
         let healing = healCommands
-        guard !snapshot.blockedLinks.isEmpty,
-            !healing.isEmpty || snapshot.isHealable
-        else {
+        guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
             return cutInHalves()
         }
         return request(
@@ -88,9 +86,7 @@ struct ClusterCommands {
     /// The commands that heal the current partitions.
     private var healCommands: [LiveCommand] {
         // A random partition cannot be identified by its links.
-        let isRandom = snapshot.faults.contains {
-            if case .partition = $0 { true } else { false }
-        }
+        let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
         if isRandom { return [.heal] }
         return snapshot.faults.compactMap { fault in
             guard case .cut(let links) = fault, links.isMutual,
@@ -105,8 +101,7 @@ struct ClusterCommands {
 
     /// Switches to the next or the previous topology that allows this many nodes.
     func switchTopology(by offset: Int, in experiment: Experiment) -> ActionResult {
-        let next = snapshot.scenario.topology(
-            offset: offset, own: experiment.topologies.own)
+        let next = snapshot.scenario.topology(offset: offset, own: experiment.topologies.own)
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         // A new run would only repeat the verdict or the result.
         if snapshot.isTopologyUnused, hasOutcome || cluster.isOver {
@@ -177,10 +172,8 @@ struct ClusterCommands {
             let advice = [
                 snapshot.faults.contains(where: \.isOfLinks)
                     ? "faults of the scenario end by themselves" : nil,
-                snapshot.nodeStates.contains(.down)
-                    ? ":restart starts nodes that are down" : nil,
-                snapshot.nodeStates.contains(.paused)
-                    ? ":resume resumes paused nodes" : nil,
+                snapshot.nodeStates.contains(.down) ? ":restart starts nodes that are down" : nil,
+                snapshot.nodeStates.contains(.paused) ? ":resume resumes paused nodes" : nil,
             ]
             return (["there is nothing to heal"] + advice.compactMap(\.self))
                 .joined(separator: "; ")

@@ -22,7 +22,8 @@ extension LessonMode {
     }
 
     private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
-        let (stage, chapter) = (shown.stage(at: state.run.cluster.now), shown.chapter)
+        let stage = shown.stage(at: state.run.cluster.now)
+        let chapter = shown.chapter
         let isAnswered = stage == .answered
         let pauseWord = state.run.clock.playback == .paused ? "resume" : "pause"
         let forward: String =

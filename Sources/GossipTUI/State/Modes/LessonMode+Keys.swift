@@ -82,8 +82,7 @@ extension LessonMode {
         case .menu(.open) where state.run.selection.linkStart != nil: .cluster(.toggleLink)
         case .menu(.open) where state.menu.parameters.isEmpty: nil
         case .message(.alter(.drop, nil))
-        where puzzle.dragsDrop && state.run.selectedMessage == nil:
-            .cluster(.toggleLink)
+        where puzzle.dragsDrop && state.run.selectedMessage == nil: .cluster(.toggleLink)
         case .cluster(.toggleLink) where !puzzle.dragsDrop && !puzzle.changes.contains(.links):
             .puzzle(.refuse)
         case .cluster(.toggleLink), .cluster(.killOrRestart), .cluster(.nextTopology),

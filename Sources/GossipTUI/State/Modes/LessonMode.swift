@@ -105,8 +105,7 @@ struct LessonMode: ModeBehavior, Hashable {
             guard shown.scenes.allSatisfy({ $0.scenario.nodeCount == first.scenario.nodeCount })
             else {
                 state.run = state.run.next(first.scenario)
-                let notice =
-                    "A race needs clusters of one size, so this is '\(first.name)' alone."
+                let notice = "A race needs clusters of one size, so this is '\(first.name)' alone."
                 return .perform(.start([first]), notice: notice)
             }
             return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
@@ -147,20 +146,19 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Under load, a still frame shows a value halfway through its spread, or else the newest. It
     /// is then the same, however the run was played.
-    func focus(in state: DashboardState) -> ValueID? {
-        guard holdsClock(at: state.run.cluster.now) else { return state.run.selection.focus }
+    func focus(in run: RunState) -> ValueID? {
+        guard holdsClock(at: run.cluster.now) else { return run.selection.focus }
 
-        let values = state.run.cluster.snapshot.recentValues.map(\.value)
-        guard state.run.cluster.snapshot.scenario.workload.rate > 0 else {
+        let values = run.cluster.snapshot.recentValues.map(\.value)
+        guard run.cluster.snapshot.scenario.workload.rate > 0 else {
             // At a high speed, a finished value would outstay the newer value of this frame.
             let isFinished =
-                state.run.selection.focus.map {
-                    state.run.cluster.snapshot.valueStates.state(of: $0)
-                } == .complete
-            return isFinished ? values.last : state.run.selection.focus
+                run.selection.focus.map { run.cluster.snapshot.valueStates.state(of: $0) }
+                == .complete
+            return isFinished ? values.last : run.selection.focus
         }
 
-        let moving = values.filter { state.run.cluster.snapshot.valueStates.state(of: $0).isMoving }
+        let moving = values.filter { run.cluster.snapshot.valueStates.state(of: $0).isMoving }
         return moving.isEmpty ? values.last : moving[moving.count / 2]
     }
 

@@ -32,7 +32,7 @@ enum Mode: Hashable {
 
 /// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
 ///
-/// The methods get the state that holds the mode, and change the mode by assigning `state.run.mode`.
+/// The methods get the state that holds the mode, and change it by assigning `state.run.mode`.
 protocol ModeBehavior {
     var traits: ModeTraits { get }
     /// The names of all clusters; empty if there is only one.
@@ -44,7 +44,7 @@ protocol ModeBehavior {
     func action(for key: Key, in state: DashboardState) -> Action?
     /// Returns the action of a mouse event; nil if it has none.
     func action(for mouse: Mouse, in state: DashboardState) -> Action?
-    /// Handles the actions that have a meaning of their own in this mode. Returns nil for the others.
+    /// Handles an action that has a meaning of its own in this mode; otherwise returns nil.
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
     /// Handles `Action.close` when nothing is open or selected.
     func close(in state: inout DashboardState) -> ActionResult
@@ -66,12 +66,11 @@ protocol ModeBehavior {
     // MARK: The screen and the clock
 
     func footer(in state: DashboardState) -> FooterKeys
-    /// Returns the header's phrases, given those of the first cluster and the function that made
-    /// them.
-    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+    /// Returns the header's phrases, given those of the first cluster.
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     /// Returns the value that the map follows unless the user has selected one.
-    func focus(in state: DashboardState) -> ValueID?
+    func focus(in run: RunState) -> ValueID?
     /// Returns true while the mode stops the clock.
     func holdsClock(at now: Instant) -> Bool
     /// Returns the next time that playback must not step over; nil if there is none.
@@ -106,15 +105,15 @@ extension ModeBehavior {
     func isKept(after effect: Effect) -> Bool { true }
     func noteCommand(in state: inout DashboardState) {}
 
-    func footer(in state: DashboardState) -> FooterKeys { FooterKeys.usual(in: state) }
+    func footer(in state: DashboardState) -> FooterKeys { .usual(in: state) }
 
-    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     {
         first
     }
 
-    func focus(in state: DashboardState) -> ValueID? { state.run.selection.focus }
+    func focus(in run: RunState) -> ValueID? { run.selection.focus }
     func holdsClock(at now: Instant) -> Bool { false }
     func nextStop(in state: DashboardState) -> PlaybackStop? { nil }
     func speed(in state: DashboardState) -> Speed? { nil }

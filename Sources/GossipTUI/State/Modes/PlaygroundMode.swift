@@ -55,7 +55,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
 
     /// Returns the reason why the run cannot be shrunk; nil if it can.
     private func shrinkingObstacle(in state: DashboardState) -> String? {
-        let (key, snapshot) = (state.keys.label(for: .run(.shrink)), state.run.cluster.snapshot)
+        let key = state.keys.label(for: .run(.shrink))
+        let snapshot = state.run.cluster.snapshot
         if let realNodes = state.run.cluster.realNodes {
             return realNodes.hasFailed
                 ? nil : "\(key) needs a run that has failed, and shrinks it to a minimal run"

@@ -25,8 +25,7 @@ struct RaceMode: ModeBehavior, Hashable {
         case .run(.toggleRace): return close(in: &state)
         case .run(.again): return again(seed: seed, in: &state)
         case .run(.newSeed): return again(seed: seed &+ 1, in: &state)
-        case .run(.race(let scenarios, let names)):
-            return start(scenarios, names, in: &state)
+        case .run(.race(let scenarios, let names)): return start(scenarios, names, in: &state)
         case .run(.shrink):
             let key = state.keys.label(for: .run(.toggleRace))
             return .notice("a race cannot be shrunk; \(key) ends it")
@@ -141,15 +140,15 @@ struct RaceMode: ModeBehavior, Hashable {
     }
 
     /// The header has only the phrases that all clusters share.
-    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in state: DashboardState)
+    func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     {
-        let others = state.run.cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
+        let others = cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
         var shared = first.filter { part in
             part.topic != .load && others.allSatisfy { $0.contains(part) }
         }
-        if let round = state.run.cluster.snapshots.commonRound,
-            state.run.cluster.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
+        if let round = cluster.snapshots.commonRound,
+            cluster.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
             let index = shared.firstIndex(where: { $0.topic == .dissemination })
         {
             shared[index].text = "\(round.spaced) rounds"
@@ -158,11 +157,11 @@ struct RaceMode: ModeBehavior, Hashable {
             + shared
     }
 
-    func focus(in state: DashboardState) -> ValueID? { race.course.heats.last?.value }
+    func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
 
     /// Returns true while the load test is on the screen and still running.
-    func isMeasuring(in state: DashboardState) -> Bool {
-        state.run.views.current == .statistics && state.run.cluster.fileStatus.failure == nil
+    func isMeasuring(in run: RunState) -> Bool {
+        run.views.current == .statistics && run.cluster.fileStatus.failure == nil
             && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
     }
 }

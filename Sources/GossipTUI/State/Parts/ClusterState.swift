@@ -76,14 +76,10 @@ struct ClusterState: Hashable {
     var isSingleSimulation: Bool { realNodes == nil && rivals.isEmpty }
 
     /// True if clients read, which stable latencies need.
-    var hasReads: Bool {
-        realNodes != nil || snapshot.scenario.workload.isConcurrent
-    }
+    var hasReads: Bool { realNodes != nil || snapshot.scenario.workload.isConcurrent }
 
     /// True if the nodes keep member lists and detect failures.
-    var hasMembership: Bool {
-        realNodes == nil && snapshot.scenario.keepsMemberLists
-    }
+    var hasMembership: Bool { realNodes == nil && snapshot.scenario.keepsMemberLists }
 
     /// True if the messages of simulated nodes wait for a bandwidth limit.
     var hasUplinks: Bool { realNodes == nil && snapshot.scenario.network.hasBandwidthLimit }

@@ -89,27 +89,25 @@ struct PlaybackClock: Hashable {
 
     // MARK: Steps through an uplink, which is busy too briefly to be caught by pausing
 
-    /// Steps to the end of the present copy or, from an idle uplink, to the
-    /// next upload.
+    /// Steps to the end of the present copy or, from an idle uplink, to the next upload.
     mutating func stepInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
         let cluster = context.cluster
-        let next = cluster.details.uplink?.copies.map(\.end).filter { $0 > cluster.now }
-            .min()
+        let next = cluster.details.uplink?.copies.map(\.end).filter { $0 > cluster.now }.min()
         if let next { return seek(to: next, in: context) }
+
         playback = .paused
         return context.whileRunning(.step(.upload(node)))
     }
 
-    /// Steps to the start of the previous copy or, from an idle uplink, to
-    /// the start of its latest busy period.
+    /// Steps to the start of the previous copy or, from an idle uplink, of its latest busy period.
     mutating func stepBackInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
         let cluster = context.cluster
         guard let uplink = cluster.details.uplink, !uplink.copies.isEmpty else {
             return .notice("\(cluster.snapshot.names[node]) has sent no value yet")
         }
         guard cluster.now < uplink.end else { return seek(to: uplink.start, in: context) }
-        let previous = ([uplink.start] + uplink.copies.map(\.end)).filter { $0 < cluster.now }
-            .max()
+
+        let previous = ([uplink.start] + uplink.copies.map(\.end)).filter { $0 < cluster.now }.max()
         return seek(to: previous ?? uplink.start - .microseconds(1), in: context)
     }
 

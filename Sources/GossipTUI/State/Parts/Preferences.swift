@@ -49,8 +49,7 @@ struct Preferences: Hashable {
             return .notice("symbols: \(glyphs.rawValue)")
         case .histogram(let measure): return showHistogram(of: measure, in: context)
         case .nextLatencyScale:
-            latencyScale = LatencyScale.allCases.element(
-                1, after: latencyScale)
+            latencyScale = LatencyScale.allCases.element(1, after: latencyScale)
             return .notice("latency axis: \(latencyScale.rawValue)")
         }
     }

@@ -82,6 +82,7 @@ struct RunState: Hashable {
     /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
     /// diagram follows it, unless a delayed message is selected.
     var firstMessageRow: Int? {
-        isMoving && selectedMessage?.delay ?? .zero == .zero ? nil : views.messages.firstRow
+        let isDelayed = selectedMessage?.delay ?? .zero > .zero
+        return isMoving && !isDelayed ? nil : views.messages.firstRow
     }
 }

@@ -23,7 +23,7 @@ struct Selection: Hashable {
     /// The value whose path the user has asked for; nil for none.
     var followedValue: ValueID?
     /// True if `followedValue` stays, instead of moving on with the focus.
-    var isPinned = false
+    private(set) var isPinned = false
     /// The node that a key has marked as one end of a link; nil for none.
     var linkStart: NodeID?
     @Indirect var drag = Drag()
@@ -31,6 +31,48 @@ struct Selection: Hashable {
     /// Returns the part for a new run of `nodeCount` nodes, which keeps only the node.
     func next(nodeCount: Int) -> Selection {
         Selection(node: NodeID(min(node.index, nodeCount - 1)), isMarked: isMarked)
+    }
+
+    /// Applies `action`, and makes `views` show the new selection. `neighbor` finds the next node
+    /// on the screen.
+    mutating func apply(
+        _ action: SelectionAction, in context: ActionContext, _ views: inout ViewState,
+        neighbor: (NodeID, Direction) -> NodeID
+    ) -> ActionResult {
+        let snapshot = context.cluster.snapshot
+        let newest = snapshot.recentValues.last?.value
+        let key = context.keys.label(for: .selection(.toggleValue))
+
+        let wanted: ValueID?
+        switch action {
+        case .move(let direction):
+            mark(neighbor(node, direction))
+            views.spread.followsSelection = true
+            return .done
+        case .node(let node):
+            mark(node)
+            views.spread.followsSelection = true
+            return .notice("\(snapshot.names[node]) is selected")
+        case .toggleValue:
+            if followedValue.take() != nil { return .notice("no longer following a value") }
+            wanted = focus ?? newest
+        case .follow(let value): wanted = value
+        case .slowestValue:
+            wanted = snapshot.statistics.slowestValue
+            if wanted == nil { return .notice("no value has reached every node yet") }
+        case .olderValue: wanted = newest.map { value(after: -1, upTo: $0) }
+        case .newerValue: wanted = newest.map { value(after: 1, upTo: $0) }
+        }
+
+        guard let wanted, let newest else { return .notice("no value yet") }
+        if wanted > newest { return .notice("no value \(wanted) yet: the newest is \(newest)") }
+
+        followedValue = wanted
+        isPinned = action != .toggleValue
+        if views.current == .statistics { views.mainPane = .value }
+        return isPinned
+            ? .notice("following value \(wanted); \(key) stops following")
+            : .notice("following the value in the picture; \(key) stops")
     }
 
     // MARK: Nodes
@@ -56,62 +98,9 @@ struct Selection: Hashable {
     /// The value that the map and the panes show; nil for none.
     var value: ValueID? { followedValue ?? focus }
 
-    /// Pins `value`. In the statistics, its path becomes the main pane.
-    mutating func follow(
-        _ value: ValueID, in context: ActionContext, showingIn views: inout ViewState
-    ) -> ActionResult {
-        let newest = context.cluster.snapshot.recentValues.last?.value
-        guard value.index <= newest?.index ?? -1 else {
-            return .notice(
-                newest.map { "no value \(value) yet: the newest is \($0)" } ?? "no value yet")
-        }
-
-        followedValue = value
-        isPinned = true
-        if views.current == .statistics { views.mainPane = .value }
-        return .notice(
-            "following value \(value); \(context.keys.label(for: .selection(.toggleValue))) stops following"
-        )
-    }
-
-    /// Follows whichever value is in focus, or stops following.
-    mutating func toggleValue(in context: ActionContext, showingIn views: inout ViewState)
-        -> ActionResult
-    {
-        guard followedValue == nil else {
-            followedValue = nil
-            return .notice("no longer following a value")
-        }
-        guard let value = focus ?? context.cluster.snapshot.recentValues.last?.value
-        else {
-            return .notice("no value yet")
-        }
-
-        _ = follow(value, in: context, showingIn: &views)
-        isPinned = false
-        return .notice(
-            "following the value in the picture; \(context.keys.label(for: .selection(.toggleValue))) stops"
-        )
-    }
-
-    mutating func followSlowestValue(in context: ActionContext, showingIn views: inout ViewState)
-        -> ActionResult
-    {
-        guard let slowest = context.cluster.snapshot.statistics.slowestValue else {
-            return .notice("no value has reached every node yet")
-        }
-        return follow(slowest, in: context, showingIn: &views)
-    }
-
-    /// Follows the value `step` places after the current value, or the newest value.
-    mutating func moveValue(
-        by step: Int, in context: ActionContext, showingIn views: inout ViewState
-    ) -> ActionResult {
-        guard let newest = context.cluster.snapshot.recentValues.last?.value else {
-            return .notice("no value yet")
-        }
-        let wanted = (value?.index).map { $0 + step } ?? newest.index
-        return follow(ValueID(min(max(0, wanted), newest.index)), in: context, showingIn: &views)
+    /// Returns the value `step` places after the shown value, or else the `newest`.
+    private func value(after step: Int, upTo newest: ValueID) -> ValueID {
+        value.map { min(ValueID(max(0, $0.index + step)), newest) } ?? newest
     }
 
     /// Lets go of the value on the map, even if the user has pinned it.
@@ -129,11 +118,8 @@ struct Selection: Hashable {
         let snapshot = cluster.snapshot
 
         // The final picture of a run always has a value in focus, as has a lesson.
-        guard
-            speed.isWatchable || context.mode.traits.isNarrated
-                || snapshot.phase == .finished,
-            cluster.awaitedValue == nil
-        else {
+        let needsValue = context.mode.traits.isNarrated || snapshot.phase == .finished
+        guard speed.isWatchable || needsValue, cluster.awaitedValue == nil else {
             focus = nil
             return
         }
@@ -149,12 +135,8 @@ struct Selection: Hashable {
             if shown.isBeingRepaired { return }
         }
 
-        let shown = cluster.latestChange.demonstration.flatMap {
-            $0.value == focus ? $0 : nil
-        }
-        let path = cluster.details.arrivals.flatMap {
-            $0.value == focus ? $0 : nil
-        }
+        let shown = cluster.latestChange.demonstration.flatMap { $0.value == focus ? $0 : nil }
+        let path = cluster.details.arrivals.flatMap { $0.value == focus ? $0 : nil }
         let rest = shown?.readingTime ?? .seconds(1)
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,

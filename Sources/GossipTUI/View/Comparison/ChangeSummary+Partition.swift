@@ -8,17 +8,19 @@ extension ChangeSummary {
     // MARK: The partition
 
     /// Shows how far the value on the map has got on each side.
-    mutating func explainPartition(_ change: LatestChange.Comparison, in state: DashboardState) {
-        let snapshot = state.run.cluster.snapshot
+    mutating func explainPartition(
+        _ change: LatestChange.Comparison, of shown: ShownValue, map: Rect?
+    ) {
+        let snapshot = shown.cluster.snapshot
         let duration = snapshot.now - change.since.period.start
         titles = ["partitioned for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
-            state.run.cluster.awaitedValue ?? snapshot.spread(of: state.run.selection.value)
+            shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last
-        let sides = PartitionSides(state, origin: spread?.origin ?? NodeID(0))
+        let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reasons = [Self.rule(of: sides, in: snapshot)]
         if change.before.backlog.isDisturbed || change.since.backlog.isDisturbed {
-            remarks = [Self.remedy(in: state)]
+            remarks = [Self.remedy(in: snapshot)]
         }
         if change.since.lateCount(.delivery) > 0 {
             remarks.append([
@@ -37,7 +39,7 @@ extension ChangeSummary {
                 label: side.name, length: Double(count) / Double(max(1, side.nodes.count)),
                 number: count.grouped, unit: "of \(side.nodes.count.grouped)")
         }
-        if let exception = Self.exception(for: spread, on: sides, cutAt: change.id.start, in: state)
+        if let exception = Self.exception(for: spread, on: sides, cutAt: change.id.start, of: shown)
         {
             reasons[0] = exception
         }
@@ -60,15 +62,15 @@ extension ChangeSummary {
     /// Returns the reason why the value is not simply on the side of its origin; nil if it is.
     private static func exception(
         for spread: ValueSpread, on sides: PartitionSides, cutAt start: Instant,
-        in state: DashboardState
+        of shown: ShownValue
     ) -> [String]? {
-        let snapshot = state.run.cluster.snapshot
+        let snapshot = shown.cluster.snapshot
         guard snapshot.openDirection == nil else { return nil }
         let entry = snapshot.valueStates.incomplete.first { $0.value == spread.value }
         let reached = spread.holders.union(entry?.receivers ?? NodeSet())
 
         if spread.acceptedAt <= start, !sides.far.nodes.intersection(reached).isEmpty {
-            let wasAcross = state.run.shownValue.arrivals[0]?.arrivals.contains {
+            let wasAcross = shown.arrivals[0]?.arrivals.contains {
                 $0.at <= start && sides.far.nodes.contains($0.node)
             }
             return wasAcross == false
@@ -86,15 +88,14 @@ extension ChangeSummary {
             sides.home.nodes.count - sides.home.nodes.intersection(spread.holders).count
         let isOnlyCut = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
         guard missedCount > 0, entry?.state.isStranded == true, isOnlyCut,
-            spread.acceptedAt >= start,
-            snapshot.scenario.broadcastProtocol.rule.floods
+            spread.acceptedAt >= start, snapshot.scenario.broadcastProtocol.rule.floods
         else { return nil }
         let fact = "The flood also misses \(missedCount.grouped("node")) on the origin's side"
         return ["\(fact), because every route crosses the cut.", "\(fact)."]
     }
 
-    private static func remedy(in state: DashboardState) -> [String] {
-        let spreading = state.run.cluster.snapshot.scenario.broadcastProtocol
+    private static func remedy(in snapshot: ClusterSnapshot) -> [String] {
+        let spreading = snapshot.scenario.broadcastProtocol
         guard let survives = spreading.survivesPartitions else { return [] }
         guard survives, let name = spreading.repair?.explainedName else {
             return [

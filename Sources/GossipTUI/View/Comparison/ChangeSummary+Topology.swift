@@ -7,10 +7,9 @@ import Text
 extension ChangeSummary {
     mutating func compare(
         _ topologies: TopologyComparison, after change: LatestChange.Comparison,
-        in state: DashboardState
+        by measure: LatencyMeasure, in snapshot: ClusterSnapshot
     ) {
-        let measure = state.latencyMeasure
-        var verdict = TopologyVerdict(comparison: topologies, snapshot: state.run.cluster.snapshot)
+        var verdict = TopologyVerdict(comparison: topologies, snapshot: snapshot)
         verdict.measuredWinner = change.fasterTopology(by: measure)
         verdict.isUnmeasured = [change.before, change.since].contains {
             $0.valueCount == 0 && $0.omittedCount > 0
@@ -19,7 +18,7 @@ extension ChangeSummary {
 
         headings = [measure.maximumHeading]
         bars = [(change.before, Style.faint), (change.since, .bar)].map { period, style in
-            Self.bar(of: period, measure, style: style, in: state.run.cluster.snapshot)
+            Self.bar(of: period, measure, style: style, in: snapshot)
         }
         if let now = bars.last, !now.unit.isEmpty {
             result = (now.number, "\(now.unit), \(now.label)")
@@ -62,8 +61,7 @@ extension ChangeSummary {
         let hops = "\(names[0]) \(first.grouped("hop")), \(names[1]) \(second.grouped)."
         let worstCase =
             sides.allSatisfy(\.profile.isExact)
-            ? ["Worst origin: \(hops)", "At worst: \(hops)"]
-            : ["Worst origin found: \(hops)"]
+            ? ["Worst origin: \(hops)", "At worst: \(hops)"] : ["Worst origin found: \(hops)"]
 
         let counts = zip(names, sides).map { name, side in
             "\(name) " + side.newNodesPerHop.map { "\($0)" }.joined(separator: " ")

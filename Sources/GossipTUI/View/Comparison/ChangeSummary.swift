@@ -28,14 +28,16 @@ struct ChangeSummary {
 }
 
 extension ChangeSummary {
-    /// Creates the summary of the latest change; an empty summary if it has none.
-    init(_ state: DashboardState) {
+    /// Creates the summary of the latest change; an empty summary if it has none. `map` is the
+    /// frame of the map, after which the sides of a partition are named.
+    init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?) {
         self.init()
-        guard let change = state.run.cluster.latestChange.comparison else { return }
+        guard let change = shown.cluster.latestChange.comparison else { return }
         switch change.kind {
-        case .topology(let topologies): compare(topologies, after: change, in: state)
-        case .partition: explainPartition(change, in: state)
-        case .healing(let healing): explain(healing, after: change, in: state.run.cluster.snapshot)
+        case .topology(let topologies):
+            compare(topologies, after: change, by: measure, in: shown.cluster.snapshot)
+        case .partition: explainPartition(change, of: shown, map: map)
+        case .healing(let healing): explain(healing, after: change, in: shown.cluster.snapshot)
         case .batching(let trials): compareBatches(after: change, trials)
         case .settings: break
         }

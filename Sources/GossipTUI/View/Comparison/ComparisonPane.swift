@@ -21,12 +21,12 @@ struct ComparisonPane: Pane {
     /// True if the large digits matter more than the length of the reasons.
     private let prefersLargeDigits: Bool
 
-    init(_ state: DashboardState) {
-        content = ChangeSummary(state)
-        topologies = state.run.cluster.latestChange.topologies
-        scenario = state.run.cluster.snapshot.scenario
-        glyphs = state.glyphs
-        prefersLargeDigits = state.preferences.isForProjector
+    init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
+        content = summary
+        topologies = cluster.latestChange.topologies
+        scenario = cluster.snapshot.scenario
+        glyphs = preferences.glyphs
+        prefersLargeDigits = preferences.isForProjector
     }
 
     var title: String { title(within: .max) }

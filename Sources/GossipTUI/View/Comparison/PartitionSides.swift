@@ -20,8 +20,8 @@ struct PartitionSides {
     /// The largest cluster whose sides are looked up on the map.
     private static let maxPlacedNodes = 400
 
-    init(_ state: DashboardState, origin: NodeID) {
-        let snapshot = state.run.cluster.snapshot
+    /// `map` is the frame of the map; nil if it is not on the screen.
+    init(_ snapshot: ClusterSnapshot, map: Rect?, origin: NodeID) {
         let sides = snapshot.sides
         count = (sides.max() ?? 0) + 1
         homeIndex = count == 2 ? sides[origin.index] : 0
@@ -35,10 +35,8 @@ struct PartitionSides {
 
         if count > 2 {
             both[1].name = "the others"
-        } else if sides.count <= Self.maxPlacedNodes, !state.run.views.showsSpread,
-            let area = ScreenLayout(state).frame(of: .cluster)
-        {
-            let picture = ClusterPane.pictureArea(in: area.inner)
+        } else if sides.count <= Self.maxPlacedNodes, let map {
+            let picture = ClusterPane.pictureArea(in: map.inner)
             let layout = ClusterLayout(snapshot, columns: picture.columns, rows: picture.rows)
             nameByPlace(layout.positions)
         }

@@ -13,18 +13,17 @@ struct PeriodsPane: Pane {
 
     /// Nil if there is no change to compare, or if the user has changed the past. The run that it
     /// replaced is then the comparison, except for topologies.
-    init?(_ state: DashboardState) {
-        guard let comparison = state.run.cluster.latestChange.comparison,
-            state.run.cluster.details.earlierRun == nil
-                || state.run.cluster.latestChange.topologies != nil
+    init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
+        guard let comparison = cluster.latestChange.comparison,
+            cluster.details.earlierRun == nil || cluster.latestChange.topologies != nil
         else { return nil }
         self.comparison = comparison
-        snapshot = state.run.cluster.snapshot
-        measure = state.latencyMeasure
-        scale = state.preferences.latencyScale
+        snapshot = cluster.snapshot
+        measure = preferences.measure(of: cluster, in: mode)
+        scale = preferences.latencyScale
 
         // Beside the map, the last node is the subject, unless a challenge limits the median.
-        let isDetailed = state.run.views.current != .map && !state.run.mode.traits.isNarrated
+        let isDetailed = view != .map && !mode.traits.isNarrated
         percents = isDetailed ? [50, 95, 99] : measure == .stable ? [50] : []
     }
 

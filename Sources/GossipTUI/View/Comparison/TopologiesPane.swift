@@ -16,10 +16,10 @@ struct TopologiesPane: Pane {
     /// The topologies of the latest change; nil if that changed something else.
     let comparison: TopologyComparison?
 
-    init(_ state: DashboardState) {
-        table = state.run.experiment.topologies
-        snapshot = state.run.cluster.snapshot
-        comparison = state.run.cluster.latestChange.topologies
+    init(_ table: TopologyTable, of cluster: ClusterState) {
+        self.table = table
+        snapshot = cluster.snapshot
+        comparison = cluster.latestChange.topologies
     }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }

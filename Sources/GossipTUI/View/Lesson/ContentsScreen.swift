@@ -11,19 +11,18 @@ import Text
 ///  The article                 0/7   ·  2  Flooding: everyone tells everyone
 /// ```
 struct ContentsScreen {
-    let state: DashboardState
+    let catalog: LessonCatalog
+    let display: Display
     let selection: ContentsSelection
 
     private static let summaryRows = 4
 
-    private var catalog: LessonCatalog { state.preferences.catalog }
-
     /// The area between the heading and the footer.
     private var area: Rect {
-        let width = max(1, min(state.columns - 4, 96))
+        let width = max(1, min(display.columns - 4, 96))
         return Rect(
-            column: (state.columns - width) / 2, row: 2, columns: width,
-            rows: max(0, state.rows - 4))
+            column: (display.columns - width) / 2, row: 2, columns: width,
+            rows: max(0, display.rows - 4))
     }
 
     /// The columns of the courses and of the chapters.

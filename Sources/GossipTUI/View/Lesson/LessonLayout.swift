@@ -29,7 +29,7 @@ struct LessonLayout: Hashable {
 
         let body = Rect(row: 2, columns: columns, rows: max(0, top - 3))
         banner =
-            state.isProjected
+            LargeText.isOn(in: state)
             ? body.highest(LessonBanner(shown: shown, columns: columns).rows) : nil
         let area = body.droppingRows(banner?.rows ?? 0)
         picture = hasGoalPane ? area.leftmost(columns - Self.goalColumns) : area

@@ -78,3 +78,13 @@ struct LogPane: Pane {
             answer: answers[entry.number], message: messages[entry.number])
     }
 }
+
+extension LogPane {
+    init(_ cluster: ClusterState, _ log: LogBrowser, _ preferences: Preferences) {
+        self.init(
+            entries: cluster.details.entries, filter: log.filter, offset: log.offset,
+            glyphs: preferences.glyphs, keys: preferences.keys, names: cluster.snapshot.names,
+            hasValues: cluster.snapshot.answers == nil, answers: cluster.details.answers,
+            messages: cluster.details.messages, printed: cluster.fileStatus.printed)
+    }
+}

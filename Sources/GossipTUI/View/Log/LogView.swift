@@ -5,7 +5,11 @@ import Engine
 enum LogView: DashboardView {
     static let kind = ViewKind.log
 
-    static let panes = [PaneSource(.log) { state, _ in LogPane(state) }]
+    static let panes = [
+        PaneSource(.log) { state, _ in
+            LogPane(state.run.cluster, state.run.views.log, state.preferences)
+        }
+    ]
 
     static func layOut(_ layout: inout ScreenLayout) { layout.layOutBesideMap(.log, from: 116) }
 
@@ -21,19 +25,4 @@ extension ViewKind {
     static let log = ViewKind(named: "log")
 }
 
-extension PaneKind {
-    static let log = PaneKind("log", in: .log)
-}
-
-extension LogPane {
-    init(_ state: DashboardState) {
-        self.init(
-            entries: state.run.cluster.details.entries, filter: state.run.views.log.filter,
-            offset: state.run.views.log.offset,
-            glyphs: state.glyphs, keys: state.keys, names: state.run.cluster.snapshot.names,
-            hasValues: state.run.cluster.snapshot.answers == nil,
-            answers: state.run.cluster.details.answers,
-            messages: state.run.cluster.details.messages,
-            printed: state.run.cluster.fileStatus.printed)
-    }
-}
+extension PaneKind { static let log = PaneKind("log", in: .log) }

@@ -7,26 +7,33 @@ enum MapView: DashboardView {
 
     static let panes = [
         PaneSource(.cluster) { state, layout in
-            let map = Screen(state: state).clusterPane(in: layout)
-            guard let spread = SpreadPane.panes(state).first else { return map }
-            return spread.replacing(map)
+            let map = mainMap(of: state, in: layout)
+            return spreads(of: state).first?.replacing(map) ?? map
         },
         PaneSource(.statistics) { state, _ in
             MetricsPane(
-                snapshot: state.run.cluster.snapshot, headline: state.headline,
-                glyphs: state.glyphs,
-                measuresDeliveries: state.run.cluster.measuresDeliveries)
+                snapshot: state.run.cluster.snapshot,
+                headline: headline(of: state).content(suspicion: state.run.suspicionView?.rumor),
+                glyphs: state.glyphs, measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
         PaneSource(.path) { state, _ in
             PathPane(
                 path: state.run.cluster.details.path, snapshot: state.run.cluster.snapshot,
-                glyphs: state.glyphs,
-                keys: state.keys)
+                glyphs: state.glyphs, keys: state.keys)
         },
-        PaneSource(.uplink) { state, _ in UplinkPane(state) },
-        PaneSource(.comparison) { state, _ in ComparisonPane(state) },
+        PaneSource(.uplink) { state, _ in
+            let keys = state.stepsThroughUplink ? state.keys : nil
+            return UplinkPane(state.run.cluster, state.run.selection, stepKeys: keys)
+        },
+        PaneSource(.comparison) { state, layout in
+            let summary = ChangeSummary(
+                state.run.shownValue, measure: state.latencyMeasure, map: layout.mapFrame)
+            return ComparisonPane(summary, of: state.run.cluster, state.preferences)
+        },
         PaneSource(.minimalRun) { state, _ in
-            guard case .minimalRun(let mode) = state.run.mode else { return LogPane(state) }
+            guard case .minimalRun(let mode) = state.run.mode else {
+                return LogPane(state.run.cluster, state.run.views.log, state.preferences)
+            }
             return MinimalRunPane(
                 run: mode.run, now: state.run.cluster.now,
                 isOver: state.run.cluster.phase == .finished)

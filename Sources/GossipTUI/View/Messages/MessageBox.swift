@@ -1,4 +1,5 @@
 import Drawing
+import Engine
 
 /// The selected message on the map, in a box that hides no node: over the panes beside the map,
 /// or else below the picture.
@@ -15,9 +16,12 @@ struct MessageBox {
 
     /// Creates the box; nil if no message is selected, if the diagram shows it, or if there is no
     /// room.
-    init?(_ state: DashboardState, in layout: ScreenLayout) {
-        guard let details = MessageDetails(state),
-            state.run.cluster.details.messageWindow.rows.isEmpty,
+    init?(
+        for record: MessageRecord?, _ cluster: ClusterState, glyphs: GlyphSet,
+        in layout: ScreenLayout
+    ) {
+        guard let details = MessageDetails(of: record, in: cluster, glyphs: glyphs),
+            cluster.details.messageWindow.rows.isEmpty,
             let map = layout.frame(of: .cluster), map.columns >= Self.smallest.columns
         else { return nil }
         self.details = details

@@ -214,11 +214,10 @@ struct MessageDetails {
 
 extension MessageDetails {
     /// Creates the details of the selected message; nil if there is none.
-    init?(_ state: DashboardState) {
-        guard let record = state.run.selectedMessage else { return nil }
+    init?(of record: MessageRecord?, in cluster: ClusterState, glyphs: GlyphSet) {
+        guard let record else { return nil }
         self.init(
-            record: record, snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
-            batchWait: state.run.cluster.details.messageWindow.batchWait,
-            isReal: state.run.cluster.realNodes != nil)
+            record: record, snapshot: cluster.snapshot, glyphs: glyphs,
+            batchWait: cluster.details.messageWindow.batchWait, isReal: cluster.realNodes != nil)
     }
 }

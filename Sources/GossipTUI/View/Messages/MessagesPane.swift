@@ -13,30 +13,31 @@ import Text
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
 struct MessagesPane: Pane {
-    let state: DashboardState
+    let cluster: ClusterState
+    let selected: MessageRecord?
+    let mode: Mode
+    let preferences: Preferences
 
-    private var window: MessageWindow { state.run.cluster.details.messageWindow }
+    private var window: MessageWindow { cluster.details.messageWindow }
 
-    var title: String { "messages ── " + window.filter.words(state.run.cluster.snapshot.names) }
+    var title: String { "messages ── " + window.filter.words(cluster.snapshot.names) }
 
     func title(within columns: Int) -> String {
-        let count =
-            state.run.cluster.snapshot.messages.count
-            + state.run.cluster.snapshot.omittedMessageCount
+        let count = cluster.snapshot.messages.count + cluster.snapshot.omittedMessageCount
         let full = "\(title) · \(count.grouped("message")) in flight"
         return full.columns <= columns ? full : title
     }
 
     func summary(within columns: Int) -> StyledText {
-        InFlightPane(snapshot: state.run.cluster.snapshot, glyphs: state.glyphs).summary(
+        InFlightPane(snapshot: cluster.snapshot, glyphs: preferences.glyphs).summary(
             within: columns)
     }
 
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
-    func parts(of area: Rect) -> (names: Rect, rows: Rect, details: Rect) {
+    static func parts(of area: Rect, in mode: Mode) -> (names: Rect, rows: Rect, details: Rect) {
         let room = area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
-        let details = state.run.mode.traits.selectsMessages ? room : 0
+        let details = mode.traits.selectsMessages ? room : 0
         let names = area.rows >= 6 ? 2 : area.rows >= 2 ? 1 : 0
         return (
             area.highest(names), area.droppingRows(names).highest(area.rows - names - details),
@@ -47,34 +48,32 @@ struct MessagesPane: Pane {
     /// The reason why there are no rows, and the way to get some.
     private var absence: String {
         if case .value(let value) = window.filter, window.hasForgottenMessages,
-            let start = state.run.cluster.snapshot.spread(of: value)?.acceptedAt,
+            let start = cluster.snapshot.spread(of: value)?.acceptedAt,
             case let second = start.microseconds / 1_000_000 + 2,
-            Instant.zero + .seconds(second) < state.run.cluster.now
+            Instant.zero + .seconds(second) < cluster.now
         {
             return
                 "The messages of value \(value) are too old to be kept. Rewind with :seek \(second)."
         }
-        let key = state.keys.label(for: .view(.filterLog(nil)))
+        let key = preferences.keys.label(for: .view(.filterLog(nil)))
         return "No such messages at this moment. \(key) changes the filter."
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let parts = parts(of: area)
+        let parts = Self.parts(of: area, in: mode)
         drawDetails(on: &canvas, in: parts.details)
         let records = Array(window.rows.prefix(parts.rows.rows))
-        guard !records.isEmpty || state.run.mode.traits.isNarrated else {
+        guard !records.isEmpty || mode.traits.isNarrated else {
             return canvas.write(absence, wrappedIn: area)
         }
         // The picture is clipped to the pane, however many lifelines it has.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)
         var chart = SequenceChart(
-            records, lifelines: lifelines, snapshot: state.run.cluster.snapshot,
-            glyphs: state.glyphs,
+            records, lifelines: lifelines, snapshot: cluster.snapshot, glyphs: preferences.glyphs,
             columns: area.columns
         )
         if case .value(let value) = window.filter { chart.followedValue = value }
-        chart.draw(
-            on: &picture, nameRows: parts.names.rows, selection: state.run.views.messages.selection)
+        chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.event)
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
@@ -83,11 +82,10 @@ struct MessagesPane: Pane {
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
             return [.clients] + nodes.prefix(100).map { .node($0) }
         }
-        let count = state.run.cluster.snapshot.scenario.nodeCount
+        let count = cluster.snapshot.scenario.nodeCount
         let hasClients =
-            !state.run.mode.traits.isNarrated
-            || state.run.cluster.snapshot.scenario.workload.rate > 0
-            || state.run.cluster.snapshot.valueCount > 0
+            !mode.traits.isNarrated || cluster.snapshot.scenario.workload.rate > 0
+            || cluster.snapshot.valueCount > 0
         return count > 100
             ? [] : (hasClients ? [.clients] : []) + (0..<count).map { .node(NodeID($0)) }
     }
@@ -102,11 +100,11 @@ struct MessagesPane: Pane {
             canvas.write(more, column: column, row: area.row, style: .label)
         }
         let rest = area.droppingRows(1)
-        if let details = MessageDetails(state) {
+        if let details = MessageDetails(of: selected, in: cluster, glyphs: preferences.glyphs) {
             return canvas.write(details.lines(columns: rest.columns, rows: rest.rows), in: rest)
         }
         var lines = [StyledText.empty]
-        for entry in ArrowLook.legend(in: state.glyphs) {
+        for entry in ArrowLook.legend(in: preferences.glyphs) {
             let joined = StyledText.joining([lines[lines.count - 1], entry], by: "   ")
             if joined.columns <= rest.columns {
                 lines[lines.count - 1] = joined

@@ -11,7 +11,7 @@ extension MessagesView {
 
     /// Returns the number of messages that the diagram has room for.
     static func rowCount(in state: DashboardState) -> Int {
-        area(in: state).map { MessagesPane(state: state).parts(of: $0).rows.rows } ?? 0
+        area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).rows.rows } ?? 0
     }
 
     static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {

@@ -7,8 +7,13 @@ enum MessagesView: DashboardView {
 
     static let panes = [
         PaneSource(.messages) { state, _ in
-            guard state.run.views.current != .messages else { return MessagesPane(state: state) }
-            return InFlightPane(snapshot: state.run.cluster.snapshot, glyphs: state.glyphs)
+            let run = state.run
+            guard run.views.current == .messages else {
+                return InFlightPane(snapshot: run.cluster.snapshot, glyphs: state.glyphs)
+            }
+            return MessagesPane(
+                cluster: run.cluster, selected: run.selectedMessage, mode: run.mode,
+                preferences: state.preferences)
         }
     ]
 
@@ -54,10 +59,8 @@ enum MessagesView: DashboardView {
         case .wheelDown: return .move(3)
         case .drag, .release: return nil
         case .press:
-            let (rows, records) = (
-                MessagesPane(state: state).parts(of: area).rows,
-                state.run.cluster.details.messageWindow.rows
-            )
+            let rows = MessagesPane.parts(of: area, in: state.run.mode).rows
+            let records = state.run.cluster.details.messageWindow.rows
             let index = mouse.row - rows.row
             guard rows.contains(mouse.point), index < records.count else { return nil }
             return .selectEvent(records[index].event)

@@ -58,12 +58,12 @@ struct MembershipPane: Pane {
 
 extension MembershipPane {
     /// Creates the pane; nil if the nodes run no failure detector.
-    init?(_ state: DashboardState) {
-        guard let matrix = state.run.cluster.details.membership,
-            matrix.rows.count == state.run.cluster.snapshot.sides.count
+    init?(_ cluster: ClusterState, _ selection: Selection, glyphs: GlyphSet) {
+        guard let matrix = cluster.details.membership,
+            matrix.rows.count == cluster.snapshot.sides.count
         else { return nil }
         self.init(
-            matrix: matrix, snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
-            selectedNode: state.run.selection.markedNode)
+            matrix: matrix, snapshot: cluster.snapshot, glyphs: glyphs,
+            selectedNode: selection.markedNode)
     }
 }

@@ -165,3 +165,12 @@ struct NodePane: Pane {
         return start + .metric(names.shortened(to: max(0, columns - start.columns)))
     }
 }
+
+extension NodePane {
+    init(_ cluster: ClusterState, _ selection: Selection, glyphs: GlyphSet) {
+        self.init(
+            snapshot: cluster.snapshot, glyphs: glyphs, node: selection.node,
+            realNodes: cluster.realNodes, memberView: cluster.details.memberView,
+            report: cluster.details.nodeReport)
+    }
+}

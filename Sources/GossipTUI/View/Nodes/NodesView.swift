@@ -7,10 +7,8 @@ enum NodesView: DashboardView {
 
     static let panes = [
         PaneSource(.values, name: valuesName) { valuesPane(of: $0, in: $1) },
-        PaneSource(.node) { state, _ in NodePane(state) },
-        PaneSource(.membership) { state, _ in
-            if let pane = MembershipPane(state) { pane } else { NodePane(state) }
-        },
+        PaneSource(.node) { state, _ in nodePane(of: state) },
+        PaneSource(.membership) { state, _ in membershipPane(of: state) ?? nodePane(of: state) },
         PaneSource(.load) { state, _ in
             LoadPane(snapshot: state.run.cluster.snapshot, loads: state.run.cluster.details.loads)
         },
@@ -51,13 +49,13 @@ enum NodesView: DashboardView {
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         guard let answers = state.run.cluster.snapshot.answers else {
             if state.run.views.current == .map, state.run.suspicionView != nil,
-                let pane = MembershipPane(state)
+                let pane = membershipPane(of: state)
             {
                 return pane
             }
-            return ValuesPane(state, in: layout)
+            return valueSets(of: state, in: layout)
         }
-        guard answers.haveKeys else { return NodePane(state) }
+        guard answers.haveKeys else { return nodePane(of: state) }
         if answers.operations.count == 0 {
             return LogsPane(
                 snapshot: state.run.cluster.snapshot, logs: answers.logs.logs, glyphs: state.glyphs)
@@ -65,6 +63,30 @@ enum NodesView: DashboardView {
         return RegistersPane(
             operations: answers.operations, names: state.run.cluster.snapshot.names,
             isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
+    }
+
+    static func valueSets(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
+        let selection = state.run.selection
+        let snapshot = state.run.cluster.snapshot
+        // Beside the map, a node is singled out only if the map marks it, too.
+        let node = state.run.views.current == .map ? selection.markedNode : selection.node
+
+        var pane = ValuesPane(
+            snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
+            end: state.run.views.values.end, selected: selection.followedValue, node: node,
+            focus: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
+        if !snapshot.blockedLinks.isEmpty {
+            pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: NodeID(0))
+        }
+        return pane
+    }
+
+    private static func nodePane(of state: DashboardState) -> NodePane {
+        NodePane(state.run.cluster, state.run.selection, glyphs: state.glyphs)
+    }
+
+    private static func membershipPane(of state: DashboardState) -> (any Pane)? {
+        MembershipPane(state.run.cluster, state.run.selection, glyphs: state.glyphs)
     }
 }
 
@@ -80,15 +102,4 @@ extension PaneKind {
     static let membership = PaneKind("members", in: .nodes)
     /// Messages per node.
     static let load = PaneKind("load", in: .nodes)
-}
-
-extension NodePane {
-    fileprivate init(_ state: DashboardState) {
-        self.init(
-            snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
-            node: state.run.selection.node,
-            realNodes: state.run.cluster.realNodes,
-            memberView: state.run.cluster.details.memberView,
-            report: state.run.cluster.details.nodeReport)
-    }
 }

@@ -173,17 +173,17 @@ struct UplinkPane: Pane {
 }
 
 extension UplinkPane {
-    init(_ state: DashboardState) {
-        self.init(
-            uplink: state.run.cluster.details.uplink, node: state.run.selection.node,
-            snapshot: state.run.cluster.snapshot)
+    /// `stepKeys` is nil unless the keys for steps move through the uplink.
+    init(_ cluster: ClusterState, _ selection: Selection, stepKeys: KeyMap?) {
+        self.init(uplink: cluster.details.uplink, node: selection.node, snapshot: cluster.snapshot)
+        guard let stepKeys else { return }
+
         let key = { (action: Action, words: String) -> StyledText in
-            let label = state.keys.label(for: action)
+            let label = stepKeys.label(for: action)
             return label.isEmpty ? .empty : .key(label, words)
         }
-        guard state.stepsThroughUplink else { return }
         let (back, step): (Action, Action) = (.time(.stepBack(nil)), .time(.step(nil)))
-        let isBusy = uplink.map { $0.end > state.run.cluster.now } ?? false
+        let isBusy = uplink.map { $0.end > cluster.now } ?? false
         let words = isBusy ? ("previous copy", "next copy") : ("rewind", "next upload")
         let canRewind = uplink?.copies.isEmpty == false
         hint = .joining([canRewind ? key(back, words.0) : .empty, key(step, words.1)])

@@ -128,17 +128,3 @@ struct ValuesPane: Pane {
             area: area.highest(area.rows - setRows(in: area)))
     }
 }
-
-extension ValuesPane {
-    init(_ state: DashboardState, in layout: ScreenLayout? = nil) {
-        // Beside the map, a node is singled out only if the map marks it, too.
-        let hasNode = state.run.views.current != .map || state.run.selection.isMarked
-        self.init(
-            snapshot: state.run.cluster.snapshot, glyphs: state.glyphs,
-            ranges: state.run.cluster.details.heldRanges,
-            end: state.run.views.values.end, selected: state.run.selection.followedValue,
-            node: hasNode ? state.run.selection.node : nil, focus: state.run.selection.focus,
-            area: layout?.frame(of: .values).map(PaneFrame.inside))
-        if !snapshot.blockedLinks.isEmpty { sides = PartitionSides(state, origin: NodeID(0)) }
-    }
-}

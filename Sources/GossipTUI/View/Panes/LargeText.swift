@@ -88,15 +88,14 @@ struct LargeText {
     private static func half(_ upper: Bool, _ lower: Bool) -> Unicode.Scalar? {
         upper ? (lower ? "█" : "▀") : (lower ? "▄" : nil)
     }
-}
 
-extension DashboardState {
-    /// True if the window is large enough for `LargeText`, and can show its blocks.
-    var canShowLargeText: Bool {
-        columns >= LargeText.minWindow.columns && rows >= LargeText.minWindow.rows
-            && glyphs != .ascii
+    /// Returns true if the window is large enough, and can show the font's blocks.
+    static func fits(_ state: DashboardState) -> Bool {
+        state.columns >= minWindow.columns && state.rows >= minWindow.rows && state.glyphs != .ascii
     }
 
-    /// True if the user has asked for large letters, and they can be shown.
-    var isProjected: Bool { preferences.isForProjector && canShowLargeText }
+    /// Returns true if the user has asked for large letters, and they can be shown.
+    static func isOn(in state: DashboardState) -> Bool {
+        state.preferences.isForProjector && fits(state)
+    }
 }

@@ -7,10 +7,9 @@ struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
-    init?(replacing kind: PaneKind, in screen: DashboardState) {
-        let state = screen.run.cluster.snapshot.protocolState
+    init?(replacing kind: PaneKind, from state: ProtocolState, in view: ViewKind) {
         // A single chart beside values leaves their sets in the other views.
-        if state.charts.count == 1, screen.run.views.current != .map { return nil }
+        if state.charts.count == 1, view != .map { return nil }
         // Without values, the first chart gets the largest pane, and the statistics view has three.
         let panes: [[PaneKind]] =
             state.hasValues

@@ -17,8 +17,9 @@ import Text
 /// ╰─────────────────────────────────────╯
 /// ```
 struct RaceMetrics {
-    let state: DashboardState
     let race: Race
+    let cluster: ClusterState
+    let preferences: Preferences
 
     /// The heights of the full table and of a table with only the main metrics.
     private static let tableRows = (all: 10, main: 7)
@@ -26,7 +27,7 @@ struct RaceMetrics {
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard race.trials.count == race.names.count else { return }
         let count = race.names.count
-        let table = RaceTable(names: race.names, snapshots: race.trials, glyphs: state.glyphs)
+        let table = RaceTable(names: race.names, snapshots: race.trials, glyphs: preferences.glyphs)
         let spare = area.rows - 3 - LatencyChart.smallest.rows
         guard area.columns >= 30 * count, spare >= Self.tableRows.main else {
             return table.draw(on: &canvas, in: area)
@@ -54,8 +55,7 @@ struct RaceMetrics {
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
         // The load test has only the faults of the scenario.
         let lacksFaults =
-            state.run.cluster.snapshot.disturbances.hasFaults
-            && race.scenarios.first?.hasFaults == false
+            cluster.snapshot.disturbances.hasFaults && race.scenarios.first?.hasFaults == false
             && race.scenarios.first?.network.loss == 0
         let name = lacksFaults ? "another run, without your faults" : "statistics"
         let titles = [
@@ -76,8 +76,7 @@ struct RaceMetrics {
         let others = latencies.indices.filter { $0 != side }.map { latencies[$0] }
         let slowest = others.max { $0.maximum ?? .zero < $1.maximum ?? .zero }
         LatencyChart(
-            latencies: latencies[side], scale: state.preferences.latencyScale,
-            comparison: slowest,
+            latencies: latencies[side], scale: preferences.latencyScale, comparison: slowest,
             drawsComparison: false
         ).draw(on: &canvas, in: area)
     }

@@ -22,11 +22,13 @@ struct RaceScreen {
     let state: DashboardState
     let race: Race
 
+    private var cluster: ClusterState { state.run.cluster }
+
     /// The room that a legend in the upper edge leaves after the name.
     private static let statusColumns = 15
 
     private func plan(in area: Rect) -> RaceLayout? {
-        let scoreRows = state.isProjected ? LargeText.rows : 0
+        let scoreRows = LargeText.isOn(in: state) ? LargeText.rows : 0
         return RaceLayout(
             of: race, in: area.droppingRows(scoreRows), hasSpreads: state.run.views.showsSpread)
     }
@@ -39,12 +41,13 @@ struct RaceScreen {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         if state.run.views.current == .statistics {
-            return RaceMetrics(state: state, race: race).draw(on: &canvas, in: area)
+            return RaceMetrics(race: race, cluster: cluster, preferences: state.preferences).draw(
+                on: &canvas, in: area)
         }
-        let commentary = RaceCommentary(race: race, in: state.run.cluster)
+        let commentary = RaceCommentary(race: race, in: cluster)
         guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
-        if state.isProjected {
-            RaceStandings(race: race, state: state).largeScore(within: area.columns)
+        if LargeText.isOn(in: state) {
+            RaceStandings(race: race, in: cluster).largeScore(within: area.columns)
                 .drawCentered(on: &canvas, in: area, style: .title)
         }
         for side in race.names.indices {
@@ -52,13 +55,12 @@ struct RaceScreen {
         }
         drawLegends(on: &canvas, plan)
         drawClusters(on: &canvas, plan)
-        RaceHistograms(race: race, round: state.run.cluster.snapshots.commonRound).draw(
+        RaceHistograms(race: race, round: cluster.snapshots.commonRound).draw(
             on: &canvas, in: plan.lanes)
         if let frame = plan.chart {
             RaceCurves(
-                names: race.names, clusters: state.run.cluster.snapshots,
-                paths: state.run.shownValue.arrivals,
-                measure: race.measure
+                names: race.names, clusters: cluster.snapshots,
+                paths: state.run.shownValue.arrivals, measure: race.measure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
         drawSentences(commentary, on: &canvas, in: plan.words)
@@ -77,7 +79,7 @@ struct RaceScreen {
     /// Writes a paragraph about the current value, and another about all values.
     private func drawSentences(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect)
     {
-        let standings = RaceStandings(race: race, state: state)
+        let standings = RaceStandings(race: race, in: cluster)
         let upper = area.highest(min(max(1, area.rows / 2), 4))
         let paragraphs: [(heading: StyledText, texts: [String], area: Rect)] = [
             (.metric("This value:"), commentary.texts, upper),
@@ -96,14 +98,14 @@ struct RaceScreen {
 
     /// True if the cluster won or tied the current heat.
     private func hasWon(_ side: Int) -> Bool {
-        heat?.leaders(at: state.run.cluster.now).contains(side) ?? false
+        heat?.leaders(at: cluster.now).contains(side) ?? false
     }
 
     // MARK: Clusters
 
     /// Draws the map or the spread of each cluster, and the line below it.
     private func drawClusters(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let spreads = SpreadPane.panes(state, in: plan.pictures)
+        let spreads = MapView.spreads(of: state, in: plan.pictures)
         for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
         for (side, area) in plan.lanes.map(\.progress).enumerated() {
             if spreads.isEmpty {
@@ -116,7 +118,7 @@ struct RaceScreen {
 
     /// Writes each picture's legend, unless a frame with more room has one for the same symbols.
     private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let spreads = SpreadPane.panes(state, in: plan.pictures)
+        let spreads = MapView.spreads(of: state, in: plan.pictures)
         func legend(_ side: Int, within columns: Int) -> StyledText {
             spreads.isEmpty
                 ? clusterPane(side).legend(ofPictureIn: plan.pictures[side], within: columns)
@@ -176,13 +178,11 @@ struct RaceScreen {
 
     /// The picture of a cluster.
     private func clusterPane(_ side: Int) -> ClusterPane {
-        var pane = ClusterPane(state, side: side)
+        var pane = MapView.map(of: state, side: side)
         pane.selectedNode = state.run.selection.markedNode
         pane.glimpse = state.run.clock.pictureSpeed.glimpse
         // Beside a cluster that only spreads values, estimates would hide the race.
-        if state.run.cluster.snapshots.contains(where: {
-            $0.scenario.broadcastProtocol.traits.goal == nil
-        }),
+        if cluster.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }),
             !pane.snapshot.runsProtocolFile
         {
             pane.snapshot.protocolState.markings.removeAll { $0.value == nil && $0.hasColors }

@@ -12,9 +12,9 @@ struct RaceStandings {
     /// True if some cluster has lost values that anti-entropy would repair.
     private let needsRepair: Bool
 
-    init(race: Race, state: DashboardState) {
-        let outcomes = race.course.outcomes(at: state.run.cluster.now)
-        needsRepair = state.run.cluster.snapshots.contains { $0.repairAdvice != nil }
+    init(race: Race, in cluster: ClusterState) {
+        let outcomes = race.course.outcomes(at: cluster.now)
+        needsRepair = cluster.snapshots.contains { $0.repairAdvice != nil }
         self.race = race
         names = race.names.map(\.inSentence)
         winCounts = names.indices.map { side in outcomes.count { $0 == .first(side) } }

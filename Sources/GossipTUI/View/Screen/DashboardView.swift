@@ -45,7 +45,7 @@ protocol DashboardView: Sendable {
     static func footer(in state: DashboardState) -> FooterKeys
     /// Returns the action of a key that has a meaning of its own now; nil for its usual meaning.
     static func action(for key: Key, in state: DashboardState) -> Action?
-    /// Handles the actions that have a meaning of their own in this view. Returns nil for the others.
+    /// Handles an action that has a meaning of its own in this view; otherwise returns nil.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
 }
 
@@ -62,7 +62,7 @@ extension DashboardView {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
-/// The way to create a pane from the state.
+/// Creates a pane, by handing it the parts of the state that it shows.
 struct PaneSource: Sendable {
     let kind: PaneKind
     /// Returns the name before the summary line; nil for the name of `kind`.

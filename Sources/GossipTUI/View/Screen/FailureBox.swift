@@ -17,17 +17,15 @@ struct FailureBox {
     private let failure: ProtocolFailure
     private let state: DashboardState
 
+    private var cluster: ClusterState { state.run.cluster }
+
     /// The width from which the box stands beside the map. A narrower box would break most code.
     private static let minColumnsBesideMap = 44
 
     /// Creates the box; nil if there is no mistake. A rejected save is newer than a failed run.
     init?(_ state: DashboardState) {
-        guard
-            let failure = state.run.cluster.fileStatus.rejectedSave
-                ?? state.run.cluster.fileStatus.failure
-        else {
-            return nil
-        }
+        let status = state.run.cluster.fileStatus
+        guard let failure = status.rejectedSave ?? status.failure else { return nil }
         self.failure = failure
         self.state = state
     }
@@ -35,7 +33,7 @@ struct FailureBox {
     /// The rows that the other panes give up. The map of one cluster keeps its size instead, so
     /// that its nodes stay in their places.
     var reservedRows: Int {
-        state.run.views.current == .map && state.run.cluster.rivals.isEmpty ? 0 : fullWidthRows
+        state.run.views.current == .map && cluster.rivals.isEmpty ? 0 : fullWidthRows
     }
 
     private var fullWidthRows: Int {
@@ -76,13 +74,13 @@ struct FailureBox {
             }
         }
         if let occasion = failure.occasion {
-            let names = state.run.cluster.snapshot.names
+            let names = cluster.snapshot.names
             let event = occasion.event.phrase { names[$0] }
             lines += "\(names[occasion.node]) at \(occasion.instant.fineClock), on \(event)"
                 .wrapped(to: columns, style: .plain)
         }
         for field in failure.fields {
-            let text = "self.\(field.name) = \(field.text(names: state.run.cluster.snapshot.names))"
+            let text = "self.\(field.name) = \(field.text(names: cluster.snapshot.names))"
             lines += text.wrapped(to: columns, style: .label).abridged(toRows: 2)
         }
         return lines + failure.printed.suffix(3).map { .label("printed ") + .metric($0) }
@@ -103,8 +101,7 @@ struct FailureBox {
             return body.droppingColumns(first.column).highest(last - body.row)
         }
         let picture = ClusterPane.pictureArea(in: map.inner)
-        let nodes = ClusterLayout(
-            state.run.cluster.snapshot, columns: picture.columns, rows: picture.rows)
+        let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
         let below = body.highest(body.rows - 1).lowest(rows)
         let isHidden =
             picture.row + nodes.area(of: state.run.selection.node.index).endRow > below.row

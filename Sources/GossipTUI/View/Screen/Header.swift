@@ -13,7 +13,12 @@ import Text
 /// right to left, the keys for another run, the speed, the program's name, the topology. A
 /// bandwidth limit outlasts the topology, because it explains most of the latency.
 struct Header {
-    let state: DashboardState
+    let context: ActionContext
+    let clock: PlaybackClock
+    let glyphs: GlyphSet
+
+    private var cluster: ClusterState { context.cluster }
+    private var snapshot: ClusterSnapshot { cluster.snapshot }
 
     /// The width from which the speed is called so.
     private static let minLabelledColumns = 80
@@ -21,8 +26,7 @@ struct Header {
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
-        let clock = StyledText.metric(
-            state.run.mode.traits.headerClock ?? state.run.cluster.now.fineClock)
+        let time = StyledText.metric(context.mode.traits.headerClock ?? cluster.now.fineClock)
         let title = StyledText("GossipTUI", .title)
         let parts = phrases(isBrief: false)
         let essential = StyledText.label(
@@ -30,11 +34,10 @@ struct Header {
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
-        let pace = pace(
-            isLabelled: width >= Self.minLabelledColumns && state.run.cluster.rivals.isEmpty)
-        var right = clock
-        if fits(title + gap + essential + gap + pace + gap + clock) {
-            right = pace + gap + clock
+        let pace = pace(isLabelled: width >= Self.minLabelledColumns && cluster.rivals.isEmpty)
+        var right = time
+        if fits(title + gap + essential + gap + pace + gap + time) {
+            right = pace + gap + time
             if let ending, fits(title + gap + essential + gap + ending + gap + right) {
                 right = ending + gap + right
             }
@@ -50,7 +53,7 @@ struct Header {
 
     /// Returns ever shorter selections of `phrases`. Each has the bandwidth, if there is one.
     private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
-        let rule = state.run.cluster.snapshot.scenario.broadcastProtocol.rule
+        let rule = snapshot.scenario.broadcastProtocol.rule
         let name = ScenarioPhrase(.dissemination, rule.name)
         let phrases = phrases.filter { $0.topic != .ownRepair }
         let bandwidth = phrases.first { $0.topic == .bandwidth }
@@ -77,7 +80,7 @@ struct Header {
 
     /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
     private var plainBatches: ScenarioPhrase? {
-        var scenario = state.run.cluster.snapshot.scenario
+        var scenario = snapshot.scenario
         guard case .every(let interval, sendsEmpty: true) = scenario.broadcastProtocol.batching
         else { return nil }
 
@@ -88,21 +91,17 @@ struct Header {
     /// Returns the phrases that describe the scenario. Unused links, a feature that is off and the
     /// default seed would only raise questions.
     private func phrases(isBrief: Bool) -> [ScenarioPhrase] {
-        var scenario = state.run.cluster.snapshot.scenario
-        if let real = state.run.cluster.realNodes {
-            return real.phrases(in: state.run.cluster.snapshot, isBrief: isBrief).map {
-                ScenarioPhrase(.other, $0)
-            }
+        var scenario = snapshot.scenario
+        if let real = cluster.realNodes {
+            return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
         }
-        let ownLinks = state.run.cluster.snapshot.observedOverlay
+        let ownLinks = snapshot.observedOverlay
         scenario.overlay = ownLinks ?? scenario.overlay
         var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        if state.run.cluster.snapshot.isTopologyUnused, ownLinks == nil {
-            omitted.append(.topology)
-        }
+        if snapshot.isTopologyUnused, ownLinks == nil { omitted.append(.topology) }
         if scenario.seed == Self.defaultSeed { omitted.append(.seed) }
         let own = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
-        var phrases = state.run.mode.behavior.headerPhrases(own, isBrief: isBrief, in: state)
+        var phrases = context.mode.behavior.headerPhrases(own, isBrief: isBrief, in: cluster)
         let network = scenario.network
         if network.linkLatencies == nil, network.latency.distribution == .constant,
             network.delivery == .maelstrom,
@@ -122,7 +121,7 @@ struct Header {
     /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
     /// the first, since any other has more to say.
     private func explained(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
-        let scenario = state.run.cluster.snapshot.scenario
+        let scenario = snapshot.scenario
         let rule = scenario.broadcastProtocol.rule
         guard rule.floods, phrases.count > 1, phrases[1].topic == .dissemination,
             scenario.broadcastProtocol.batching == .eager,
@@ -137,48 +136,47 @@ struct Header {
 
     /// Returns the playback state, with the speed unless the run is over.
     private func pace(isLabelled: Bool) -> StyledText {
-        let past = state.run.cluster.isPast ? StyledText.metric("past") + .label(" ") : .empty
+        let past = cluster.isPast ? StyledText.metric("past") + .label(" ") : .empty
         return past + motion(unit: isLabelled ? .label(" speed") : .empty)
     }
 
     private func motion(unit: StyledText) -> StyledText {
-        switch (state.run.cluster.phase, state.run.clock.playback) {
-        case _ where state.run.cluster.fileStatus.failure != nil: StyledText("error", .fail)
+        switch (cluster.phase, clock.playback) {
+        case _ where cluster.fileStatus.failure != nil: StyledText("error", .fail)
         case (.finished, _): .metric("finished")
-        case _ where state.run.cluster.isFull: StyledText("value limit reached", .warning)
-        case (_, .playing) where state.run.clock.pacing == .fastForward:
+        case _ where cluster.isFull: StyledText("value limit reached", .warning)
+        case (_, .playing) where clock.pacing == .fastForward:
             .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + unit
-        case (_, .playing) where state.run.clock.pacing == .usual:
-            .metric("▶ \(state.run.clock.speed.label)") + (held ?? unit)
+        case (_, .playing) where clock.pacing == .usual:
+            .metric("▶ \(clock.speed.label)") + (held ?? unit)
         case (_, .heading(let goal)):
-            .metric(state.glyphs == .ascii ? ">>" : "▶▶")
+            .metric(glyphs == .ascii ? ">>" : "▶▶")
                 + .label(" to \(goal.milestone?.eventName ?? goal.limit.fineClock)")
         case (_, .playing), (_, .paused):
-            .metric("\(state.glyphs == .ascii ? "||" : "‖") \(state.run.clock.speed.label)") + unit
+            .metric("\(glyphs == .ascii ? "||" : "‖") \(clock.speed.label)") + unit
         }
     }
 
     /// The actual speed, if the machine cannot keep up; nil if it can.
     private var held: StyledText? {
-        guard let held = state.run.clock.actualSpeed else { return nil }
+        guard let held = clock.actualSpeed else { return nil }
         let pace = held >= 10 ? held.whole : held.withTwoDecimals
         return StyledText(" actual x\(pace)", .warning)
     }
 
     /// A note at the end of the run; nil while clients work.
     private var ending: StyledText? {
-        switch state.run.cluster.phase {
-        case .operating: state.run.cluster.isFull ? again : nil
-        case .recovering:
-            .label(state.run.cluster.realNodes == nil ? "no more requests" : "last reads")
+        switch cluster.phase {
+        case .operating: cluster.isFull ? again : nil
+        case .recovering: .label(cluster.realNodes == nil ? "no more requests" : "last reads")
         case .finished: again
         }
     }
 
     /// The keys that start another run.
     private var again: StyledText {
-        let again = StyledText.key(state.keys.label(for: .run(.again)), "again")
-        guard state.context.refusal(of: .run(.newSeed)) == nil else { return again }
-        return again + .label(" · ") + .key(state.keys.label(for: .run(.newSeed)), "new seed")
+        let again = StyledText.key(context.keys.label(for: .run(.again)), "again")
+        guard context.refusal(of: .run(.newSeed)) == nil else { return again }
+        return again + .label(" · ") + .key(context.keys.label(for: .run(.newSeed)), "new seed")
     }
 }

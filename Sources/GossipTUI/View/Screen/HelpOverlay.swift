@@ -50,9 +50,10 @@ struct HelpOverlay {
         return "help ── /\(search) (Esc shows all)\(scrolling)"
     }
 
-    /// Returns the number of lines that do not fit on a screen of this size.
-    func overflow(columns: Int, rows: Int) -> Int {
-        page(in: Rect(columns: columns, rows: rows)).map { max(0, $0.height + 2 - rows) } ?? 0
+    /// Returns the number of lines that do not fit on the screen.
+    func overflow() -> Int {
+        let screen = Rect(columns: state.columns, rows: state.rows)
+        return page(in: screen).map { max(0, $0.height + 2 - screen.rows) } ?? 0
     }
 
     /// Returns the help in one to three columns, with the width of each and the height of the
@@ -96,7 +97,9 @@ struct HelpOverlay {
                         keywords: Self.keywords(for: $0))
                 })
         }
-        let legend = Section(heading: "Symbols", entries: ClusterLegend(state).entries)
+        let legend = Section(
+            heading: "Symbols",
+            entries: ClusterLegend(state.run.cluster, glyphs: state.glyphs).entries)
         let challenge = Section(
             heading: "The challenge",
             entries: [

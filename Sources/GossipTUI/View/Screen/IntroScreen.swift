@@ -12,7 +12,7 @@ struct IntroScreen {
         // With enough room, the scale is above the words, and the keys are below them.
         let isHigh = canvas.rows >= 12
         let (screen, top) = (canvas.bounds, canvas.rows - words.count - (isHigh ? 3 : 0))
-        var pane = ClusterPane(state)
+        var pane = MapView.map(of: state)
         pane.focus = state.run.cluster.snapshot.recentValues.last
         pane.arrivals = state.run.cluster.details.arrivals
         pane.drawPicture(on: &canvas, in: screen.highest(top))

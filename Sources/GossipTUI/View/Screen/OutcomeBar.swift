@@ -19,8 +19,8 @@ struct OutcomeBar {
     /// Returns the rows that the bar takes; 0 if the run has no outcome.
     static func rows(for state: DashboardState) -> Int {
         guard state.hasOutcome, state.rows >= 10 else { return 0 }
-        let hasSpareRows = state.canShowLargeText && state.rows >= 50
-        return state.isProjected || hasSpareRows ? largeRows : 1
+        let hasSpareRows = LargeText.fits(state) && state.rows >= 50
+        return LargeText.isOn(in: state) || hasSpareRows ? largeRows : 1
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -89,12 +89,5 @@ extension LimitStatus {
         case .kept: .holder
         case .broken: .outdated
         }
-    }
-}
-
-extension DashboardState {
-    /// The word that explains names such as `3d` in the outcomes of a simulated run.
-    var outcomeHeading: String {
-        run.cluster.realNodes == nil && run.cluster.fileStatus.failure == nil ? "challenge" : ""
     }
 }

@@ -26,6 +26,8 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 struct Screen {
     let state: DashboardState
 
+    private var cluster: ClusterState { state.run.cluster }
+
     /// The picture in characters that the terminal can show.
     var canvas: Canvas { drawing.shown(with: state.glyphs) }
 
@@ -54,24 +56,32 @@ struct Screen {
         on canvas: inout Canvas, hint: StyledText? = nil, body: (ScreenLayout, inout Canvas) -> Void
     ) {
         let layout = ScreenLayout(state)
-        Header(state: state).draw(on: &canvas)
-        OutcomeBar(outcomes: state.outcomes, heading: state.outcomeHeading, hint: hint)
+        Header(context: state.context, clock: state.run.clock, glyphs: state.glyphs).draw(
+            on: &canvas)
+        // The heading explains names such as `3d`.
+        let isChallenge = cluster.realNodes == nil && cluster.fileStatus.failure == nil
+        OutcomeBar(outcomes: state.outcomes, heading: isChallenge ? "challenge" : "", hint: hint)
             .draw(on: &canvas, in: layout.outcome)
         body(layout, &canvas)
         FailureBox(state)?.draw(on: &canvas, in: layout)
+
+        let notice = NoticeLine.text(of: state)
         var clearColumns = 0
         if let row = layout.timelineRow {
-            let timeline = TimelineBar(state: state, columns: canvas.columns)
+            let timeline = TimelineBar(
+                cluster, state.run.clock, state.preferences, columns: canvas.columns)
             timeline.draw(on: &canvas, row: row)
+            if notice == nil, let step = TourStep.next(in: state.run, state.preferences) {
+                timeline.drawHint(for: step, on: &canvas, row: row)
+            }
             clearColumns = timeline.lineColumns
         }
-        if let notice = NoticeLine.text(of: state) {
+        if let notice {
             NoticeLine(text: notice)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
-        if let row = layout.footerRow
-            ?? (state.input.popup.commandLine != nil ? canvas.rows - 1 : nil)
-        {
+        let isTyping = state.input.popup.commandLine != nil
+        if let row = layout.footerRow ?? (isTyping ? canvas.rows - 1 : nil) {
             Footer(state).draw(on: &canvas, row: row)
         }
     }
@@ -79,9 +89,8 @@ struct Screen {
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
-        guard state.run.selectedMessage == nil, state.run.cluster.fileStatus.rejectedSave == nil,
-            !state.input.popup.isOpen,
-            canvas.columns == state.columns, canvas.rows == state.rows,
+        guard state.run.selectedMessage == nil, cluster.fileStatus.rejectedSave == nil,
+            !state.input.popup.isOpen, canvas.columns == state.columns, canvas.rows == state.rows,
             // A long notice lies over the picture.
             (state.notice.text?.columns ?? 0) < 2 * state.columns
         else { return false }
@@ -95,10 +104,10 @@ struct Screen {
         }
         guard let frame = layout.frame(of: .cluster) else { return false }
         let area = ClusterPane.pictureArea(in: frame.inner)
-        if let spread = SpreadPane.panes(state).first {
+        if let spread = MapView.spreads(of: state).first {
             spread.drawPicture(on: &canvas, in: area)
         } else {
-            clusterPane(in: nil).drawPicture(on: &canvas, in: area)
+            MapView.mainMap(of: state, in: nil).drawPicture(on: &canvas, in: area)
         }
         return true
     }
@@ -106,10 +115,9 @@ struct Screen {
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         layout.viewBar?.draw(on: &canvas)
-        if let edge = counterEdge(in: layout) {
-            let showsCost =
-                !layout.shows(.statistics) && !state.run.cluster.latestChange.comparesBatches
-            TrafficCounter(snapshot: state.run.cluster.snapshot, showsCost: showsCost).draw(
+        if let edge = layout.counterEdge {
+            let showsCost = !layout.shows(.statistics) && !cluster.latestChange.comparesBatches
+            TrafficCounter(snapshot: cluster.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
@@ -124,12 +132,12 @@ struct Screen {
         }
         if layout.slots.isEmpty, let last = layout.lines.last, last.row + 1 < layout.body.endRow {
             let size = canvas.columns >= 30 ? "taller" : "larger"
-            let hint = StyledText.faint(
-                "The \(state.run.views.current == .map ? "map needs" : "panes need") a \(size) window."
-            )
+            let subject = state.run.views.current == .map ? "map needs" : "panes need"
+            let hint = StyledText.faint("The \(subject) a \(size) window.")
             canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
         }
-        MessageBox(state, in: layout)?.draw(on: &canvas)
+        MessageBox(for: state.run.selectedMessage, cluster, glyphs: state.glyphs, in: layout)?.draw(
+            on: &canvas)
     }
 
     /// Draws the panes of a chapter, whose map has no frame unless it is part of another view.
@@ -142,16 +150,6 @@ struct Screen {
                 draw(slot, of: layout, on: &canvas)
             }
         }
-    }
-
-    /// Returns the part of the lower edge that counts messages; nil if there is no room for it.
-    private func counterEdge(in layout: ScreenLayout) -> Rect? {
-        guard state.run.views.current == .map, let bar = layout.viewBar,
-            let last = layout.slots.last?.frame
-        else { return nil }
-        let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
-        let edge = bar.edge.droppingColumns(start)
-        return edge.columns >= 17 ? edge : nil
     }
 
     private func draw(_ slot: ScreenLayout.Slot, of layout: ScreenLayout, on canvas: inout Canvas) {
@@ -175,84 +173,16 @@ struct Screen {
         }
     }
 
-    /// Returns the cluster pane, which has a caption only if `layout` is given.
-    func clusterPane(in layout: ScreenLayout?) -> ClusterPane {
-        var pane = ClusterPane(state)
-        let focus =
-            state.run.cluster.awaitedValue
-            ?? state.run.shownValue.spread(in: state.run.cluster.snapshot)
-        pane.snapshot = state.run.cluster.snapshot
-        pane.focus = focus
-        // Without a selection, a picture of one mesh would have no links at all.
-        let isMarked = state.run.selection.isMarked || state.run.cluster.snapshot.showsOneMesh
-        pane.selectedNode = isMarked ? state.run.selection.node : nil
-        pane.draft = state.run.selection.linkDraft
-        pane.selectedMessage = state.run.selectedMessage?.number
-        pane.arrivals = state.run.cluster.details.arrivals.flatMap {
-            $0.value == focus?.value ? $0 : nil
-        }
-        pane.followed = state.run.shownValue.drawnPath
-        pane.losses = state.run.cluster.details.losses
-        pane.drops = state.run.mode.traits.drops
-        pane.misbehaving = state.run.cluster.realNodes?.misbehaving ?? NodeSet()
-        pane.glimpse = state.run.clock.pictureSpeed.glimpse
-        pane.transition = state.run.views.transition
-        let hasHeadline = layout?.shows(.statistics) == false
-        if let layout {
-            let isFinished =
-                focus.map { $0.holderCount >= state.run.cluster.snapshot.liveCount } ?? false
-            // Beside a challenge's latencies, a true latency would seem to contradict them.
-            let hidesTime =
-                state.run.selection.followedValue == nil && state.latencyMeasure == .stable
-            let time =
-                isFinished && !hidesTime
-                ? pane.arrivals.map(state.run.cluster.snapshot.nominalDuration) : nil
-            pane.countsMessages = counterEdge(in: layout) == nil
-            let path = layout.shows(.path) ? state.run.cluster.details.path : nil
-            let isExplained = path.map { $0.value == focus?.value && !$0.isChosen } ?? false
-            var caption = ClusterCaption(
-                snapshot: state.run.cluster.snapshot, focus: focus,
-                latency: isExplained ? nil : time,
-                isRepaired: pane.arrivalMap?.isRepaired ?? false,
-                hasTime: hasHeadline || (isFinished && !state.hasTimeAsHeadline(of: focus?.value))
-            )
-            caption.isFromEarlierSettings =
-                state.run.selection.followedValue != nil
-                && pane.arrivals?.arrivals.last?.at ?? .distantFuture
-                    < state.run.cluster.snapshot.statistics.since
-            caption.tellsFate = !state.run.mode.traits.withholdsAnswer
-            if let next = state.run.cluster.details.nextValueTime,
-                !state.run.mode.traits.isNarrated,
-                focus.map({ state.run.cluster.snapshot.valueStates.state(of: $0.value).isMoving })
-                    != true
-            {
-                caption.nextValueTime = next
-            }
-            pane.caption = caption.text(
-                within: (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2)
-        }
-        // A chapter has its own words for a cluster without values.
-        if state.run.mode.traits.isNarrated, layout != nil,
-            state.run.cluster.snapshot.valueCount == 0
-        {
-            pane.caption = .empty
-        }
-        if let frame = layout?.frame(of: .cluster) {
-            pane.caption =
-                pane.protocolCaption(within: frame.inner.columns - 2, hasHeadline: hasHeadline)
-                ?? pane.caption
-        }
-        pane.chosenLinks = state.run.cluster.details.nodeReport?.links
-        state.run.suspicionView?.show(in: &pane, hasHeadline: hasHeadline)
-        return pane
+    private func chart(replacing pane: PaneKind) -> ProtocolChartPane? {
+        ProtocolChartPane(
+            replacing: pane, from: cluster.snapshot.protocolState, in: state.run.views.current)
     }
 
     private func name(of pane: PaneKind) -> String {
-        ProtocolChartPane(replacing: pane, in: state)?.name ?? pane.source.name(state)
-            ?? pane.name
+        chart(replacing: pane)?.name ?? pane.source.name(state) ?? pane.name
     }
 
     private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {
-        ProtocolChartPane(replacing: kind, in: state) ?? kind.source.pane(state, layout)
+        chart(replacing: kind) ?? kind.source.pane(state, layout)
     }
 }

@@ -40,7 +40,7 @@ struct ScreenGeometry {
 
     /// The spreads on the screen; empty while it shows maps.
     private var spreads: [(pane: SpreadPane, area: Rect)] {
-        SpreadPane.panes(state, in: pictureAreas)
+        MapView.spreads(of: state, in: pictureAreas)
     }
 
     private var pictureAreas: [Rect] {
@@ -64,7 +64,7 @@ struct ScreenGeometry {
     func message(at point: Point) -> InFlightMessage? {
         guard !run.views.showsSpread, let area = ScreenLayout(state).frame(of: .cluster)?.inner
         else { return nil }
-        return Screen(state: state).clusterPane(in: nil)
+        return MapView.mainMap(of: state, in: nil)
             .message(atColumn: point.column, row: point.row, in: area)
     }
 
@@ -74,13 +74,14 @@ struct ScreenGeometry {
             let area = ScreenLayout(state).frame(of: .values).map(PaneFrame.inside(of:)),
             area.contains(point)
         else { return nil }
-        return ValuesPane(state).value(at: point, in: area)
+        return NodesView.valueSets(of: state, in: ScreenLayout(state)).value(at: point, in: area)
     }
 
     /// Returns the time at a position on the timeline; nil outside the timeline.
     func moment(at point: Point) -> Instant? {
         guard let row = ScreenLayout(state).timelineRow else { return nil }
-        return TimelineBar(state: state, columns: state.columns).moment(at: point, row: row)
+        return TimelineBar(run.cluster, run.clock, state.preferences, columns: state.columns)
+            .moment(at: point, row: row)
     }
 
     /// Returns the links that a straight line crosses, without those of a node at either end of it.
@@ -95,7 +96,7 @@ struct ScreenGeometry {
         }
 
         let positions = layout.positions
-        let pane = ClusterPane(state)
+        let pane = MapView.map(of: state)
         let neighbors = run.cluster.snapshot.neighbors
         var links: [LinkGroup] = []
         for (index, destinations) in neighbors.enumerated() {

@@ -104,36 +104,34 @@ struct ScreenLayout: Hashable {
     }
 
     init(_ state: DashboardState) {
-        var content = Content(nodeCount: state.run.cluster.snapshot.scenario.nodeCount)
+        let cluster = state.run.cluster
+        var content = Content(nodeCount: cluster.snapshot.scenario.nodeCount)
         content.mainPane = state.run.views.mainPane
         content.isZoomed = state.run.views.isZoomed
         content.hasSpread = state.run.views.spread.isShown
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.failureRows = FailureBox(state)?.reservedRows ?? 0
-        content.verdictRows =
-            state.run.cluster.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
-        content.hasAdvice = state.run.cluster.realNodes?.advice != nil
-        content.answerRows = state.run.cluster.snapshot.answers.map { ($0.counts.count + 1) / 2 }
-        content.hasKeys = state.run.cluster.snapshot.answers?.haveKeys ?? false
-        content.hasMembership = state.run.cluster.hasMembership
-        (content.hasPath, content.measuresDeliveries) = (
-            state.run.cluster.showsHopTimes, state.run.cluster.measuresDeliveries
-        )
-        content.hasUplinks = state.run.cluster.hasUplinks
+        content.verdictRows = cluster.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
+        content.hasAdvice = cluster.realNodes?.advice != nil
+        content.answerRows = cluster.snapshot.answers.map { ($0.counts.count + 1) / 2 }
+        content.hasKeys = cluster.snapshot.answers?.haveKeys ?? false
+        content.hasMembership = cluster.hasMembership
+        content.hasPath = cluster.showsHopTimes
+        content.measuresDeliveries = cluster.measuresDeliveries
+        content.hasUplinks = cluster.hasUplinks
         content.hasUplinkBesideMap = state.run.hasUplinkBesideMap
         content.topologyRows =
-            state.run.cluster.snapshot.ignoresTopology
+            cluster.snapshot.ignoresTopology
             ? 0 : TopologiesPane.rows(for: state.run.experiment.topologies)
-        content.hasComparison = state.run.cluster.latestChange.hasSummary
-        content.hasProtocolCharts = !state.run.cluster.snapshot.protocolState.charts.isEmpty
+        content.hasComparison = cluster.latestChange.hasSummary
+        content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
         switch state.run.mode {
         case .intro, .playground: break
         case .minimalRun: content.filling = .minimalRun
         case .race: content.filling = .clusters
         case .lesson(let mode):
             content.frame = .lesson(LessonLayout(state, mode.shown))
-            content.filling =
-                state.run.cluster.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
+            content.filling = cluster.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }
@@ -164,6 +162,11 @@ struct ScreenLayout: Hashable {
     /// Returns the frame of a pane; nil if it has only a line, or is left out.
     func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
 
+    /// The frame of the map; nil if it is left out, or if the spread takes its place.
+    var mapFrame: Rect? {
+        content.hasSpread && content.mainPane.view == .map ? nil : frame(of: .cluster)
+    }
+
     /// True if the pane has more than a line.
     func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
@@ -178,6 +181,16 @@ struct ScreenLayout: Hashable {
                 edge: Rect(row: $0.frame.endRow - 1, columns: columns, rows: 1),
                 current: content.mainPane.view, hasSpread: content.hasSpread)
         }
+    }
+
+    /// The part of the lower edge that counts messages; nil if there is no room for it.
+    var counterEdge: Rect? {
+        guard content.mainPane.view == .map, let bar = viewBar,
+            let last = slots.last?.frame
+        else { return nil }
+        let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
+        let edge = bar.edge.droppingColumns(start)
+        return edge.columns >= 17 ? edge : nil
     }
 
     /// The row of the footer; nil if the screen is too short.

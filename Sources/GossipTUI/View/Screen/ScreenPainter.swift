@@ -11,7 +11,7 @@ struct ScreenPainter {
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
     /// The state of the latest full redraw.
-    @Indirect private var whole: DashboardState?
+    @Indirect private var whole: RunState?
     /// The time of the latest full redraw, in seconds.
     private var wholeTime = 0.0
 
@@ -22,40 +22,36 @@ struct ScreenPainter {
     mutating func picture(of state: DashboardState, at time: Double) -> Canvas {
         // A still screen is always redrawn in full. `take()` avoids a copy of the canvas.
         if state.run.isMoving, time - wholeTime < Self.interval, var canvas = latest.take(),
-            let moved = whole.flatMap(state.movingOnlyMessages),
-            Screen(state: moved).drawMotion(on: &canvas)
+            let moved = movingOnlyMessages(of: state), Screen(state: moved).drawMotion(on: &canvas)
         {
             latest = canvas
             return canvas.shown(with: state.glyphs)
         }
         let canvas = Screen(state: state).drawing
         latest = canvas
-        whole = state
+        whole = state.run
         wholeTime = time
         return canvas.shown(with: state.glyphs)
     }
-}
 
-extension DashboardState {
-    /// Returns this state with the nodes and values of an earlier state; nil if its clusters have
-    /// other links.
-    fileprivate func movingOnlyMessages(since earlier: DashboardState) -> DashboardState? {
-        let (old, new) = (earlier.run.cluster.snapshots, run.cluster.snapshots)
+    /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
+    /// or if its clusters have other links.
+    private func movingOnlyMessages(of state: DashboardState) -> DashboardState? {
+        guard let whole else { return nil }
+        let old = whole.cluster.snapshots
+        let new = state.run.cluster.snapshots
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
-        let moved = zip(old, new).map {
-            $0.movingMessages(to: $1, focus: earlier.run.selection.value)
-        }
-        var state = self
+
+        let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: whole.selection.value) }
+        var state = state
         state.run.cluster.snapshot = moved[0]
-        state.run.cluster.details = earlier.run.cluster.details
-        state.run.selection.focus = earlier.run.selection.focus
-        state.run.selection.followedValue = earlier.run.selection.followedValue
-        state.run.cluster.latestChange = earlier.run.cluster.latestChange
-        state.run.views.spread = earlier.run.views.spread
         state.run.cluster.rivals = Array(moved.dropFirst())
-        if case .race = run.mode, case .race = earlier.run.mode {
-            state.run.mode = earlier.run.mode
-        }
+        state.run.cluster.details = whole.cluster.details
+        state.run.cluster.latestChange = whole.cluster.latestChange
+        state.run.selection.focus = whole.selection.focus
+        state.run.selection.followedValue = whole.selection.followedValue
+        state.run.views.spread = whole.views.spread
+        if case .race = state.run.mode, case .race = whole.mode { state.run.mode = whole.mode }
         return state
     }
 }

@@ -9,7 +9,8 @@ import Text
 ///  timeline ◀━━━━━━━╳━━━✓━━t━━━━━━┃────────▶  0:08.20 of 0:12.34  0 back to now
 /// ```
 struct TimelineBar {
-    private let state: DashboardState
+    private let cluster: ClusterState
+    private let preferences: Preferences
     /// The word before the line; empty on a narrow screen.
     private let name: StyledText
     /// The first column of the line and its length.
@@ -17,24 +18,26 @@ struct TimelineBar {
     private let length: Int
     private let words: StyledText
 
-    init(state: DashboardState, columns: Int) {
-        self.state = state
+    init(_ cluster: ClusterState, _ clock: PlaybackClock, _ preferences: Preferences, columns: Int)
+    {
+        self.cluster = cluster
+        self.preferences = preferences
         name = columns >= 60 ? .faint("timeline ") : .empty
         start = name.columns + 2
-        let end = state.run.cluster.timeline.end.fineClock
+        let end = cluster.timeline.end.fineClock
         let status: StyledText =
-            switch state.run.clock.pacing {
+            switch clock.pacing {
             case .usual: .faint("live")
             case .autoPaused: .label("auto-paused")
             case .fastForward: .label("fast-forward")
             }
         words =
-            state.run.cluster.timeline.isLive
+            cluster.timeline.isLive
             // The header already shows the time. Repeating it here would only add output for the
             // terminal.
             ? status
-            : .metric(state.run.cluster.now.fineClock) + .label(" of \(end)  ")
-                + .key(state.keys.label(for: .time(.goLive)), "back to now")
+            : .metric(cluster.now.fineClock) + .label(" of \(end)  ")
+                + .key(preferences.keys.label(for: .time(.goLive)), "back to now")
         length = max(0, columns - start - words.columns - 4)
     }
 
@@ -46,22 +49,21 @@ struct TimelineBar {
         canvas.write(name, column: 1, row: row, width: name.columns)
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
-        let here = column(of: state.run.cluster.now)
+        let here = column(of: cluster.now)
         let line = Rect(column: start, row: row, columns: length, rows: 1)
         canvas.fill(line, with: Cell(glyph: "─", style: .frame))
         canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
         for (instant, cell) in marks { canvas[start + column(of: instant), row] = cell }
         canvas[start + here, row] = Cell(glyph: "┃", style: .metric)
         canvas.write(words, column: start + length + 2, row: row, width: words.columns)
-        drawHint(on: &canvas, row: row)
     }
 
     /// The marks on the line. Where two share a cell, the later one in this list is seen.
     private var marks: [(instant: Instant, cell: Cell)] {
-        let timeline = state.run.cluster.timeline
-        let glyphs = ClusterGlyphs(state.glyphs)
+        let timeline = cluster.timeline
+        let glyphs = ClusterGlyphs(preferences.glyphs)
         // The values of a race start by themselves.
-        let broadcasts = state.run.cluster.rivals.isEmpty ? timeline.broadcasts : []
+        let broadcasts = cluster.rivals.isEmpty ? timeline.broadcasts : []
         var marks = broadcasts.map { ($0, key(of: .cluster(.broadcast(at: nil)))) }
 
         var batching = timeline.firstBatching
@@ -90,19 +92,18 @@ struct TimelineBar {
 
     /// Returns the key of `action` as a mark; a tick if its name needs more than one cell.
     private func key(of action: Action) -> Cell {
-        let label = state.keys.label(for: action)
+        let label = preferences.keys.label(for: action)
         let glyph = label.columns == 1 ? label.unicodeScalars.first : nil
         return Cell(glyph: glyph ?? "|", style: .key)
     }
 
     /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
     /// line stays in its place.
-    private func drawHint(on canvas: inout Canvas, row: Int) {
-        guard let step = TourStep.next(in: state.run, state.preferences), !state.run.cluster.isPast,
-            NoticeLine.text(of: state) == nil
-        else { return }
+    func drawHint(for step: TourStep, on canvas: inout Canvas, row: Int) {
+        guard length > 0, !cluster.isPast else { return }
 
-        let hint = .label("next: ") + .key(state.keys.label(for: step.action), "\(step.words)  ")
+        let hint =
+            .label("next: ") + .key(preferences.keys.label(for: step.action), "\(step.words)  ")
         if hint.columns < lineColumns {
             canvas.write(hint, column: 1, row: row, width: hint.columns)
         }
@@ -112,12 +113,12 @@ struct TimelineBar {
     func moment(at point: Point, row: Int) -> Instant? {
         let column = point.column - start
         guard point.row == row, (0..<length).contains(column) else { return nil }
-        let end = state.run.cluster.timeline.end.microseconds
+        let end = cluster.timeline.end.microseconds
         return Instant(microseconds: end * Int64(column) / Int64(max(1, length - 1)))
     }
 
     private func column(of instant: Instant) -> Int {
-        let end = max(1, state.run.cluster.timeline.end.microseconds)
+        let end = max(1, cluster.timeline.end.microseconds)
         let share = Double(min(instant.microseconds, end)) / Double(end)
         return Int((share * Double(length - 1)).rounded())
     }

@@ -16,20 +16,22 @@ struct SpreadPane: Pane {
     /// The height of the lowest picture with the same scale.
     var commonLines = Int.max
 
-    /// Returns a pane for each cluster; empty while the screen shows maps.
-    static func panes(_ state: DashboardState) -> [SpreadPane] {
-        guard state.run.views.showsSpread else { return [] }
-        let forecasts = state.run.views.spread.forecasts
-        var pictures: [SpreadPicture?] = state.run.shownValue.arrivals.enumerated().map {
-            side, arrivals in
-            guard let arrivals, state.run.cluster.awaitedValue == nil else { return nil }
-            var map = ClusterPane(state, side: side)
-            map.selectedNode = state.run.selection.markedNode
+    /// Returns a pane for each cluster, with the marks of its `map`.
+    static func panes(
+        _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
+        map: (_ side: Int) -> ClusterPane
+    ) -> [SpreadPane] {
+        let cluster = shown.cluster
+        let forecasts = spread.forecasts
+        var pictures: [SpreadPicture?] = shown.arrivals.enumerated().map { side, arrivals in
+            guard let arrivals, cluster.awaitedValue == nil else { return nil }
+            var map = map(side)
+            map.selectedNode = shown.selection.markedNode
             let forecast = side < forecasts.count ? forecasts[side] : nil
             let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
             var picture = SpreadPicture(arrivals, expected: expected, on: map)
-            picture.rival = rival(from: arrivals.origin, in: state)
-            if let path = state.run.cluster.details.path, path.value == arrivals.value {
+            picture.rival = rival(from: arrivals.origin, in: cluster)
+            if let path = cluster.details.path, path.value == arrivals.value {
                 picture.highlightedNode = path.destination
             }
             return picture
@@ -40,44 +42,40 @@ struct SpreadPane: Pane {
         }
         return pictures.map {
             SpreadPane(
-                picture: $0, plans: plans, value: state.run.selection.value,
-                placeholder: $0 == nil ? placeholder(in: state) : "")
+                picture: $0, plans: plans, value: shown.selection.value,
+                placeholder: $0 == nil ? placeholder(for: shown.selection.value, in: context) : "")
         }
     }
 
     /// Returns the topology with which the screen compares the cluster, and its hops from `origin`.
-    private static func rival(from origin: NodeID, in state: DashboardState)
+    private static func rival(from origin: NodeID, in cluster: ClusterState)
         -> (name: String, depth: Int)?
     {
-        guard let sides = state.run.cluster.latestChange.topologies?.sides,
-            let other = sides.first(where: { $0.overlay != state.run.cluster.snapshot.overlay }),
+        guard let sides = cluster.latestChange.topologies?.sides,
+            let other = sides.first(where: { $0.overlay != cluster.snapshot.overlay }),
             let flood = other.profile.floods.first(where: { $0.origin == origin })
         else { return nil }
         return (other.overlay.title, flood.hopCount)
     }
 
-    private static func placeholder(in state: DashboardState) -> String {
+    private static func placeholder(for value: ValueID?, in context: ActionContext) -> String {
+        let cluster = context.cluster
         func hint(_ action: Action, _ words: String) -> String {
-            let key = state.keys.label(for: action)
-            let works =
-                state.run.mode.traits.hasMainKeys && state.context.refusal(of: action) == nil
+            let key = context.keys.label(for: action)
+            let works = context.mode.traits.hasMainKeys && context.refusal(of: action) == nil
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
-        if state.run.cluster.snapshot.answers != nil {
+        if cluster.snapshot.answers != nil {
             return "The nodes of this workload spread no values, so there is no tree."
                 + hint(.view(.toggleSpread), "shows the map")
         }
-        if let awaited = state.run.cluster.awaitedValue {
-            return
-                "The next value starts at \(state.run.cluster.snapshot.label(of: awaited.origin))."
+        if let awaited = cluster.awaitedValue {
+            return "The next value starts at \(cluster.snapshot.label(of: awaited.origin))."
         }
-        if let value = state.run.selection.value,
-            value.index < state.run.cluster.snapshot.valueCount
-        {
+        if let value, value.index < cluster.snapshot.valueCount {
             return "The path of value \(value) is unknown: it is too old, or no node accepted it."
         }
-        guard state.run.selection.value == nil, !state.run.cluster.snapshot.recentValues.isEmpty
-        else {
+        guard value == nil, !cluster.snapshot.recentValues.isEmpty else {
             return "No value has started yet. Its tree will grow here, a row for each hop."
                 + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
         }
@@ -140,16 +138,6 @@ struct SpreadPane: Pane {
 }
 
 extension SpreadPane {
-    /// Returns the panes with their `areas`, all on one scale; empty while the screen shows maps.
-    static func panes(_ state: DashboardState, in areas: [Rect]) -> [(pane: SpreadPane, area: Rect)]
-    {
-        zip(panes(state), areas).map { pane, area in
-            var pane = pane
-            pane.commonLines = areas.map(\.rows).min() ?? .max
-            return (pane, area)
-        }
-    }
-
     /// Returns the pane with the caption of `map`.
     func replacing(_ map: ClusterPane) -> SpreadPane {
         var pane = self

@@ -219,18 +219,16 @@ struct LatencyPane: Pane {
 }
 
 extension LatencyPane {
-    init(_ state: DashboardState) {
+    init(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         self.init(
-            snapshot: state.run.cluster.snapshot, scale: state.preferences.latencyScale,
-            earlierRun: state.run.cluster.details.earlierRun,
-            isJudged: state.run.cluster.realNodes?.verdict != nil,
-            chosenMeasure: state.latencyMeasure,
-            isBrief: state.run.views.current == .map,
-            isNarrated: state.run.mode.traits.isNarrated,
-            omitsMedian: state.run.mode.traits.withholdsAnswer
-                && state.run.cluster.snapshot.scenario.workload.rate == 0,
-            measuresDeliveries: state.run.cluster.measuresDeliveries,
-            firstValues: state.run.cluster.details.firstValues)
+            snapshot: cluster.snapshot, scale: preferences.latencyScale,
+            earlierRun: cluster.details.earlierRun, isJudged: cluster.realNodes?.verdict != nil,
+            chosenMeasure: preferences.measure(of: cluster, in: mode), isBrief: view == .map,
+            isNarrated: mode.traits.isNarrated,
+            omitsMedian: mode.traits.withholdsAnswer
+                && cluster.snapshot.scenario.workload.rate == 0,
+            measuresDeliveries: cluster.measuresDeliveries,
+            firstValues: cluster.details.firstValues)
     }
 }
 

@@ -12,8 +12,9 @@ enum StatisticsView: DashboardView {
             guard state.run.cluster.snapshot.answers == nil else {
                 return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
-            if let periods = PeriodsPane(state) { return periods }
-            return LatencyPane(state)
+            let run = state.run
+            return PeriodsPane(run.cluster, run.mode, state.preferences, in: run.views.current)
+                ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
         },
         PaneSource(.traffic) { state, _ in
             TrafficPane(
@@ -28,19 +29,19 @@ enum StatisticsView: DashboardView {
             }
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
-        PaneSource(.topologies) { state, _ in TopologiesPane(state) },
+        PaneSource(.topologies) { state, _ in
+            TopologiesPane(state.run.experiment.topologies, of: state.run.cluster)
+        },
         PaneSource(.value) { state, _ in
             ValuePane(
                 snapshot: state.run.cluster.snapshot, value: state.run.selection.value,
                 arrivals: state.run.cluster.details.arrivals, glyphs: state.glyphs,
-                keys: state.keys,
-                comparison: state.run.cluster.details.earlierRun?.arrivals)
+                keys: state.keys, comparison: state.run.cluster.details.earlierRun?.arrivals)
         },
         PaneSource(.tradeOff) { state, _ in
             TradeOffPane(
                 snapshot: state.run.cluster.snapshot, search: state.paretoSearch,
-                glyphs: state.glyphs,
-                keys: state.keys)
+                glyphs: state.glyphs, keys: state.keys)
         },
     ]
 
@@ -87,11 +88,17 @@ enum StatisticsView: DashboardView {
         ]
         // Enter selects from the Pareto front.
         return FooterKeys(
-            actions: actions, words: state.showsParetoFront ? [.menu(.open): nil] : [:])
+            actions: actions, words: showsFront(in: state) ? [.menu(.open): nil] : [:])
     }
 
     static func action(for key: Key, in state: DashboardState) -> Action? {
-        state.showsParetoFront ? paretoActions[key].map(Action.pareto) : nil
+        showsFront(in: state) ? paretoActions[key].map(Action.pareto) : nil
+    }
+
+    /// Returns true if the Pareto front is on the screen, so that the arrow keys select from it.
+    private static func showsFront(in state: DashboardState) -> Bool {
+        state.run.views.mainPane == .tradeOff && state.paretoSearch.choice != nil
+            && ScreenLayout(state).shows(.tradeOff)
     }
 }
 

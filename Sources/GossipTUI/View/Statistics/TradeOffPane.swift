@@ -219,21 +219,12 @@ struct TradeOffPane: Pane {
     /// A hint to search again if the front was computed for a different cluster.
     private var searchAgain: StyledText {
         search.isSearching || search.plan.isAbout(snapshot.scenario)
-            ? .empty
-            : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
+            ? .empty : .faint("\(keys.label(for: .pareto(.toggleSearch))) searches for yours")
     }
 
     private var progress: StyledText {
         .bar(Int(search.share * 8), of: 8, .bar, isThin: true)
             + .metric(" \(Int(search.share * 100))") + .label(" %")
-    }
-}
-
-extension DashboardState {
-    /// True if the Pareto front is on the screen, so that the arrow keys select from it.
-    var showsParetoFront: Bool {
-        run.views.mainPane == .tradeOff && paretoSearch.choice != nil
-            && ScreenLayout(self).shows(.tradeOff)
     }
 }
 

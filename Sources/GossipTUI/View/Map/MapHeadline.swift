@@ -3,48 +3,51 @@ import Engine
 import Text
 
 /// The one result that the map view shows in large digits.
-extension DashboardState {
-    /// The protocol's headline or, if it has none, the time to the last node. A challenge has the
-    /// latency that it judges.
-    var headline: ProtocolState.Headline {
-        if let own = run.cluster.snapshot.protocolState.headline { return own }
-        if let rumor = run.suspicionView?.rumor { return rumor.headline }
+struct MapHeadline {
+    let cluster: ClusterState
+    let selection: Selection
+    /// True if the run ends in a verdict.
+    let hasOutcome: Bool
+
+    private var snapshot: ClusterSnapshot { cluster.snapshot }
+
+    /// Returns the headline of the protocol or of a suspicion, or else the time to the last node. A
+    /// challenge has the latency that it judges.
+    func content(suspicion rumor: RumorView?) -> ProtocolState.Headline {
+        if let own = snapshot.protocolState.headline { return own }
+        if let rumor { return rumor.headline }
+
         var headline = valueHeadline ?? judgedHeadline ?? slowestHeadline
-        if run.cluster.snapshot.scenario.detectsFailures {
+        if snapshot.scenario.detectsFailures {
             headline.notes.insert("time to detection: no failure so far", at: 0)
         }
         return headline
     }
 
     /// Returns true if the headline is the time that `value` took.
-    func hasTimeAsHeadline(of value: ValueID?) -> Bool {
-        run.cluster.snapshot.protocolState.headline == nil && valueHeadline?.value == value
+    func isTime(of value: ValueID?) -> Bool {
+        snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
     /// The time of the latest finished value; nil under load, where it would change too fast to
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
-        guard
-            run.selection.followedValue != nil
-                || !run.cluster.snapshot.scenario.workload.isConcurrent,
-            let path = run.cluster.details.finishedArrivals,
-            path.arrivals.count >= run.cluster.snapshot.liveCount
+        guard selection.followedValue != nil || !snapshot.scenario.workload.isConcurrent,
+            let path = cluster.details.finishedArrivals, path.arrivals.count >= snapshot.liveCount
         else { return nil }
-        let time = run.cluster.snapshot.nominalDuration(of: path)
-        let rounds =
-            run.cluster.snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
+
+        let time = snapshot.nominalDuration(of: path)
+        let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
         var headline = ProtocolState.Headline(
             "time to the last node, value \(path.value)", time.reading.number,
-            time.reading.unit + rounds,
-            notes: [route(of: path, taking: time)])
+            time.reading.unit + rounds, notes: [route(of: path, taking: time)])
         headline.value = path.value
         return headline
     }
 
     /// Returns `7 hops from n3`, and the longest time so far if that is longer than `time`.
     private func route(of path: ValueArrivals, taking time: TimeSpan) -> String {
-        let hops =
-            "\(path.lastHopCount.grouped("hop")) from \(run.cluster.snapshot.label(of: path.origin))"
+        let hops = "\(path.lastHopCount.grouped("hop")) from \(snapshot.label(of: path.origin))"
         guard let longest = longestTime, longest > time, !RaceCourse.areTied(longest, time) else {
             return hops
         }
@@ -54,23 +57,20 @@ extension DashboardState {
     /// The longest time to the last node since the last change. It is as measured where limits
     /// apply, which count the jitter too.
     private var longestTime: TimeSpan? {
-        run.cluster.snapshot.statistics.propagation.maximum.map {
-            hasOutcome ? $0 : run.cluster.snapshot.nominalTime($0)
-        }
+        snapshot.statistics.propagation.maximum.map { hasOutcome ? $0 : snapshot.nominalTime($0) }
     }
 
     /// The stable latencies that the challenges judge; nil for any other cluster or load.
     private var judgedHeadline: ProtocolState.Headline? {
-        guard ChallengeLimits.areMeant(for: run.cluster.snapshot.scenario) else { return nil }
+        guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
         let heading = LatencyMeasure.stable.maximumHeading
-        guard let stable = run.cluster.snapshot.stableLatencies, let maximum = stable.maximum,
+        guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
         else {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
-        let isWhole =
-            run.cluster.snapshot.missingValues.isEmpty || run.cluster.snapshot.phase == .finished
+        let isWhole = snapshot.missingValues.isEmpty || snapshot.phase == .finished
         let note =
             "median \(median.wholeMilliseconds) ms"
             + (isWhole ? "" : "; only values that reached all nodes count")
@@ -80,9 +80,10 @@ extension DashboardState {
     }
 
     private var slowestHeadline: ProtocolState.Headline {
-        let (heading, statistics) = ("time to the last node", run.cluster.snapshot.statistics)
+        let heading = "time to the last node"
+        let statistics = snapshot.statistics
         // Some values will never reach every node, as the verdict says.
-        if run.cluster.realNodes?.verdict != nil && statistics.incompleteCount > 0 {
+        if cluster.realNodes?.verdict != nil && statistics.incompleteCount > 0 {
             return ProtocolState.Headline(
                 heading, notes: ["Some values have not reached all nodes."])
         }
@@ -90,12 +91,11 @@ extension DashboardState {
             return ProtocolState.Headline(
                 heading, notes: ["Shown once a value has reached every node."])
         }
+
         let values = statistics.propagation.count.grouped("value")
         let note =
-            run.cluster.snapshot.missingValues.isEmpty
+            snapshot.missingValues.isEmpty
             ? "the slowest of \(values)" : "of the \(values) that reached all"
-        return ProtocolState.Headline(
-            "max \(heading)", time.number, time.unit,
-            notes: [note])
+        return ProtocolState.Headline("max \(heading)", time.number, time.unit, notes: [note])
     }
 }

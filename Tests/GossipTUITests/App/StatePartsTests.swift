@@ -1,0 +1,69 @@
+import Engine
+import Testing
+
+@testable import GossipTUI
+
+@Suite struct StatePartsTests {
+    /// Returns a paused dashboard in which every part of the run has been used.
+    private func player() -> Player {
+        var player = Player()
+        player.press("t")
+        player.wait(10)
+        for line in ["select n20", "value 0", "log n20", "pause"] { player.type(line) }
+        player.press("a")
+        return player
+    }
+
+    @Test func `A new run forgets what refers to the previous run`() {
+        let run = player().state.run
+        #expect(run.selection.linkStart == NodeID(20) && run.views.log.filter.node == NodeID(20))
+
+        var small = Scenario()
+        small.nodeCount = 5
+        let next = run.next(small)
+        #expect(next.selection == Selection(node: NodeID(4), isMarked: true))
+        #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
+        #expect(next.cluster.latestChange == LatestChange() && next.experiment != run.experiment)
+        #expect(run.next(small, isVariation: true).experiment == run.experiment)
+    }
+
+    @Test func `Undo restores the whole run`() {
+        var player = player()
+        let run = player.state.run
+        player.type("node-count 5")
+        #expect(player.state.run != run)
+
+        player.press("u")
+        #expect(player.state.run == run)
+    }
+
+    @Test func `An action returns its notice, and does not show it`() {
+        var state = Player().state
+        let result = state.apply(.cluster(.nextTopology))
+        #expect(result == .perform(.commands([.change(.overlay(.heap))]), notice: "topology heap"))
+        #expect(state.notice.text == nil)
+    }
+
+    @Test func `A notice has its own time, whatever it replaces`() {
+        let start = Player().model.clock.now
+        var shown = ShownNotice()
+        shown.show(.long("first"), at: start)
+        shown.show(Notice("second"), at: start + .seconds(1))
+        #expect([3, 4, 5].map { shown.expire(at: start + .seconds($0)) } == [false, true, false])
+
+        shown.show(Notice("third"), at: start)
+        shown.show(Notice("until a key", for: nil), at: start)
+        _ = shown.expire(at: start + .seconds(100))
+        #expect(shown.text == "until a key")
+    }
+
+    @Test func `A digit selects a partition only while the notice is shown`() {
+        var player = Player()
+        player.takeTurn(pressing: "p")
+        #expect(player.state.action(for: "2") == .cluster(.partition(.minorityThird)))
+
+        for _ in 0..<60 { player.takeTurn() }
+        #expect(player.state.notice.text == nil)
+        #expect(player.state.action(for: "2") == .view(.show(.node)))
+    }
+}
