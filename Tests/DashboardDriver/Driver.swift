@@ -66,7 +66,7 @@ struct Driver {
         let mode =
             switch shown.run.mode {
             case .intro: "intro"
-            case .playground(let mode): mode.realNodes == nil ? "playground" : "real-nodes"
+            case .playground: shown.run.cluster.realNodes == nil ? "playground" : "real-nodes"
             case .race: "race"
             case .lesson(let mode): mode.shown.puzzle == nil ? "lesson" : "puzzle"
             case .minimalRun: "minimal-run"
