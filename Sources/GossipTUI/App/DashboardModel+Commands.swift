@@ -14,7 +14,7 @@ extension DashboardModel {
 
         var notice = state.notice.text.map { Notice($0) }
         var isFork = false
-        if startsAntiEntropy(impact) {
+        if needsAntiEntropy(for: impact) {
             notice = antiEntropyNotice(for: impact, after: notice?.text)
             isFork = startAntiEntropy(for: &commands, in: impact.scenario)
         }
@@ -56,7 +56,7 @@ extension DashboardModel {
     }
 
     /// Returns true if commands with this `impact` need the anti-entropy that was deferred.
-    private func startsAntiEntropy(_ impact: CommandImpact) -> Bool {
+    private func needsAntiEntropy(for impact: CommandImpact) -> Bool {
         guard state.run.experiment.awaitsAntiEntropy(in: state.context) else { return false }
         let changed = impact.scenario
         return changed.withAntiEntropy != changed && changed.acceptsDeferredAntiEntropy

@@ -55,7 +55,7 @@ extension DashboardModel {
 }
 
 extension Scenario {
-    /// Returns the node of the present run that is `node` of an earlier one, if the topologies
+    /// Returns the node of this scenario that is `node` of an earlier one, if the topologies
     /// differ only by added and removed nodes. For a removed node, it is the next one.
     fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
         let (old, new) = (earlier.overlay, overlay)

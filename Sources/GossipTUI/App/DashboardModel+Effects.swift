@@ -49,6 +49,8 @@ extension DashboardModel {
 
         // The next key may depend on this change.
         if !hasQuit { updateState() }
+        // A large cluster may have taken longer than the notice lasts.
+        state.notice.restartTimer(at: clock.now)
     }
 
     /// Performs `effect`; `previous` is the run before its action. Returns the notice that
@@ -132,26 +134,27 @@ extension DashboardModel {
 
     /// Starts or stops the shrinker to match the state, and shows the minimal run once it is found.
     mutating func pollShrinker() {
-        guard case .playground(var playground) = state.run.mode, playground.shrinking.isSearching
+        guard case .playground(let playground) = state.run.mode, playground.shrinking.isSearching
         else {
             shrinker = nil
             return
         }
+
         let search = shrinker ?? BackgroundShrinker(clusters.first)
         shrinker = search
         switch search.outcome {
         case nil:
-            playground.shrinking = .searching(search.progress)
-            state.run.mode = .playground(playground)
+            state.run.mode = .playground(PlaygroundMode(shrinking: .searching(search.progress)))
         case .nothing(let reason)?:
-            (shrinker, playground.shrinking) = (nil, .idle)
-            state.run.mode = .playground(playground)
+            shrinker = nil
+            state.run.mode = .playground(PlaygroundMode())
             announce(.long(reason))
         case .found(let cluster, let run)?:
             // Do not interrupt the user in a menu or on the command line.
             guard !state.input.popup.isOpen else { return }
-            (shrinker, minimalRun, playground.shrinking) = (nil, cluster, .found(run))
-            state.run.mode = .playground(playground)
+            shrinker = nil
+            minimalRun = cluster
+            state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
             perform(.run(.shrink))
         }
     }
@@ -165,7 +168,9 @@ extension DashboardModel {
             let command = try given ?? clusters.first.command(in: state.preferences.challenge)
             copiedText = command
             return .long(command)
-        } catch { return .long("the run is too long for a line, and \(error)") }
+        } catch {
+            return .long("the run is too long for a line, and \(error)")
+        }
     }
 
     /// Writes the file at `path`, or files of all kinds if it is nil.

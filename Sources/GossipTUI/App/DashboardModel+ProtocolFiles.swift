@@ -126,10 +126,7 @@ extension DashboardModel {
 
         let previous = racing.race.scenarios
         let scenarios = zip(previous, files).map { $0.replacingProtocolFile(with: $1) }
-        let unnamed: [String?] = previous.map { _ in nil }
-        if racing.race.names == Race.names(of: previous, given: unnamed) {
-            racing.race.names = Race.names(of: scenarios, given: unnamed)
-        }
+        racing.race.names = racing.race.names(changing: previous, to: scenarios)
         racing.race.scenarios = scenarios
         racing.race.trials = []
         racing.race.course = RaceCourse(scenarios)

@@ -77,7 +77,8 @@ extension DashboardState {
             $0.snapshot(columns: columns, including: run.selection.followedValue)
         }
         // The placeholders of a chapter stay until its clusters have started.
-        if !rivals.isEmpty { run.cluster.rivals = rivals }
+        let awaitsRivals = rivals.isEmpty && !run.mode.behavior.clusterNames.isEmpty
+        if !awaitsRivals { run.cluster.rivals = rivals }
         run.cluster.realNodes = clusters.first.realNodes(for: self)
 
         switch run.mode {

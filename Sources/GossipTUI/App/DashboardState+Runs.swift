@@ -5,7 +5,7 @@ import Lessons
 import Search
 import Text
 
-/// Starting runs. Each replaces `run` with its successor, and sets what is special about it.
+/// Starting runs, which concerns all parts at once.
 extension DashboardState {
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
@@ -16,7 +16,6 @@ extension DashboardState {
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         case .intro:
             run.mode = .intro(IntroMode())
-            run.cluster.rivals = []
             return .perform(.start([Intro.scene]))
         case .play: return play()
         case .wave: return startWave()
@@ -100,7 +99,9 @@ extension DashboardState {
                 try isAdded
                 ? snapshot.scenario.addingNode(linkedTo: [node])
                 : snapshot.scenario.removingNode(node)
-        } catch { return .notice(snapshot.names.naming("\(error)")) }
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
+        }
 
         // A removed node leaves the selection to a neighbour, whose number may have gone down.
         let last = NodeID(edited.nodeCount - 1)

@@ -1,9 +1,9 @@
 import Drawing
 import Engine
 
-/// Everything that the screen shows, in parts. Its own methods only coordinate the parts.
+/// Everything that the screen shows, in parts. Its own methods are for what concerns several.
 ///
-/// Only `run` belongs to the present run. The other parts outlast a new run and undo.
+/// Only `run` belongs to the present run. A new run and undo do not replace the other parts.
 struct DashboardState: Hashable {
     var run: RunState
     var preferences: Preferences

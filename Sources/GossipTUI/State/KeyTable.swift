@@ -121,7 +121,8 @@ enum KeyTable {
         .init("tab-trade", ["5"], "statistics: trade-off", .views, .view(.show(.tradeOff))),
         .init(
             "front", ["F"], "find the best settings", footer: "best settings", .views,
-            .pareto(.toggleSearch)), .init("tab-log", ["6"], "log", .views, .view(.show(.log))),
+            .pareto(.toggleSearch)),
+        .init("tab-log", ["6"], "log", .views, .view(.show(.log))),
     ]
 
     private static let trailing: [KeyBinding] = [

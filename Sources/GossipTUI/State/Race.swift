@@ -33,6 +33,13 @@ struct Race: Hashable {
     /// The word for all clusters together: `both` or `all`.
     var everyone: String { names.count == 2 ? "both" : "all" }
 
+    /// Returns the names after a change of the scenarios. Names that the user has given stay.
+    func names(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
+        let unnamed: [String?] = previous.map { _ in nil }
+        let areDerived = names == Self.names(of: previous, given: unnamed)
+        return areDerived ? Self.names(of: scenarios, given: unnamed) : names
+    }
+
     /// Returns different names: the given ones, or the parts that not all scenarios have, or else
     /// the `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {

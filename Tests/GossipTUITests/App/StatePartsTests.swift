@@ -1,4 +1,5 @@
 import Engine
+import Synchronization
 import Testing
 
 @testable import GossipTUI
@@ -55,6 +56,19 @@ import Testing
         shown.show(Notice("until a key", for: nil), at: start)
         _ = shown.expire(at: start + .seconds(100))
         #expect(shown.text == "until a key")
+    }
+
+    @Test func `The time of a notice begins after its effect, however long that takes`() {
+        var player = Player()
+        let start = player.model.clock.now
+        let readCount = Atomic(0)
+        player.model.clock = WallClock {
+            let isBeforeEffect = readCount.add(1, ordering: .relaxed).oldValue == 0
+            return isBeforeEffect ? start : start + .seconds(60)
+        }
+
+        player.press("R")
+        #expect(player.state.notice.deadline == start + .seconds(63))
     }
 
     @Test func `A digit selects a partition only while the notice is shown`() {

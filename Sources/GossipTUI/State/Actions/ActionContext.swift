@@ -16,7 +16,9 @@ struct ActionContext {
 
     /// Returns the reason why `action` is not possible now; nil if it is.
     func refusal(of action: Action) -> String? {
-        for feature in action.features { if let reason = refusal(of: feature) { return reason } }
+        for feature in action.features {
+            if let reason = refusal(of: feature) { return reason }
+        }
         return nil
     }
 

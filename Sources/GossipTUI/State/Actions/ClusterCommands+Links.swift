@@ -20,7 +20,9 @@ extension ClusterCommands {
             return request(
                 [.change(.overlay(edited.overlay))],
                 notice: words + remark + snapshot.topologyWarning(in: edited))
-        } catch { return .notice(snapshot.names.naming("\(error)")) }
+        } catch {
+            return .notice(snapshot.names.naming("\(error)"))
+        }
     }
 
     /// Handles a drag between two nodes. It adds a link if there is none, and removes an added

@@ -61,15 +61,13 @@ struct LessonMode: ModeBehavior, Hashable {
         }
     }
 
-    private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult {
+    private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         var next = self
         switch action {
         case .chapter(nil): return leave(in: &state)
         case .chapter(let index?):
             return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
-        case .open(let lesson, let index):
-            return .perform(.openLesson(state.preferences.catalog.step(in: lesson, chapter: index)))
-        case .step(let step): return .perform(.openLesson(step))
+        case .open, .step: return nil
         case .returnTo(let step): return .perform(.openLesson(step, atAnswer: true))
         case .back:
             guard let earlier = shown.previousFrame else { return .done }
@@ -149,16 +147,17 @@ struct LessonMode: ModeBehavior, Hashable {
     func focus(in run: RunState) -> ValueID? {
         guard holdsClock(at: run.cluster.now) else { return run.selection.focus }
 
-        let values = run.cluster.snapshot.recentValues.map(\.value)
-        guard run.cluster.snapshot.scenario.workload.rate > 0 else {
+        let snapshot = run.cluster.snapshot
+        let values = snapshot.recentValues.map(\.value)
+        guard snapshot.scenario.workload.rate > 0 else {
             // At a high speed, a finished value would outstay the newer value of this frame.
             let isFinished =
-                run.selection.focus.map { run.cluster.snapshot.valueStates.state(of: $0) }
+                run.selection.focus.map { snapshot.valueStates.state(of: $0) }
                 == .complete
             return isFinished ? values.last : run.selection.focus
         }
 
-        let moving = values.filter { run.cluster.snapshot.valueStates.state(of: $0).isMoving }
+        let moving = values.filter { snapshot.valueStates.state(of: $0).isMoving }
         return moving.isEmpty ? values.last : moving[moving.count / 2]
     }
 

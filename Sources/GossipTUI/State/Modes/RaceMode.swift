@@ -48,7 +48,6 @@ struct RaceMode: ModeBehavior, Hashable {
     func close(in state: inout DashboardState) -> ActionResult {
         state.run.mode = .playground(PlaygroundMode())
         state.run.clock.speed = .opening
-        state.run.cluster.rivals = []
         return .perform(.endRace, notice: "the race is over; \(race.names[0]) continues")
     }
 
@@ -78,10 +77,8 @@ struct RaceMode: ModeBehavior, Hashable {
         let scenarios =
             try [scenario] + state.run.cluster.rivals.map { try $0.scenario.changed(by: words) }
         try Contenders.checkFairness(of: scenarios, called: race.names)
-        let unnamed: [String?] = scenarios.map { _ in nil }
-        let usual = Race.names(of: state.run.cluster.snapshots.map(\.scenario), given: unnamed)
-        let names = race.names == usual ? Race.names(of: scenarios, given: unnamed) : race.names
-        return start(scenarios, names, in: &state)
+        let previous = state.run.cluster.snapshots.map(\.scenario)
+        return start(scenarios, race.names(changing: previous, to: scenarios), in: &state)
     }
 
     private func again(seed: UInt64, in state: inout DashboardState) -> ActionResult {

@@ -21,7 +21,7 @@ struct ClusterState: Hashable {
 
     /// Returns the part for a new run. The old cluster stands in for it and for its `rivals`, until
     /// the model has started them.
-    func next(rivals: [Scenario] = []) -> ClusterState {
+    func next(rivals: [Scenario]) -> ClusterState {
         let placeholders: [ClusterSnapshot] = rivals.map { scenario in
             var placeholder = snapshot
             placeholder.scenario = scenario

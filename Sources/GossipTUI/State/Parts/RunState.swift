@@ -3,6 +3,7 @@ import Engine
 /// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
 ///
 /// A new run builds each part afresh, so a field is reset unless its part's `next` carries it over.
+/// The exception is `experiment`, which a variation of the same cluster keeps whole.
 struct RunState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
     var cluster: ClusterState

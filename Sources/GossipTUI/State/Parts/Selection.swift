@@ -28,7 +28,7 @@ struct Selection: Hashable {
     var linkStart: NodeID?
     @Indirect var drag = Drag()
 
-    /// Returns the part for a new run of `nodeCount` nodes, which keeps only the node.
+    /// Returns the part for a new run of `nodeCount` nodes. It keeps only the node and its mark.
     func next(nodeCount: Int) -> Selection {
         Selection(node: NodeID(min(node.index, nodeCount - 1)), isMarked: isMarked)
     }

@@ -1,12 +1,18 @@
 /// The notice above the footer, and the time at which it goes away.
 struct ShownNotice: Hashable {
-    private(set) var text: String?
+    private var notice: Notice?
     /// Nil if there is no notice, or if it stays until the next key.
     private(set) var deadline: ContinuousClock.Instant?
 
+    var text: String? { notice?.text }
+
     mutating func show(_ notice: Notice, at now: ContinuousClock.Instant) {
-        text = notice.text
-        deadline = notice.duration.map { now + $0 }
+        self.notice = notice
+        restartTimer(at: now)
+    }
+
+    mutating func restartTimer(at now: ContinuousClock.Instant) {
+        deadline = notice?.duration.map { now + $0 }
     }
 
     mutating func clear() { self = ShownNotice() }
@@ -20,7 +26,7 @@ struct ShownNotice: Hashable {
 }
 
 /// A text for the user, with the time that it needs to be read.
-struct Notice {
+struct Notice: Hashable {
     var text: String
     /// Nil to stay until the next key.
     let duration: Duration?

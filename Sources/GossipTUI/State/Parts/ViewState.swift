@@ -16,7 +16,7 @@ struct ViewState: Hashable {
     /// The animation after a change of topology; nil if there is none.
     @Indirect var transition: LayoutTransition?
 
-    /// Returns the part for a new run of `nodeCount` nodes. It keeps the view and the log's filter.
+    /// Returns the part for a new run of `nodeCount` nodes, without its places in the old run.
     func next(nodeCount: Int) -> ViewState {
         var next = ViewState(mainPane: mainPane, isZoomed: isZoomed, menuRow: menuRow)
         next.spread.isShown = spread.isShown

@@ -38,8 +38,8 @@ enum NodesView: DashboardView {
         return FooterKeys(actions: [.view(.next)] + FooterKeys.faults + last)
     }
 
-    private static func valuesName(in state: DashboardState) -> String? {
-        state.run.cluster.snapshot.answers.map {
+    private static func valuesName(in cluster: ClusterState) -> String? {
+        cluster.snapshot.answers.map {
             !$0.haveKeys ? "node" : $0.operations.count > 0 ? "registers" : "logs"
         }
     }

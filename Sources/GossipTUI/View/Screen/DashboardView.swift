@@ -66,11 +66,11 @@ extension DashboardView {
 struct PaneSource: Sendable {
     let kind: PaneKind
     /// Returns the name before the summary line; nil for the name of `kind`.
-    let name: @Sendable (DashboardState) -> String?
+    let name: @Sendable (ClusterState) -> String?
     let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
 
     init(
-        _ kind: PaneKind, name: @escaping @Sendable (DashboardState) -> String? = { _ in nil },
+        _ kind: PaneKind, name: @escaping @Sendable (ClusterState) -> String? = { _ in nil },
         pane: @escaping @Sendable (DashboardState, ScreenLayout) -> any Pane
     ) {
         self.kind = kind

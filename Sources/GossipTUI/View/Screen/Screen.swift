@@ -179,7 +179,7 @@ struct Screen {
     }
 
     private func name(of pane: PaneKind) -> String {
-        chart(replacing: pane)?.name ?? pane.source.name(state) ?? pane.name
+        chart(replacing: pane)?.name ?? pane.source.name(cluster) ?? pane.name
     }
 
     private func pane(_ kind: PaneKind, in layout: ScreenLayout) -> any Pane {

@@ -7,8 +7,7 @@ enum StatisticsView: DashboardView {
 
     static let panes = [
         // Workloads that broadcast no values have only replies to show.
-        PaneSource(.latency, name: { $0.run.cluster.snapshot.answers == nil ? nil : "replies" }) {
-            state, _ in
+        PaneSource(.latency, name: { $0.snapshot.answers == nil ? nil : "replies" }) { state, _ in
             guard state.run.cluster.snapshot.answers == nil else {
                 return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
@@ -21,8 +20,7 @@ enum StatisticsView: DashboardView {
                 snapshot: state.run.cluster.snapshot,
                 measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
-        PaneSource(.challenge, name: { $0.run.cluster.realNodes == nil ? nil : "advice" }) {
-            state, _ in
+        PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
             guard let nodes = state.run.cluster.realNodes else {
                 return ChallengePane(
                     snapshot: state.run.cluster.snapshot, challenges: state.challenges)
