@@ -9,7 +9,8 @@ extension DashboardModel {
     mutating func restart(as scenario: Scenario, after previous: RunState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
         let earlier = previous.cluster.snapshot
-        let (old, new) = (earlier.scenario.overlay, scenario.overlay)
+        let old = earlier.scenario.overlay
+        let new = scenario.overlay
         guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
 
         updateState()
@@ -58,7 +59,8 @@ extension Scenario {
     /// Returns the node of this scenario that is `node` of an earlier one, if the topologies
     /// differ only by added and removed nodes. For a removed node, it is the next one.
     fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
-        let (old, new) = (earlier.overlay, overlay)
+        let old = earlier.overlay
+        let new = overlay
         guard new.edits.count > old.edits.count, new.edits.starts(with: old.edits),
             new.base == old.base, new.baseNodeCount == old.baseNodeCount ?? earlier.nodeCount
         else { return nil }

@@ -74,7 +74,8 @@ extension ClusterSnapshot {
 
     /// Returns a note if the running nodes have other names in `overlay`; otherwise nothing.
     func renamingNote(for overlay: Overlay) -> String {
-        let (old, new) = (self.overlay.nodeNames, overlay.nodeNames)
+        let old = self.overlay.nodeNames
+        let new = overlay.nodeNames
         let nodes: [NodeID] = neighbors.indices.map { NodeID($0) }
         guard old != new, let node = nodes.first(where: { old[$0] != new[$0] }) else { return "" }
         return "; nodes are renamed: \(old[node]) is now \(new[node])"

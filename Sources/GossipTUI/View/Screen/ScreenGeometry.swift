@@ -88,7 +88,8 @@ struct ScreenGeometry {
     func linksCrossed(from start: Point, to end: Point) -> [LinkGroup] {
         guard let area = clusterArea else { return [] }
         let layout = clusterLayout
-        let (start, end) = (start.relative(to: area), end.relative(to: area))
+        let start = start.relative(to: area)
+        let end = end.relative(to: area)
         guard !layout.isGrouped else {
             return layout.groupsCrossed(from: start, to: end).map { one, other in
                 LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)

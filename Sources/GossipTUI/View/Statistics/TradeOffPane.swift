@@ -120,7 +120,9 @@ struct TradeOffPane: Pane {
     /// Returns the series in drawing order: dominated combinations, the Pareto front, the best
     /// combination, the selected combination, and the current run.
     private func series(isNarrow: Bool) -> [TradeOffChart.Series] {
-        let (best, choice, signs) = (search.best, search.choice, ClusterGlyphs(glyphs))
+        let best = search.best
+        let choice = search.choice
+        let signs = ClusterGlyphs(glyphs)
         let (dot, star) = (signs.pick("●", "•", "o"), signs.pick("★", "*", "*"))
         let usual = search.combinations.filter { $0 != best && $0 != choice }
         let unchosenBest = [best].compactMap { $0 == choice ? nil : $0 }
