@@ -13,16 +13,18 @@ from laboratory import output, refusal, run
 from programs import DASHBOARD, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11)]
-V6, V7, V8, V9, V10, V11 = RELEASES
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12)]
+V6, V7, V8, V9, V10, V11, V12 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
 # Its expected.json lacks these statuses, which are those of version 0.10.0.
 EXPECTED[V10]["stores"] = {
     "store-hub": {"workload": "broadcast", "exit": 0, "exit of history.edn alone": 0}}
+# These stores have other members, and a test of their own.
+COUNTED_STORES = EXPECTED[V12].pop("stores")
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 SERIES = [
     V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
-    V11 / "report-series-early-end.json"]
+    V11 / "report-series-early-end.json", V12 / "report-series.json"]
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
@@ -80,7 +82,8 @@ def commands_in(path):
 
 @pytest.mark.parametrize("name", sorted(
     f"{release.name}/{path.name}" for release in EXPECTED
-    for pattern in ("report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json")
+    for pattern in (
+        "report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json", "runs*json")
     for path in release.glob(pattern)
     if path not in SERIES))
 def test_a_stored_run_is_the_same_again(name):
@@ -95,6 +98,11 @@ def test_a_report_on_many_seeds_is_the_same_again(path):
     count = str(stored["seeds"]["count"])
     again = as_released(report("--scenario", path, "--seeds", count), stored)
     assert without(again, "version", "engine") == without(stored, "version", "engine")
+
+
+@pytest.mark.parametrize("line, digests", EXPECTED[V12]["series"].items())
+def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(line, digests):
+    assert report(*line.split()[1:], cwd=V12)["digests"] == digests
 
 
 @for_each("do")
@@ -131,7 +139,17 @@ def test_a_store_has_its_verdict(path, expected):
     assert alone.returncode == expected["exit of history.edn alone"]
 
 
-@pytest.mark.parametrize("path", [V7 / "lesson", V8 / "lesson", V8 / "handout"], ids=str)
+@pytest.mark.parametrize("name, expected", COUNTED_STORES.items())
+def test_a_store_has_its_traffic_and_its_mistakes(name, expected):
+    assert run("judge", V12 / name).returncode == expected["exit"]
+    text = " ".join(run("report", V12 / name).stdout.split())
+    assert text.startswith("VALID") == (expected["exit"] == 0)
+    assert ("useful" in text) == ("useful" in expected["traffic"]["counts"])
+    assert ("sent it only when it was read" in text) == ("no-timer" in expected["mistakes"])
+
+
+@pytest.mark.parametrize(
+    "path", [V7 / "lesson", V8 / "lesson", V8 / "handout", V12 / "lesson"], ids=str)
 def test_a_lesson_has_its_chapters_answers_and_scores(path):
     assert output("lesson", f"{path}.md") == pathlib.Path(f"{path}-check.txt").read_text()
 
@@ -148,7 +166,7 @@ def test_a_trace_is_explained_without_other_files(path):
 
 
 @pytest.mark.parametrize("release, line", [
-    (release, line) for release in (V9, V10, V11) for line in EXPECTED[release]["lines"]])
+    (release, line) for release in (V9, V10, V11, V12) for line in EXPECTED[release]["lines"]])
 def test_a_command_line_gives_its_figures(release, line):
     expected = EXPECTED[release]["lines"][line]
     assert as_released(report(*shlex.split(line)[1:], cwd=release), expected) == expected
@@ -189,7 +207,7 @@ def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected
         assert_keeps_cells(path.with_name(name), exported.read_text())
 
 
-@pytest.mark.parametrize("release", [V9, V11], ids=str)
+@pytest.mark.parametrize("release", [V9, V11, V12], ids=str)
 def test_a_race_keeps_its_members(release):
     stored = json.loads((release / "race.json").read_text())
     text = run(*shlex.split(EXPECTED[release]["race"]), "--format", "json").stdout
@@ -226,7 +244,7 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
         assert ("--legacy-memberlist" in ended.stderr) == bool(options)
     assert_keeps_lines(stored, lines_of("sweep.ndjson"))
     # The tables of later versions are from other sweeps, and are among their "tables".
-    if release not in (V10, V11):
+    if release not in (V10, V11, V12):
         output(*words[:-1], "sweep.csv", *options)
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
@@ -241,14 +259,17 @@ def test_a_shard_or_a_sweep_with_commands_is_continued_with_the_same_runs(words)
     assert_keeps_lines(lines_of(stored), lines_of(stored.name))
 
 
-def test_listed_jobs_print_the_lines_of_their_sweep():
-    lines = [json.loads(run(*words).stdout) for words in commands_in(V11 / "jobs.txt")]
-    assert_keeps_lines(lines_of(V11 / "sweep.ndjson"), lines)
+@pytest.mark.parametrize("release", [V11, V12], ids=str)
+def test_listed_jobs_print_the_lines_of_their_sweep(release):
+    lines = [json.loads(run(*words).stdout) for words in commands_in(release / "jobs.txt")]
+    assert_keeps_lines(lines_of(release / "sweep.ndjson"), lines)
 
 
-@pytest.mark.parametrize("line, counts", EXPECTED[V11]["missing"].items())
-def test_a_report_counts_the_missing_runs(line, counts):
-    ended = run(*line.split(), cwd=V11)
+@pytest.mark.parametrize("release, line", [
+    (release, line) for release in (V11, V12) for line in EXPECTED[release]["missing"]])
+def test_a_report_counts_the_missing_runs(release, line):
+    counts = EXPECTED[release]["missing"][line]
+    ended = run(*line.split(), cwd=release)
     said = ended.stdout + ended.stderr
     assert f"{counts['missing']} of {counts['runs']} runs are missing" in said
 
@@ -263,6 +284,13 @@ def test_the_printed_command_makes_the_runs_that_a_torn_shard_lost():
     for line in lost:
         del line["sweep"]["shard"]
     assert_keeps_lines(lost, lines_of("missing.ndjson"))
+
+
+def test_the_printed_command_finishes_a_sweep_whose_graph_came_from_a_pipe():
+    shutil.copy(V12 / "shard-piped.ndjson", ".")
+    (words,) = commands_in(V12 / "finish.txt")
+    run(*words)
+    assert_keeps_cells(V12 / "shards.csv", run(*EXPECTED[V12]["finished"].split()).stdout)
 
 
 def test_advice_keeps_its_members():

@@ -39,6 +39,11 @@ def test_the_values_of_the_latest_release_are_read(start):
     assert start(*KEEPING).read() == [1, 2, -5, 2**40, "word", [1, "a"], 'ü\n"']
 
 
+def test_the_values_of_three_lives_in_version_0_12_0_are_read(start):
+    shutil.copytree(ROOT / "Tests/PromisesTests/Stored/0.12.0/values", "data/deep")
+    assert start(*KEEPING).read() == [1, 2, "three", {"k": 4}]
+
+
 def test_nodes_with_any_names_share_a_folder_and_not_a_file(start):
     names = ["n0", "N0", "../n0", "", "é", "\x01\x02", "\x12", "a/b"]
     for _ in range(2):

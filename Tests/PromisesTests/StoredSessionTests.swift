@@ -138,6 +138,7 @@ import Testing
         "0.9.0/session-partition", "0.10.0/session-clock", "0.10.0/session-hub",
         "0.10.0/session-hub-legacy", "0.10.0/session-origin", "0.11.0/session-challenge",
         "0.11.0/session-default-node", "0.11.0/session-old-model", "0.11.0/session-version",
+        "0.12.0/session-durable", "0.12.0/session-version",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
