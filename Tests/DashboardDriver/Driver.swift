@@ -145,12 +145,19 @@ struct Driver {
         let hasOutages = (0..<replay.scenario.nodeCount).contains {
             !replay.faultLog.outages(of: NodeID($0)).isEmpty
         }
-        guard let comparison = shown.run.cluster.latestChange.comparison, !hasOutages else {
-            return
+        guard let comparison = shown.run.cluster.latestChange.comparison,
+            let sides = comparison.sides
+        else { return }
+
+        guard comparison.result == nil else {
+            let counts = sides.both.map { side in
+                let absent = [side.backlog.pending, side.backlog.heldUp, side.backlog.missing]
+                return absent.reduce(side.deliveries.count) { $0 + $1.deliveries }
+            }
+            return precondition(counts[0] == counts[1], "the control has other deliveries")
         }
 
-        for side in [comparison.before, comparison.since]
-        where side != model.clusters.first.predecessor {
+        for side in sides.both where !hasOutages {
             let values = replay.spreads(of: side.period.values)
             let paths = values.compactMap { replay.arrivals(of: $0.value) }
             guard paths.count == values.count else { continue }

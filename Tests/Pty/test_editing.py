@@ -34,14 +34,14 @@ def drag(session, source, destination, prompt):
     session.press(f"{ESCAPE}[<0;{end}m")
 
 
-def test_two_dragged_links_beat_the_grid_and_the_printed_line_repeats_the_run(dashboard):
+def test_two_dragged_links_are_compared_and_the_printed_line_repeats_the_run(dashboard):
     session = dashboard("--no-intro")
     session.press(" ")
     session.wait_for("space resume")
     drag(session, "n0", "n24", "release to link n0 and n24")
-    session.wait_for("grid + 1 link ties with grid")
+    session.wait_for("grid + 1 link against grid")
     drag(session, "n4", "n20", "release to link n4 and n20")
-    session.wait_for("grid + 2 links beats grid")
+    session.wait_for("grid + 2 links against grid + 1 link")
     session.press(":export here.json" + ENTER)
     session.wait_for("wrote here.json")
     session.assert_quits()
@@ -53,7 +53,7 @@ def test_two_dragged_links_beat_the_grid_and_the_printed_line_repeats_the_run(da
     assert laboratory("run", *arguments) == here
 
     again = dashboard(*arguments)
-    again.wait_for("grid + 2 links beats grid")
+    again.wait_for("grid + 2 links against grid + 1 link")
     again.assert_quits()
 
 

@@ -26,7 +26,7 @@ public struct Measurements: Sendable {
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
     private var deliveries = DeliveryLatencies()
-    private var checker: SetFullChecker
+    private(set) var checker: SetFullChecker
     private var sendRate = SendRate()
     /// The latest delivery. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
@@ -324,9 +324,7 @@ public struct Measurements: Sendable {
             firstOpenValue += 1
         }
 
-        // Maelstrom's report rounds down to whole milliseconds.
-        let stable = TimeSpan.milliseconds(
-            checker.stableLatency(ofComplete: value).microseconds / 1_000)
+        let stable = checker.stableLatency(ofComplete: value)
         let isTimely = !isByCrash && deliveryLog?.lateNodes(of: value).isEmpty == true
         let latencies = undisturbedLatencies.take(value) ?? []
         periods.record(

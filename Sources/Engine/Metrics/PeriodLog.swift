@@ -23,6 +23,9 @@ struct PeriodLog: Sendable {
     /// The latest partition; nil if there was none, or if the run is not watched.
     @Indirect private(set) var recovery: PartitionRecovery?
 
+    /// The number of the first value since the latest change of anything but the rate.
+    private(set) var firstValueOfSettings = 0
+
     private let isWatched: Bool
     private var rule = PeriodRule()
     /// The traffic of all earlier periods together.
@@ -73,6 +76,7 @@ struct PeriodLog: Sendable {
                     traffic: totals.traffic.since(endedTraffic),
                     sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
             endedTraffic = totals.traffic
+            if ended.last?.endsWithRate == false { firstValueOfSettings = totals.valueCount }
             current = RunPeriod(
                 of: current.scenario, start: instant, firstValue: totals.valueCount,
                 isExact: isWatched)
@@ -114,8 +118,13 @@ struct PeriodLog: Sendable {
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
+        // A value that spans a change is typical of neither setting.
+        let spansChange = completion.value.index < firstValueOfSettings
         updatePeriods(of: completion.value) {
-            $0.record(completion, stableLatency: stableLatency, timelyLatencies: timelyLatencies)
+            let isTypical = !spansChange || $0.values.upperBound == .max
+            $0.record(
+                completion, stableLatency: stableLatency,
+                timelyLatencies: isTypical ? timelyLatencies : nil)
         }
         updateRecovery { $0?.record(completion, at: instant) }
     }

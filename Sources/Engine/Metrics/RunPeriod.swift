@@ -18,6 +18,7 @@ package struct RunPeriod: Hashable, Sendable {
         /// are about the same values.
         fileprivate(set) var deliveriesOfWholeValues = LatencyHistogram()
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
+        /// Without the values from a time without reads, which would all seem to take 0 ms.
         package fileprivate(set) var stable = LatencyHistogram(isExact: true)
         /// The value with the longest propagation latency.
         package fileprivate(set) var slowest: Completion?
@@ -34,7 +35,7 @@ package struct RunPeriod: Hashable, Sendable {
     /// The times until every live node had a value.
     package private(set) var propagation: LatencyHistogram
     /// Maelstrom's stable latencies of the same values.
-    package var stable: LatencyHistogram
+    package private(set) var stable: LatencyHistogram
 
     /// The value with the longest propagation latency.
     private(set) var slowest: Completion?
@@ -98,10 +99,11 @@ package struct RunPeriod: Hashable, Sendable {
         slowest = Self.slower(slowest, completion)
 
         guard let timelyLatencies else { return }
+        let hasReads = scenario.workload.isConcurrent
         _timely.update {
             for latency in timelyLatencies { $0.deliveriesOfWholeValues.record(latency, count: 1) }
             $0.propagation.record(completion.latency)
-            $0.stable.record(stableLatency)
+            if hasReads { $0.stable.record(stableLatency) }
             $0.slowest = Self.slower($0.slowest, completion)
         }
     }

@@ -180,8 +180,11 @@ struct SetFullChecker: Sendable {
         }
     }
 
-    /// Returns the stable latency of a value that every live node holds.
-    func stableLatency(ofComplete value: ValueID) -> TimeSpan { values[value.index].latency }
+    /// Returns the stable latency of a value that every live node holds. As in Maelstrom's report,
+    /// it is rounded down to whole milliseconds.
+    func stableLatency(ofComplete value: ValueID) -> TimeSpan {
+        .milliseconds(values[value.index].latency.microseconds / 1_000)
+    }
 
     /// Returns the results as if the run ended now. O(nodes × values).
     func results(holders: Holders) -> SetFullResults {

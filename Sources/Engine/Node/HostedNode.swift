@@ -237,6 +237,13 @@ extension HostedNode {
         }
     }
 
+    /// Takes the random numbers and the batch phase of `twin`, a copy of this node that has changed
+    /// its protocol. Otherwise other gossip peers, or a luckier timer, could decide a comparison.
+    mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
+        sampler = twin.sampler
+        batcher.alignTimer(with: twin.batcher, on: &host)
+    }
+
     private mutating func changeStrategy(on host: inout some NodeHost) {
         // A strategy that can adopt the new settings keeps its state, such as its mesh.
         if strategy?.change(to: protocolInUse, on: &host) == true { return }

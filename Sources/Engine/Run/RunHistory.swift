@@ -357,6 +357,12 @@ public struct RunHistory: Sendable {
 
     // MARK: Checkpoints
 
+    /// Returns the latest stored state in which the command at `index` has yet to be applied.
+    func checkpoint(beforeCommand index: Int) -> (run: WatchedRun, commandCount: Int) {
+        let found = checkpoints.last { $0.commandCount <= index } ?? checkpoints[0]
+        return (found.run, found.commandCount)
+    }
+
     private mutating func keepCheckpoint() {
         let last = checkpoints[checkpoints.count - 1]
         guard run.now >= last.run.now + interval else { return }

@@ -1,4 +1,4 @@
-/// The values of a period that have met no fault so far.
+/// The values of a period that have met neither a fault nor a change of settings so far.
 package struct UndisturbedValues: Hashable, Sendable {
     package fileprivate(set) var count: Int
     /// The latencies of their deliveries so far.
@@ -25,7 +25,7 @@ extension WatchedRun {
         return backlog
     }
 
-    /// Returns the values of `period` that have met no fault. `snapshot` must be that of this
+    /// Returns the undisturbed values of `period`. `snapshot` must be that of this
     /// moment. O(deliveries of incomplete values).
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
@@ -34,8 +34,10 @@ extension WatchedRun {
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
         let latenciesByValue = cluster.measurements.undisturbedLatencies
+        let recent = period.values.clamped(
+            to: cluster.measurements.periods.firstValueOfSettings..<Int.max)
 
-        for value in incompleteValues(among: period.values, in: snapshot) {
+        for value in incompleteValues(among: recent, in: snapshot) {
             guard value.delayedNodes.isEmpty, let latencies = latenciesByValue[value.entry.value]
             else {
                 continue

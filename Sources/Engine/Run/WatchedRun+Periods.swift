@@ -17,43 +17,15 @@ extension WatchedRun {
     /// The period since the latest change of topology, protocol or network, at any rate.
     package var currentPeriod: RunPeriod { periods.joinedPeriod(at: periods.ended.count) }
 
-    /// The latest change of topology, protocol or network, with its time and the period before it;
+    /// The time of the latest change of topology, protocol or network, and the period before it;
     /// nil if there was none.
-    package var latestSettingsChange: (change: LiveChange, at: Instant, before: RunPeriod)? {
+    package var latestSettingsChange: (at: Instant, before: RunPeriod)? {
         let ended = periods.ended
         guard let last = ended.lastIndex(where: { !$0.endsWithRate }) else { return nil }
 
         // Several changes may come at the same time.
         let before = ended[...last].lastIndex { !$0.isEmpty } ?? last
-        return (ended[last].change, ended[last].end, periods.joinedPeriod(at: before))
-    }
-
-    /// Ends the current period, runs until its values have stopped spreading, and returns it.
-    ///
-    /// It gives up after `time`, or after about `deliveryLimit` deliveries. Clients at a rate go
-    /// on, since their reads measure the stable latencies.
-    package mutating func finishPeriod(within time: TimeSpan, deliveryLimit: Int) -> RunPeriod {
-        let index = periods.ended.count
-        let workload = currentScenario.workload
-        apply(LiveCommand.change(.rate(workload.isConcurrent ? workload.rate : 0)))
-
-        let values = periods.joinedPeriod(at: index).values
-        let end = now + time
-        let maxLearnedCount = learnedCount + deliveryLimit
-        while now < end, learnedCount < maxLearnedCount, isSpreading(values) {
-            run(until: now + .milliseconds(100))
-        }
-        return periods.joinedPeriod(at: index)
-    }
-
-    /// Returns true if one of the `values` has a pending delivery, or is on a detour.
-    private func isSpreading(_ values: Range<Int>) -> Bool {
-        guard phase != .finished else { return false }
-        let snapshot = snapshot(newest: 0)
-        return backlog(of: values, in: snapshot).spreadingCount > 0
-            || snapshot.valueStates.incomplete.contains {
-                values.contains($0.value.index) && $0.state.isUnderWay && !$0.state.isStranded
-            }
+        return (ended[last].end, periods.joinedPeriod(at: before))
     }
 
     /// True if a client waits for the reply to a request.

@@ -222,3 +222,34 @@ struct SimulatedCluster: Sendable {
         moveClock(to: instant)
     }
 }
+
+// MARK: - Control runs
+
+extension SimulatedCluster {
+    mutating func stopMeasuring() { simulation.stopMeasuring() }
+
+    /// Stops the cluster's own requests, apart from the final reads.
+    mutating func dismissClients() {
+        simulation.pacer = nil
+        simulation.nextOperation = nil
+        simulation.isOperationOverdue = false
+        // These name messages of the live run.
+        simulation.pendingCommands = []
+    }
+
+    /// Sends a request of another run now, unless this run is over or has sent that value itself.
+    mutating func repeatRequest(_ original: ClientOperation) {
+        guard simulation.phase != .finished,
+            let operation = simulation.clients.beginRepetition(of: original)
+        else { return }
+        simulation.invoke(operation, &nodes)
+    }
+
+    /// Gives each running node the luck of the same node in `twin`.
+    mutating func synchronizeNodes(with twin: SimulatedCluster) {
+        for node in twin.nodes.all where !simulation.outages.isStopped(node.id) {
+            simulation.actingNode = node.id
+            nodes.synchronize(with: node, on: &simulation)
+        }
+    }
+}

@@ -85,6 +85,10 @@ struct SimulatedNodes: ClusterNodes {
         all[node.index].change(to: newProtocol, on: &host)
     }
 
+    mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
+        all[twin.id.index].synchronize(with: twin, on: &host)
+    }
+
     mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
         if change == .paused && scenario.membership.timersRunWhilePaused {
             for node in nodes { all[node.index].strategy?.stall() }

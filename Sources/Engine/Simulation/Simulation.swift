@@ -25,7 +25,7 @@ struct Simulation: Sendable {
     var isMeasured: Bool
     var measurements: Measurements
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
-    let isObserved: Bool
+    private(set) var isObserved: Bool
     var watchLog: WatchLog
     /// The events that have not been taken yet.
     var events: [TimedEvent] = []
@@ -162,6 +162,15 @@ struct Simulation: Sendable {
             watchLog.usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: nil)
         }
         buildLinks()
+    }
+
+    /// Buffers the trace from now on, and frees what was measured. The run stays the same.
+    mutating func stopMeasuring() {
+        isMeasured = false
+        isObserved = false
+        measurements = Measurements(nodeCount: 0, keepsHolders: false)
+        watchLog = WatchLog(nodeCount: 0)
+        convergence.nextSample = .distantFuture
     }
 
     /// Builds the links of the current topology.

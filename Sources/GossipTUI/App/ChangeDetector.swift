@@ -6,30 +6,19 @@ import Formats
 /// last key did.
 ///
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
-/// closes it. Broadcasts, the rate and switching anti-entropy on leave it as it is. A setting that
-/// was changed during a partition is compared after the repair.
+/// closes it. That of a setting also ends with a new load. A setting that was changed during a
+/// fault is compared after the repair.
 struct ChangeDetector {
     private typealias Comparison = LatestChange.Comparison
     private typealias Demonstration = LatestChange.Demonstration
-
-    private enum Subject {
-        case settings
-        case links
-        /// Another fault, or its end. It has no comparison.
-        case fault
-    }
-
-    private static let trials = Cache<Scenario, TrafficCounts?>()
 
     @Indirect private var cluster: ClusterRun
     @Indirect private var state: RunState
     /// The commands up to the moment shown.
     private let commands: ArraySlice<RunHistory.Entry>
-    /// The subject of the latest change, and the number of commands up to it.
-    private var latest = (subject: Subject.settings, commandCount: 0)
-    /// True if the latest change has healed a partition during which a setting was changed.
-    private var hasHealedAfterSetting = false
+    private let survey: CommandSurvey
 
+    private var latest: (subject: CommandSurvey.Subject, commandCount: Int) { survey.latest }
     private var run: WatchedRun { cluster.history.run }
     private var snapshot: ClusterSnapshot { state.cluster.snapshot }
 
@@ -38,53 +27,46 @@ struct ChangeDetector {
         self.cluster = cluster
         self.state = state
         commands = cluster.pastCommands
-
-        var periods = PeriodRule(broadcastProtocol: cluster.history.run.scenario.broadcastProtocol)
-        for (count, entry) in zip(1..., commands) {
-            switch entry.liveCommand {
-            case .broadcast, .message, .change(.rate): break
-            case .change(let change):
-                if periods.begins(with: change) { latest = (.settings, count) }
-            case .heal, .healLinks:
-                hasHealedAfterSetting = latest.subject == .settings && latest.commandCount > 0
-                latest = (.links, count)
-            case .partition, .strike, .restart, .resume:
-                latest = (entry.liveCommand.cutsLinks ? .links : .fault, count)
-            }
-        }
+        survey = CommandSurvey(
+            commands, in: cluster.history.run.scenario, after: cluster.predecessor)
     }
 
+    /// The change. If its comparison has a control run, `ClusterRun.measure` adds the sides.
     var change: LatestChange {
         guard state.cluster.rivals.isEmpty, snapshot.answers == nil else { return LatestChange() }
-        let comparison: Comparison? =
+        let own: Comparison? =
             switch latest.subject {
             case .settings: comparisonOfSettings
             case .links: comparisonOfPartition
-            case .fault: nil
+            case .other: nil
             }
 
-        let isOpen =
-            comparison?.id != cluster.closedChange && (latest.subject == .settings || isAboutValues)
-        var shown = demonstration(of: comparison)
+        var shown = demonstration(of: own)
         if hasOwnResult {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
         }
-        guard isOpen, let comparison else { return LatestChange(demonstration: shown) }
 
-        let awaited = shown?.isBeingRepaired == true ? nil : comparisonAwaiting(comparison)
-        return LatestChange(comparison: awaited ?? comparison, demonstration: shown)
+        var comparison = latest.subject == .settings || isAboutValues ? own : nil
+        if latest.subject != .settings, shown?.isBeingRepaired != true, isSettingDue(after: own) {
+            comparison = comparisonOfSettings ?? comparison
+        }
+        let isClosed = cluster.closedChange.map { $0 == comparison?.id || $0 == own?.id } ?? false
+        return LatestChange(comparison: isClosed ? nil : comparison, demonstration: shown)
     }
 
-    /// Returns the comparison of a setting that had to wait for `healing`, once the repair is done
-    /// and a value has met no fault; otherwise nil.
-    private func comparisonAwaiting(_ healing: Comparison) -> Comparison? {
-        guard hasHealedAfterSetting, case .healing(let repair) = healing.kind,
-            repair.pending.incomplete.allSatisfy(\.state.hasStopped),
-            let setting = comparisonOfSettings, setting.since.valueCount > 0
-        else { return nil }
-        return Comparison(
-            id: healing.id, kind: setting.kind, before: setting.before, since: setting.since)
+    /// Returns true if a setting was changed during the fault that the latest command has ended,
+    /// and if the picture of the `partition`, if there is one, has nothing more to show.
+    private func isSettingDue(after partition: Comparison?) -> Bool {
+        guard let setting = survey.setting else { return false }
+        guard let partition else { return !survey.hasFaultSinceSetting }
+        guard case .healing(let healing) = partition.kind, let recovery = run.recovery else {
+            return false
+        }
+
+        let wasDuringCut = !survey.hasFaultSinceSetting || setting.start > recovery.since.start
+        return wasDuringCut && healing.pending.incomplete.allSatisfy(\.state.hasStopped)
+            && snapshot.valueCount > recovery.valueCount ?? 0
     }
 
     /// True if the protocol works towards another result than spread values. Playback is neither
@@ -101,40 +83,37 @@ struct ChangeDetector {
         return state.cluster.realNodes == nil && !hasOwnResult
     }
 
-    private func id(at start: Instant) -> LatestChange.ID {
-        LatestChange.ID(start: start, commandCount: latest.commandCount)
-    }
-
     // MARK: Settings
 
     private var comparisonOfSettings: Comparison? {
-        let change = run.latestSettingsChange
-        // The effect of another rate of loss is precisely the values that meet it.
-        let isAboutLoss = change.map {
-            $0.before.scenario.network.loss != snapshot.scenario.network.loss
-        }
-        let selection: ComparedPeriod.Selection = isAboutLoss == true ? .all : .undisturbed
-        let earlier = change.map { ComparedPeriod(selection, of: $0.before, in: run, snapshot) }
-        guard let before = earlier ?? cluster.predecessor else { return nil }
+        // A recording of real nodes has their changes, but not always the commands.
+        let change =
+            run.hasRealNodes
+            ? run.latestSettingsChange.map { SettingChange(from: $0.before.scenario, at: $0.at) }
+            : survey.setting
+        guard let change else { return nil }
 
+        let baseline = change.undone(in: snapshot.scenario)
         let isUnusedTopology =
-            before.scenario.overlay != snapshot.scenario.overlay && !snapshot.followsTopology
-        guard !isUnusedTopology else { return nil }
+            baseline.overlay != snapshot.scenario.overlay && !snapshot.followsTopology
+        guard baseline != snapshot.scenario, !isUnusedTopology else { return nil }
+
+        let hasControl = ControlledExperiment.isPossible(for: change, in: run)
         return Comparison(
-            id: id(at: change?.at ?? .zero), kind: kind(after: before.scenario, by: change?.change),
-            before: before, since: cluster.currentPeriod(selection, in: snapshot))
+            id: LatestChange.ID(start: change.start, commandCount: change.commands.upperBound),
+            kind: kind(after: baseline), baseline: baseline,
+            sides: hasControl ? nil : periodsBeforeAndSince,
+            controlledChange: hasControl ? change : nil)
     }
 
-    /// Returns the main difference from the `old` settings. `change` is nil for a restart.
-    private func kind(after old: Scenario, by change: LiveChange?) -> LatestChange.Kind {
+    /// Returns the main difference from the `old` settings.
+    private func kind(after old: Scenario) -> LatestChange.Kind {
         let spreading = snapshot.scenario.broadcastProtocol
         let hasOtherBatches =
             old.broadcastProtocol.batching.interval != spreading.batching.interval
             && old.broadcastProtocol.rule == spreading.rule
             && !spreading.traits.sending.alwaysBatches
-        if hasOtherBatches, change?.overlay == nil, isAboutValues {
-            return .batching(trials(after: old))
-        }
+        if hasOtherBatches, isAboutValues { return .batching }
 
         guard old.overlay != snapshot.scenario.overlay,
             let topologies = state.experiment.topologies.comparison(with: old.overlay, in: snapshot)
@@ -142,16 +121,25 @@ struct ChangeDetector {
         return .topology(topologies)
     }
 
-    private func trials(after old: Scenario) -> LatestChange.Trials? {
-        func traffic(in scenario: Scenario) -> TrafficCounts? {
-            Self.trials.value(for: scenario) { BatchingTrial.traffic(in: scenario) }
+    /// The substitute for a control run; nil unless both periods have the same steady load, or one
+    /// value each from the same origin.
+    private var periodsBeforeAndSince: LatestChange.Sides? {
+        guard let earlier = run.latestSettingsChange?.before else { return nil }
+        let present = run.currentPeriod
+        // The effect of another rate of loss is precisely the values that meet it.
+        let isAboutLoss = earlier.scenario.network.loss != present.scenario.network.loss
+        let selection: ComparedPeriod.Selection = isAboutLoss ? .all : .undisturbed
+        let before = ComparedPeriod(selection, of: earlier, in: run, snapshot)
+        let since = ComparedPeriod(selection, of: present, in: run, snapshot)
+
+        // Clients take turns, so with fewer values than nodes, some origins are missing.
+        let load = run.scenario.workload
+        let isSteady = [before, since].allSatisfy {
+            load.isConcurrent && $0.scenario.workload == load
+                && $0.valueCount - $0.backlog.spreadingCount >= $0.scenario.nodeCount
         }
-        var previous = snapshot.scenario
-        previous.broadcastProtocol.batching = old.broadcastProtocol.batching
-        guard let before = traffic(in: previous), let now = traffic(in: snapshot.scenario) else {
-            return nil
-        }
-        return LatestChange.Trials(before: before, now: now)
+        let hasSameOrigin = before.origin != nil && before.origin == since.origin
+        return isSteady || hasSameOrigin ? LatestChange.Sides(before: before, since: since) : nil
     }
 
     // MARK: Partitions
@@ -163,11 +151,14 @@ struct ChangeDetector {
         let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
         guard isPartitioned || isHealed else { return nil }
 
+        let start = isPartitioned ? cut.period.start : cut.period.end
         return Comparison(
-            id: id(at: isPartitioned ? cut.period.start : cut.period.end),
+            id: LatestChange.ID(start: start, commandCount: latest.commandCount),
             kind: isPartitioned ? .partition : .healing(healing(recovery)),
-            before: ComparedPeriod(.all, of: recovery.before, in: run, snapshot),
-            since: ComparedPeriod(.all, of: recovery.since, in: run, snapshot))
+            baseline: recovery.before.scenario,
+            sides: LatestChange.Sides(
+                before: ComparedPeriod(.undisturbed, of: recovery.before, in: run, snapshot),
+                since: ComparedPeriod(.all, of: recovery.since, in: run, snapshot)))
     }
 
     private func healing(_ recovery: PartitionRecovery) -> LatestChange.Healing {
@@ -198,7 +189,7 @@ struct ChangeDetector {
                 latestBroadcast
                 ?? Demonstration(
                     start: start, value: values(since: start, from: topologies.origin).first)
-            let isEdit = comparison.before.scenario.overlay.base == snapshot.scenario.overlay.base
+            let isEdit = comparison.baseline.overlay.base == snapshot.scenario.overlay.base
             if shown.start == start, !isEdit { shown.readingTime = Demonstration.floodReadingTime }
             return shown
         case .healing(let healing):

@@ -24,8 +24,10 @@ struct ClusterRun: Sendable {
     /// The times at which a race has started values.
     private var raceTimes: Set<Instant> = []
 
-    /// The last period of the run that this run replaced, to get another topology or other batches.
-    @Indirect private(set) var predecessor: ComparedPeriod?
+    /// The scenario of the run that this run replaced, to get another topology or other batches.
+    @Indirect private(set) var predecessor: Scenario?
+    /// The experiment of the open comparison; nil if there is none.
+    @Indirect var experiment: ControlledExperiment?
     /// The change whose comparison the user has closed.
     var closedChange: LatestChange.ID?
     /// The commands that real nodes were given. Their history has only the effects.
@@ -68,7 +70,7 @@ struct ClusterRun: Sendable {
         let isVariation =
             previous.overlay.unseeded != scenario.overlay.unseeded
             || previous.broadcastProtocol.batching != scenario.broadcastProtocol.batching
-        if isVariation { next.predecessor = finalPeriod }
+        if isVariation { next.predecessor = previous }
         return next
     }
 
@@ -101,6 +103,7 @@ struct ClusterRun: Sendable {
         history = commands.history(
             of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
         steps = []
+        experiment = nil
         unfinished = failure == nil ? nil : commands
     }
 

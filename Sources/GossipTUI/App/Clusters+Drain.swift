@@ -1,6 +1,24 @@
 import Drawing
 import Engine
 
+/// A copy of the clusters in which no value is spreading any more.
+struct DrainedClusters {
+    @Indirect private(set) var clusters: Clusters
+    /// The commands that let the clients continue.
+    let resumption: [LiveCommand]
+    /// True if stopping the clients has replaced the rest of the run.
+    let isFork: Bool
+
+    /// Nil if `original` cannot be drained.
+    init?(_ original: Clusters) {
+        var copy = original
+        guard let result = copy.drain() else { return nil }
+        clusters = copy
+        resumption = result.resumption
+        isFork = result.isFork
+    }
+}
+
 extension Clusters {
     /// The most steps for draining a cluster, and the largest cluster that is drained. More would
     /// take too long for a key press.

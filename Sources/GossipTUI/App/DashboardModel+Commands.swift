@@ -5,11 +5,12 @@ import Formats
 /// Applying commands to the clusters.
 extension DashboardModel {
     /// Applies `commands`, and picks a value that shows their effect. Returns the action's notice,
-    /// with what else has happened.
-    mutating func apply(_ commands: [LiveCommand]) -> Notice? {
+    /// with what else has happened. `drained` saves draining the clusters a second time.
+    mutating func apply(_ commands: [LiveCommand], drained: DrainedClusters? = nil) -> Notice? {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
         var commands = commands
+        var drained = drained
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
 
         var notice = state.notice.text.map { Notice($0) }
@@ -17,15 +18,13 @@ extension DashboardModel {
         if needsAntiEntropy(for: impact) {
             notice = antiEntropyNotice(for: impact, after: notice?.text)
             isFork = startAntiEntropy(for: &commands, in: impact.scenario)
+            drained = nil
         }
 
-        if needsDrain(before: impact) {
-            var drained = clusters
-            if let result = drained.drain() {
-                clusters = drained
-                isFork = isFork || result.isFork
-                commands += result.resumption
-            }
+        if needsDrain(before: impact), let result = drained ?? DrainedClusters(clusters) {
+            clusters = result.clusters
+            isFork = isFork || result.isFork
+            commands += result.resumption
         }
 
         let previous = clusters.first.snapshot(columns: state.columns)

@@ -34,7 +34,10 @@ extension DashboardModel {
         guard var effect = state.perform(action, at: clock.now) else {
             return pacing.plan(for: state)
         }
-        if case .commands(let commands) = effect, let restart = newRun(for: commands) {
+        var drained: DrainedClusters?
+        if case .commands(let commands) = effect,
+            let restart = newRun(for: commands, drained: &drained)
+        {
             effect = restart.effect
             announce(restart.notice)
         }
@@ -44,7 +47,7 @@ extension DashboardModel {
             let isUndoable =
                 action == .pareto(.run) ? !wasCombination : effect.canBeUndone(in: previous.cluster)
             if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
-            announce(execute(effect, from: previous))
+            announce(execute(effect, from: previous, drained: drained))
         }
 
         // The next key may depend on this change.
@@ -55,7 +58,9 @@ extension DashboardModel {
 
     /// Performs `effect`; `previous` is the run before its action. Returns the notice that
     /// replaces the action's own, if there is more to say.
-    private mutating func execute(_ effect: Effect, from previous: RunState) -> Notice? {
+    private mutating func execute(
+        _ effect: Effect, from previous: RunState, drained: DrainedClusters? = nil
+    ) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
         case .seek(let instant): return seek(to: instant)
@@ -66,7 +71,7 @@ extension DashboardModel {
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
-        case .commands(let commands): return apply(commands)
+        case .commands(let commands): return apply(commands, drained: drained)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.closedChange = change

@@ -29,7 +29,9 @@ extension DashboardModel {
 
     /// Returns the time of the turn after the turn that began at `last`; nil to wait for a key.
     func deadline(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
-        let isBusy = transitionStart != nil || search != nil || measuredRace != nil
+        let isBusy =
+            transitionStart != nil || search != nil || measuredRace != nil
+            || state.run.cluster.latestChange.awaitsControl
         let next = isBusy || !state.run.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
             isBusy || state.run.isMoving || clusters.first.hasRunningNodes ? last + next : nil,

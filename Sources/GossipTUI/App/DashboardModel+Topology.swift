@@ -8,8 +8,10 @@ import Engine
 /// or if the run has one result, the new topology gets a new run. In such a run, so do new batches.
 extension DashboardModel {
     /// Returns the new run that must replace `commands`; nil if they can be applied to the
-    /// present run.
-    mutating func newRun(for commands: [LiveCommand]) -> (effect: Effect, notice: Notice)? {
+    /// present run. Sets `drained` if it had to drain the clusters to find that out.
+    mutating func newRun(for commands: [LiveCommand], drained: inout DrainedClusters?) -> (
+        effect: Effect, notice: Notice
+    )? {
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return nil }
@@ -17,7 +19,7 @@ extension DashboardModel {
         guard impact.changesTopology || (impact.changesBatches && !state.run.cluster.isPast) else {
             return nil
         }
-        guard needsVerdict || needsStart(for: impact) else { return nil }
+        guard needsVerdict || needsStart(for: impact, &drained) else { return nil }
 
         let scenario = impact.scenario
         let subject =
@@ -48,7 +50,7 @@ extension DashboardModel {
     }
 
     /// Returns true if the present run cannot show the new topology of `impact`.
-    private func needsStart(for impact: CommandImpact) -> Bool {
+    private func needsStart(for impact: CommandImpact, _ drained: inout DrainedClusters?) -> Bool {
         guard impact.changesTopology else { return false }
         if state.run.cluster.isOver { return true }
         if state.run.cluster.snapshot.isTopologyUnused { return false }
@@ -60,8 +62,11 @@ extension DashboardModel {
         }
 
         // Anti-entropy repairs what a flood misses.
+        if impact.previous.broadcastProtocol.repairsLosses { return false }
         var trial = clusters
-        return !impact.previous.broadcastProtocol.repairsLosses && trial.drain() == nil
+        trial.reachRoundTime(of: state)
+        drained = DrainedClusters(trial)
+        return drained == nil
     }
 }
 

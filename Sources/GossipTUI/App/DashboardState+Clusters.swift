@@ -3,8 +3,17 @@ import Engine
 
 /// Copying the moment shown from the clusters into the state, once for each frame.
 extension DashboardState {
-    /// Takes the latest snapshot and details from the clusters.
+    /// Takes the latest snapshot and details from the clusters, and waits for a control run.
     mutating func updateState(from clusters: Clusters) {
+        var clusters = clusters
+        updateState(from: &clusters) { true }
+    }
+
+    /// Takes the latest snapshot and details from the clusters. Their control run, if they need
+    /// one, continues while `shouldContinue` returns true.
+    mutating func updateState(
+        from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
+    ) {
         let previous = run.cluster.snapshot.now
         let demonstration = run.cluster.latestChange.demonstration
         run.cluster.snapshot = clusters.first.snapshot(
@@ -13,7 +22,9 @@ extension DashboardState {
         if clusters.rivals.isEmpty {
             run.experiment.topologies.update(from: clusters.first.history)
         }
-        run.cluster.latestChange = ChangeDetector(of: clusters.first, for: run).change
+        var change = ChangeDetector(of: clusters.first, for: run).change
+        clusters.first.measure(&change.comparison, in: run.cluster.snapshot, while: shouldContinue)
+        run.cluster.latestChange = change
         show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
 
         // While playback is paused, a change of speed must not change the picture.

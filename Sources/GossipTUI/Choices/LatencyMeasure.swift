@@ -16,8 +16,13 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
         }
     }
 
-    /// The heading of the maximum, which fits the narrowest pane.
-    var maximumHeading: String {
-        self == .stable ? "max stable latency (Maelstrom)" : "max time to the last node"
+    /// Returns the headings of the maximum, longest first. `origin` is the name of the node at
+    /// which all values began; nil if there are several.
+    func maximumHeadings(from origin: String?) -> [String] {
+        let heading =
+            self == .stable ? "max stable latency (Maelstrom)" : "max time to the last node"
+        guard let origin else { return [heading] }
+        let short = self == .stable ? "stable latency" : "time to the last node"
+        return [heading, short].map { "\($0), from \(origin)" } + ["max time from \(origin)"]
     }
 }

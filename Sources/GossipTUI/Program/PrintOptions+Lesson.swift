@@ -66,7 +66,7 @@ private struct LessonPlayer {
         emit(body)
         while model.clusters.now < stop, !model.clusters.isOver {
             model.clusters.advance(to: min(stop, model.clusters.now + step))
-            model.updateState()
+            model.updateState(runningControlFor: nil)
             emit(body)
         }
     }

@@ -164,10 +164,10 @@ private struct RunPlayer {
     func screen(following run: ClusterRun) -> Canvas {
         var state = initial
         if run.scenario.nodeCount <= Self.largestFollowed {
-            var earlier = run
+            var earlier = Clusters(run)
             for quarter in (1...10).reversed() {
                 earlier.seek(to: max(.zero, run.now - .milliseconds(250) * Int64(quarter)))
-                state.updateState(from: Clusters(earlier))
+                state.updateState(from: &earlier) { false }
             }
         }
         state.updateState(from: Clusters(run))
@@ -181,16 +181,16 @@ private struct RunPlayer {
         _ body: (_ screen: Canvas, _ time: Double) -> Void
     ) {
         let end = last.now
-        var run = start
+        var clusters = Clusters(start)
         var state = initial
         var frame: Int64 = 0
         var now = Instant.zero
         repeat {
             let elapsed = frame * 1_000_000 / rate
             now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
-            if now < end { run.advance(to: now) }
+            if now < end { clusters.advance(to: now) } else { clusters = Clusters(last) }
             // The state keeps the value in focus from frame to frame.
-            state.updateState(from: Clusters(now < end ? run : last))
+            state.updateState(from: &clusters) { true }
             body(render(state), Double(elapsed) / 1e6)
             frame += 1
         } while now < end

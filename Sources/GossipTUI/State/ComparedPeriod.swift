@@ -1,6 +1,6 @@
 import Engine
 
-/// One side of a comparison: the values that were broadcast before a change, or since.
+/// One side of a comparison: some values of the live run, or the same values in a control run.
 ///
 /// Each of their deliveries is timely, late, or in the `backlog`. The run's record decides which.
 struct ComparedPeriod: Hashable {
@@ -8,8 +8,10 @@ struct ComparedPeriod: Hashable {
     enum Selection {
         /// For the effect of a fault.
         case all
-        /// For the effect of a setting, about which a value that has met a fault says nothing.
+        /// For what is usual, about which a value that has met a fault says nothing.
         case undisturbed
+        /// For the effect of a setting: the undisturbed values that a control run repeats.
+        case paired
     }
 
     let period: RunPeriod
@@ -26,8 +28,6 @@ struct ComparedPeriod: Hashable {
     let isForeseeable: Bool
     /// True if a fault that holds deliveries up still lasts.
     let isBlocked: Bool
-    /// True if another run has replaced that of the period, so that its backlog stays.
-    var isReplaced = false
 
     var scenario: Scenario { period.scenario }
 
@@ -37,6 +37,8 @@ struct ComparedPeriod: Hashable {
     /// True if some value has spread as far as it can, and no fault has stopped it. Until then, a
     /// maximum would be too low.
     var hasFinishedValue: Bool {
+        // The other side's maximum is that of all these values.
+        if selection == .paired { return valueCount > 0 && backlog.spreadingCount == 0 }
         guard selection == .all, isHeldUp else { return valueCount > backlog.spreadingCount }
         return period.timely.propagation.count > 0
     }
@@ -52,8 +54,7 @@ struct ComparedPeriod: Hashable {
         switch measure {
         case .delivery: deliveries
         case .lastNode: period.timely.propagation
-        // At the end of a run, the period has the latencies of the verdict.
-        case .stable: isHeldUp || omittedCount > 0 ? period.timely.stable : period.stable
+        case .stable: period.timely.stable
         }
     }
 

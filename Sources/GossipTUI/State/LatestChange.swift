@@ -9,8 +9,8 @@ struct LatestChange: Hashable {
         case topology(TopologyComparison)
         case partition
         case healing(Healing)
-        /// Another batch interval. A cluster that is too large has no trials.
-        case batching(Trials?)
+        /// Another batch interval.
+        case batching
         /// Any other setting. The histograms are its whole summary.
         case settings
     }
@@ -22,12 +22,26 @@ struct LatestChange: Hashable {
         let commandCount: Int
     }
 
-    /// The kind of change, with the values that were broadcast before and since.
+    /// The grey and the coloured histogram, from which the bars and the title follow.
+    struct Sides: Hashable {
+        /// The values without the change: in the control run, or else before the change.
+        @Indirect var before: ComparedPeriod
+        @Indirect var since: ComparedPeriod
+
+        var both: [ComparedPeriod] { [before, since] }
+    }
+
+    /// The kind of change, and what was measured with and without it.
     struct Comparison: Hashable {
         let id: ID
         @Indirect var kind: Kind
-        @Indirect var before: ComparedPeriod
-        @Indirect var since: ComparedPeriod
+        /// The settings without the change.
+        @Indirect var baseline: Scenario
+        /// Nil while there is no fair comparison.
+        var sides: Sides?
+        /// The change that a control run leaves out, and the result; nil without such a run.
+        var controlledChange: SettingChange?
+        @Indirect var result: ControlledResult?
 
         var isAboutPartition: Bool {
             switch kind {
@@ -48,12 +62,6 @@ struct LatestChange: Hashable {
         let latency: TimeSpan?
         /// The arrival with which it got across the healed cut; nil if there is none.
         let crossing: ValueArrivals.Arrival?
-    }
-
-    /// The messages of two trials with the same requests, at the previous and the present interval.
-    struct Trials: Hashable {
-        let before: TrafficCounts
-        let now: TrafficCounts
     }
 
     /// The value that shows the effect of the change, or that the user has broadcast since.
@@ -97,5 +105,8 @@ struct LatestChange: Hashable {
     }
 
     /// True if two batch intervals are compared.
-    var comparesBatches: Bool { if case .batching? = comparison?.kind { true } else { false } }
+    var comparesBatches: Bool { comparison?.kind == .batching }
+
+    /// True if a control run has yet to catch up with the moment shown.
+    var awaitsControl: Bool { comparison?.result?.isBehind == true }
 }

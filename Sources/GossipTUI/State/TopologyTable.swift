@@ -92,11 +92,11 @@ struct TopologyTable: Hashable {
 
     private static let comparisons = Cache<Pairing, TopologyComparison>()
 
-    /// Compares the topology of `snapshot` with the `previous` topology or, if it is edited, with
-    /// its benchmark. Returns nil if the table lacks either.
+    /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
+    /// lacks either.
     func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
-        let row = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
-        guard let current, let other = benchmark ?? row, other != current else { return nil }
+        let other = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
+        guard let current, let other, other != current else { return nil }
 
         let states = snapshot.nodeStates
         let pairing = Pairing(
@@ -106,17 +106,6 @@ struct TopologyTable: Hashable {
                 $0.index < states.count && states[$0.index] == .running
             }
         }
-    }
-
-    /// For an edited topology, the fastest unedited row that it beats, or else the slowest that
-    /// beats it; nil if there is neither.
-    private var benchmark: Int? {
-        guard let current, !rows[current].overlay.edits.isEmpty else { return nil }
-        let times: [Int64] = rows.map { $0.profile.worstLatency?.microseconds ?? .max }
-        let others = rows.indices.filter { rows[$0].overlay.edits.isEmpty }
-            .sorted { times[$0] < times[$1] }
-        return others.first { times[$0] > times[current] }
-            ?? others.last { times[$0] < times[current] }
     }
 }
 

@@ -54,7 +54,9 @@ struct EditingTests {
         let longest = player.state.run.experiment.topologies.rows.last?.profile.hops?.longest
         #expect(longest?.origin == NodeID(4) && longest?.farthest == NodeID(20))
         drag(4, 20, &player)
-        #expect(render(player.state).text.contains("grid + 2 links beats grid"))
+        #expect(render(player.state).text.contains("grid + 2 links against grid + 1 link"))
+        player.play(for: 500)
+        #expect(render(player.state).text.contains("grid + 2 links beats grid + 1 link"))
         #expect(player.state.run.experiment.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
     }
 

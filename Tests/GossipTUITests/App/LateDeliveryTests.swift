@@ -38,15 +38,15 @@ struct LateDeliveryTests {
         var player = try Player(options: "--protocol acked-flood")
         for key: Key? in [nil, "t", "p", "p", "i"] { #expect(Self.waits(&player, after: key)) }
         let headings = try player.histogramHeadings()
-        #expect(headings[0].hasSuffix("max 400 ms"))
+        #expect(headings[0] == "same values without batches max 500 ms")
         #expect(headings[1].hasSuffix("pending") && !headings[1].contains("max"))
     }
 
     @Test(.needsOptimizedEngine)
-    func `The values that a cut has surprised keep their maximum`() throws {
+    func `The values that a cut has surprised are not among those before it`() throws {
         let player = try Player(
             options: "--preset frontier-3d", doing: "cut \(Self.rows)@3 heal@6 end@10")
-        #expect(try player.histogramHeadings()[0].hasSuffix("max 623 ms + 120 late"))
+        #expect(try player.histogramHeadings()[0].hasSuffix("145 values max 623 ms"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -62,8 +62,7 @@ struct LateDeliveryTests {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
-        let maximum = player.state.run.cluster.latestChange.comparison?.before.timely(.delivery)
-            .maximum
+        let maximum = player.comparison?.sides?.before.timely(.delivery).maximum
         // Without the cut, the maximum of this run is 937 ms.
         #expect(try #require(maximum) < .seconds(1))
     }

@@ -25,7 +25,7 @@ struct LatestChangeTests {
         var player = Self.player(columns: columns, rows: rows)
         let frames = ScreenLayout(player.state).slots.map(\.frame)
         player.press("t")
-        try Self.expect("heap beats grid", rows > 24 ? "2 4 8 10" : "can double", on: player)
+        try Self.expect("heap against grid", rows > 24 ? "2 4 8 10" : "can double", on: player)
         player.press("p")
         player.play(to: player.now + .milliseconds(1_400))
         try Self.expect(
@@ -64,18 +64,6 @@ struct LatestChangeTests {
             player.play(to: player.now + .seconds(2))
         }
         try Self.expect("lost at a cut", "never", ":gossip-mode push", on: player)
-    }
-
-    @Test(.needsOptimizedEngine)
-    func `The trials of two batch intervals get the same requests`() throws {
-        var scenario = Scenario.playground.withoutAntiEntropy
-        let unbatched = try #require(BatchingTrial.traffic(in: scenario))
-        scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
-        let batched = try #require(BatchingTrial.traffic(in: scenario))
-        #expect(
-            unbatched.broadcastCount == batched.broadcastCount
-                && unbatched.messagesPerBroadcast == 56)
-        #expect(batched.serverSendCount * 3 < unbatched.serverSendCount)
     }
 
     @Test(.needsOptimizedEngine, arguments: ["t", "p", "i"] as [Key])

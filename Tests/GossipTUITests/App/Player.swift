@@ -16,7 +16,7 @@ struct Player {
                 snapshot: run.snapshot(columns: columns), columns: columns, rows: rows))
         // Steps and seeks end at once.
         model.headingBudget = .seconds(3_600)
-        model.updateState()
+        model.updateState(runningControlFor: nil)
     }
 
     init(_ scenario: Scenario = .playground, columns: Int = 120, rows: Int = 40) {
@@ -34,6 +34,8 @@ struct Player {
     }
 
     var now: Instant { clusters.now }
+
+    var comparison: LatestChange.Comparison? { state.run.cluster.latestChange.comparison }
 
     /// The value on the map; nil for none.
     var value: ValueSpread? { state.run.cluster.snapshot.spread(of: state.run.selection.value) }
@@ -55,7 +57,7 @@ struct Player {
 
     mutating func press(_ key: Key) {
         model.press(key)
-        model.updateState()
+        model.updateState(runningControlFor: nil)
     }
 
     mutating func type(_ line: String) {
@@ -66,7 +68,7 @@ struct Player {
     /// Lets time pass up to `instant`.
     mutating func play(to instant: Instant) {
         _ = model.clusters.advance(to: Waypoint(limit: instant)) { true }
-        model.updateState()
+        model.updateState(runningControlFor: nil)
     }
 
     /// Takes a turn as the main loop does, a twentieth of a second after the last, so that the

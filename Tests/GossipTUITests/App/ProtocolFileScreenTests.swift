@@ -90,12 +90,12 @@ import Testing
         var player = try Player(options: "--protocol flood.py")
         player.play(for: 300)
         player.press("t")
-        #expect(try player.text(of: .comparison).hasPrefix("shorter paths in heap"))
+        #expect(try player.text(of: .comparison).hasPrefix("heap against grid"))
 
         player.play(for: 500)
         #expect(
             try player.histogramHeadings() == [
-                "grid, 1 value from n0 max 800 ms", "heap, 1 value from n0 max 400 ms",
+                "the same value on the grid max 800 ms", "heap, 1 value from n0 max 400 ms",
             ])
         #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
     }

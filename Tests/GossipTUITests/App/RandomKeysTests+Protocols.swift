@@ -117,16 +117,16 @@ private struct LatenessAudit {
         for path in paths { checkCuts(of: run, against: path, note) }
         checkMap(of: player, note)
 
-        guard let comparison = player.state.run.cluster.latestChange.comparison else { return }
-        let hasOwnPast = comparison.isAboutPartition || run.latestSettingsChange != nil
+        guard let comparison = player.comparison, let sides = comparison.sides else { return }
+        if comparison.result?.hasOmissions == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
-        for (index, side) in [comparison.before, comparison.since].enumerated()
-        where index == 1 || hasOwnPast {
-            let values = side.period.values.clamped(
+        for (index, side) in sides.both.enumerated() where index == 1 || comparison.isAboutPartition
+        {
+            var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
+            if comparison.result != nil { values = values.prefix(side.valueCount) }
             let figure = checkHeading(
-                headings[index], of: paths.filter { values.contains($0.value.index) },
-                in: comparison, isSince: index == 1, note)
+                headings[index], of: paths.filter { values.contains($0.value.index) }, side, note)
             if let figure {
                 figures.append(
                     Figure(
@@ -184,8 +184,7 @@ private struct LatenessAudit {
 
     /// Checks the numbers above a histogram, and returns its maximum if that is finished.
     private mutating func checkHeading(
-        _ heading: String, of paths: [ValueArrivals], in comparison: LatestChange.Comparison,
-        isSince: Bool, _ note: Comment
+        _ heading: String, of paths: [ValueArrivals], _ side: ComparedPeriod, _ note: Comment
     ) -> Double? {
         func count(_ words: String) -> Int {
             heading.matches(of: /(\d+) ([a-z]+(?: up)?)/)
@@ -197,7 +196,7 @@ private struct LatenessAudit {
         let maximum = heading.firstMatch(of: /max (\d+)/).flatMap { Double($0.1) }
         if maximum == nil, count("pending|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
 
-        guard comparison.isAboutPartition else {
+        guard side.selection == .all else {
             #expect(count("late|blocked|overdue|held up") == 0, note)
             guard let maximum else { return nil }
             if lateCount > 0 { cases.insert(.lateValueOmitted) }
@@ -212,7 +211,6 @@ private struct LatenessAudit {
             return absentCount + lateCount > 0 ? nil : maximum
         }
 
-        let side = isSince ? comparison.since : comparison.before
         let heldUpCount = lateCount + absentCount - side.backlog.pending.deliveries
         #expect(count("late") == lateCount || count("held up") > 0, note)
         if heldUpCount > 0 {
@@ -221,9 +219,9 @@ private struct LatenessAudit {
         if count("blocked|missing") > 0 { cases.insert(.blocked) }
 
         guard let maximum else { return nil }
-        let longest = Self.longest(in: paths, includesLate: isSince)
+        let longest = Self.longest(in: paths, includesLate: true)
         #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
-        #expect(!isSince || heldUpCount == lateCount, note)
+        #expect(heldUpCount == lateCount, note)
         return side.backlog.pending.deliveries > 0 ? nil : maximum
     }
 

@@ -102,23 +102,40 @@ private struct Audit {
 
         if key == "p" {
             let cut = try #require(replay.cut)
-            try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark))
+            try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark).undisturbed)
             try checkHistogram(1, of: replay.part(from: cut.mark), includesLate: true)
             return try player.state.run.cluster.snapshot.blockedLinks.isEmpty
                 ? checkHealing() : checkPartition(cut.links)
         }
 
         if replay.previous == nil { outcomes.append("new run") }
-        let parts = [replay.previous ?? ReplayedRun(earlier).finished, replay.present]
-        if parts.contains(where: { $0.undisturbed.paths.count < $0.paths.count }) {
+        let parts = [replay.previous ?? ReplayedRun(earlier).present, replay.present]
+        guard let sides = change.comparison?.sides else {
+            #expect(answer.contains("waits for a value that meets no fault"), note)
+            #expect(
+                !player.state.run.cluster.snapshot.blockedLinks.isEmpty
+                    || change.comparison?.result?.hasOmissions == true, note)
+            return outcomes.append("waits for a value")
+        }
+
+        // The live side has consecutive values, which began after the change and the healing.
+        let first = sides.since.period.values.lowerBound
+        let compared = parts[1].paths.filter {
+            (first..<first + sides.since.valueCount).contains($0.value.index)
+        }
+        #expect(compared.allSatisfy { $0.acceptedAt >= replay.healing?.instant ?? .zero }, note)
+        if parts[1].paths.contains(where: { !$0.lateNodes.isEmpty })
+            || !parts[1].heldUpValues.isEmpty
+        {
             outcomes.append("omitted")
         }
-        if !parts[1].paths.isEmpty, parts[1].undisturbed.paths.isEmpty {
-            #expect(try player.text(of: .latency).contains("Waiting for a value that meets"), note)
-            outcomes.append("waits for a value")
+        #expect(sides.before.deliveries.count == 24 * sides.since.valueCount, note)
+        // A request may still wait for its node.
+        if compared.count == sides.since.valueCount {
+            try checkHistogram(
+                1, of: ReplayedRun.Part(scenario: parts[1].scenario, paths: compared))
         }
-        let maxima = try [0, 1].map { try checkHistogram($0, of: parts[$0].undisturbed) }
-        try key == "t" ? checkTopologies(parts, maxima) : checkBatches(parts)
+        try key == "t" ? checkTopologies(parts) : checkBatches(parts)
     }
 
     /// Returns the number that `pattern` captures in `text`.
@@ -136,13 +153,11 @@ private struct Audit {
 
     // MARK: Histograms
 
-    /// Checks the upper or the lower histogram, and returns the maximum in its heading.
-    @discardableResult
+    /// Checks the upper or the lower histogram.
     private mutating func checkHistogram(
         _ index: Int, of part: ReplayedRun.Part, includesLate: Bool = false
-    ) throws -> Double? {
-        let comparison = try #require(player.state.run.cluster.latestChange.comparison)
-        let shown = index == 0 ? comparison.before : comparison.since
+    ) throws {
+        let shown = try #require(player.comparison?.sides).both[index]
         var expected = LatencyHistogram()
         for latency in part.latencies(late: false) { expected.record(latency) }
         let hasSameDeliveries = shown.deliveries == expected
@@ -165,7 +180,8 @@ private struct Audit {
             $0.arrivals.count == 25
         }
         // A value that a fault has stopped gives no maximum.
-        let hasMaximum = hasWholeValue && !(includesLate && isBlocked)
+        let isAwaited = shown.selection == .paired && part.missingCount > 0
+        let hasMaximum = hasWholeValue && !(includesLate && isBlocked) && !isAwaited
         #expect(
             hasMaximum
                 ? isClose(maximum, to: longest) : maximum == nil || includesLate && !isBlocked, note
@@ -194,7 +210,6 @@ private struct Audit {
 
         try checkBars(in: area, above: pane.lowest(1), timely: timely, isHeldUp: heldUpCount > 0)
         checkCaption(of: part, maximum: late.isEmpty || includesLate ? maximum : nil)
-        return maximum
     }
 
     private func text(in line: Rect) -> String {
@@ -243,23 +258,12 @@ private struct Audit {
 
     // MARK: Answers
 
-    private mutating func checkTopologies(_ parts: [ReplayedRun.Part], _ maxima: [Double?]) {
+    /// `ComparisonLawTests` checks the title and the bars.
+    private mutating func checkTopologies(_ parts: [ReplayedRun.Part]) {
         outcomes.append("topologies")
         let titles = parts.map(\.scenario.overlay.title)
-        for (title, maximum) in zip(titles, maxima) {
-            let figures = maximum.map { ["\(Int($0)) ms"] } ?? ["pending", "–"]
-            #expect(figures.contains { answer.contains("\(title) \($0)") }, note)
-        }
         let hops = "\(titles[0]) \(parts[0].diameter) hops \(titles[1]) \(parts[1].diameter)."
-        #expect(answer.contains(hops), note)
-
-        // The title never contradicts the bars.
-        let order = parts[0].diameter < parts[1].diameter ? [0, 1] : [1, 0]
-        let isContradicted = (maxima[order[0]] ?? 0) * 0.95 > maxima[order[1]] ?? .infinity
-        let (shorter, longer) = (titles[order[0]], titles[order[1]])
-        let isUnmeasured = parts.contains { !$0.paths.isEmpty && $0.undisturbed.paths.isEmpty }
-        let title = isContradicted || isUnmeasured ? "shorter paths" : "\(shorter) beats \(longer)"
-        #expect(answer.hasPrefix(title), note)
+        #expect(answer.contains(hops) || answer.contains("Gossip took a shortcut"), note)
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
         guard replay.previous != nil, player.state.run.cluster.snapshot.blockedLinks.isEmpty else {
@@ -276,24 +280,21 @@ private struct Audit {
         outcomes.append("batches")
         let bars = try player.lines(of: .comparison)[2...3]
         for (part, bar) in zip(parts, bars) {
-            var scenario = replay.run.currentScenario
-            scenario.broadcastProtocol.batching = part.scenario.broadcastProtocol.batching
-            let interval = scenario.broadcastProtocol.batching.interval
+            let interval = part.scenario.broadcastProtocol.batching.interval
             #expect(
-                bar.hasPrefix(interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "without"), note)
+                bar.hasPrefix(interval.map { "\(Int($0.inMilliseconds)) ms" } ?? "unbatched"), note)
 
-            // Paced clients send bursts only to nodes that batch, so their plain runs are no
-            // trials.
-            guard !scenario.workload.isPaced else { continue }
-            scenario.workload.timeLimit = .seconds(20)
-            let traffic = Experiment(scenario).run().traffic
-            let cost =
-                player.state.hasOutcome
-                ? traffic.messagesPerOperation : traffic.messagesPerBroadcast
-            #expect(abs((number(/([\d.]+)$/, in: bar) ?? 0) - (cost ?? 0)) <= 0.5, note)
+            // Without batches, the cost of a flood follows from the graph. A value that has come by
+            // gossip is sent to one neighbour more.
+            guard interval == nil, !player.state.hasOutcome,
+                let cost = number(/([\d.]+)$/, in: bar),
+                let counts = FloodProfile(part.scenario).hops?.floodMessageCounts
+            else { continue }
+            let extra = replay.run.currentScenario.broadcastProtocol.antiEntropy == nil ? 0 : 6
+            #expect((counts.lowerBound...counts.upperBound + extra).contains(Int(cost)), note)
         }
         #expect(
-            answer.contains(/same load|8 at once|8 values at a time/) && !answer.contains("orst"),
+            answer.contains(/same load|at once|at a time/) && !answer.contains("orst"),
             note)
         #expect(!canvas.text.contains(/\d (messages )?per value/), note)
     }

@@ -99,17 +99,6 @@ struct ReplayedRun {
     /// The values under the present settings.
     var present: Part { part(from: settings[settings.count - 1]) }
 
-    /// The values under the present settings, once they have had time to arrive.
-    var finished: Part {
-        let end = Mark(
-            instant: run.now, valueCount: run.snapshot(newest: 0).valueCount,
-            scenario: run.currentScenario)
-        var later = self
-        later.run.apply(LiveCommand.change(.rate(run.currentScenario.workload.rate)))
-        later.run.run(until: run.now + .milliseconds(Int64(present.bound) * 3))
-        return later.part(from: settings[settings.count - 1], to: end)
-    }
-
     /// The values under the settings before those; nil if the settings have not changed.
     var previous: Part? { settings.dropLast().last.map { part(from: $0, to: settings.last) } }
 }

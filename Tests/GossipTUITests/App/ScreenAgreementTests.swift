@@ -43,12 +43,12 @@ struct ScreenAgreementTests {
         arguments: [
             (
                 "\(cutHeap) heal@8 batch-interval 20ms@9 end@14",
-                #"without batches, \d+ values? max [45]\d\d ms [^+]* max 5\d\d ms"#
+                #"same values without batches max [45]\d\d ms [^+]* max 5\d\d ms"#
             ),
             ("origin=n0 heap@0.8 broadcast n0@0.8 rate 0@5 end@6", "heap, 6 values max 500 ms"),
-            ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "heap .*Waiting for a value that meets no"),
+            ("loss 0.3@1 heap@4 broadcast n0@4 end@15", "grid .*missing.* heap.* missing"),
             ("batch-interval 50ms@2 latency 10@2 end@5", "100 ms links.* 10 ms"),
-            ("heap@8.2 end@20", "grid, .* max 700 ms.* heap, .* max 500 ms"),
+            ("heap@8.2 end@20", "on the grid max 800 ms.* heap, .* max 500 ms"),
             ("\(cutGrid) heal@1.45 end@3", "since the cut max 700 ms, 2 late"),
         ])
     func `Each histogram has the maximum of its own values`(line: String, pattern: String) throws {
@@ -92,7 +92,8 @@ struct ScreenAgreementTests {
             player.wait(tenths)
         }
         let text = try player.text(of: .latency)
-        #expect(text.contains("3 values max 900 ms") && !text.contains("late "), "\(text)")
+        #expect(
+            text.contains("same values without batches max") && !text.contains("late "), "\(text)")
     }
 
     @Test(.needsOptimizedEngine)

@@ -158,10 +158,10 @@ import Text
             batched.batching = .every(.milliseconds(50), sendsEmpty: false)
             _ = run.apply(.change(.broadcastProtocol(batched)))
             run.advance(to: seconds(3))
-            let before = Player(run).state.run.cluster.latestChange.comparison?.before
+            let before = run.history.run.latestSettingsChange?.before
             #expect(
-                before?.period.deliveries.count == 24 * (before?.valueCount ?? 0)
-                    && before?.period.values.contains(0) == true)
+                before?.deliveries.count == 24 * (before?.values.count ?? 0)
+                    && before?.values.contains(0) == true)
         }
     }
 

@@ -78,7 +78,7 @@ struct TopologyComparisonTests {
         #expect(abs(time.inMilliseconds - 100 * Double(present.newNodesPerHop.count)) < 30)
         #expect(comparison.sides.allSatisfy { $0.newNodesPerHop.reduce(1, +) == 16 })
         #expect(comparison.winner.newNodesPerHop.count <= comparison.loser.newNodesPerHop.count)
-        #expect(try player.text(of: .comparison).contains(/orst|It is a tie|is as fast/))
+        #expect(try player.text(of: .comparison).contains("orst"))
 
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
         player.state.display.columns = 200
@@ -142,8 +142,8 @@ struct TopologyComparisonTests {
         let value = try #require(player.value)
         #expect(
             [0, 4, 20, 24].contains(value.origin.index) && player.state.run.cluster.hasPreviousRun)
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
         player.play(to: .zero + .seconds(60))
+        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
         var scenario = Preset.maelstromGrid.scenario
         scenario.overlay = .heap
         var own = WatchedRun(scenario)

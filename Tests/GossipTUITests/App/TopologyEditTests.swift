@@ -12,7 +12,9 @@ struct TopologyEditTests {
         let valueCount = player.state.run.cluster.snapshot.valueCount
         player.type("link n0 n24")
         #expect(player.state.run.cluster.snapshot.neighbors[0].contains(NodeID(24)))
-        #expect(player.state.run.cluster.latestChange.comparison?.before.valueCount == valueCount)
+        #expect(
+            player.clusters.first.history.run.latestSettingsChange?.before.values.count
+                == valueCount)
         player.play(to: .zero + .seconds(2))
         player.type("seek 0.5")
         #expect(player.state.run.cluster.snapshot.overlay == .grid)

@@ -36,7 +36,8 @@ struct OneFigureTests {
         let player = try Self.player(after: ["t"], columns: columns, rows: rows)
         let answer = try player.text(of: .comparison)
         #expect(
-            answer.hasPrefix("heap beats grid max time to the last node grid 800 ms heap 400 ms"))
+            answer.hasPrefix("heap beats grid")
+                && answer.contains("time to the last node, from n0 grid 800 ms heap 400 ms"))
         #expect(
             answer.contains("grid 8 hops, heap 5.") && !Self.text(of: player).contains("500 ms"))
         #expect(try player.histogramHeadings().map(Self.maximum) == [800, 400])
@@ -53,9 +54,8 @@ struct OneFigureTests {
     @Test(arguments: [["p", "i"], ["t", "p", "i"], ["p", "t"]] as [[Key]])
     func `A setting that has only met a cut has no figure`(keys: [Key]) throws {
         let player = try Self.player(after: keys)
-        let headings = try player.histogramHeadings()
-        #expect(Self.maximum(in: headings[0]) != nil && !headings[1].contains("max"))
-        #expect(try player.text(of: .latency).contains("Waiting for a value that meets no fault."))
+        #expect(try !player.text(of: .latency).contains(/max \d|same/))
+        #expect(try player.text(of: .comparison).contains("waits for a value that meets no fault."))
     }
 
     @Test(.needsOptimizedEngine, arguments: ["t", "i"] as [Key])
@@ -71,11 +71,12 @@ struct OneFigureTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `The cost of batches is measured without loss, and the header keeps the loss`() throws {
+    func `The cost of batches is measured under the loss that the header names`() throws {
         var player = try Self.player(after: ["t"])
         player.type("loss 0.2")
         player.press("i")
-        #expect(try player.text(of: .comparison).contains("without 52 50 ms 12"))
+        #expect(try player.text(of: .comparison).contains(/^batches save .* unbatched (49|50)/))
+        #expect(player.comparison?.baseline.network.loss == 0.2)
         #expect(Self.text(of: player).prefix { $0 != "\n" }.contains("loss 0.2"))
     }
 
@@ -102,7 +103,7 @@ struct OneFigureTests {
 
     @Test func `A topology that has only met a cut does not win`() throws {
         let player = try Self.player(after: ["p", "t"])
-        #expect(try player.text(of: .comparison).hasPrefix("shorter paths in heap"))
+        #expect(try player.text(of: .comparison).hasPrefix("heap against grid"))
     }
 
     @Test(arguments: [(80, 24, ["side", "side"]), (120, 40, ["n0-n9 only", "n10-n24 only"])])

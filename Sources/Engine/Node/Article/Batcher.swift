@@ -57,6 +57,13 @@ struct Batcher: Sendable {
         host.set(NodeTimer.batch.rawValue, at: ticker?.deadline)
     }
 
+    /// Moves the timer, so that it fires together with that of `other` as often as it can.
+    mutating func alignTimer(with other: Batcher, on host: inout some NodeHost) {
+        guard let old = ticker, let model = other.ticker else { return }
+        ticker?.align(with: model, after: host.now)
+        if ticker != old { host.set(NodeTimer.batch.rawValue, at: ticker?.deadline) }
+    }
+
     /// Sets the timer for the next batch.
     mutating func rearmTimer(using sampler: inout PeerSampler, on host: inout some NodeHost) {
         ticker?.rearm(.batch, random: &sampler.random, on: &host)

@@ -7,67 +7,107 @@ import Text
 /// cost.
 extension ChangeSummary {
     mutating func compareBatches(
-        after change: LatestChange.Comparison, _ trials: LatestChange.Trials?
+        after change: LatestChange.Comparison, in snapshot: ClusterSnapshot
     ) {
-        let scenario = change.since.scenario
-        if let interval = scenario.broadcastProtocol.batching.interval?.spaced {
-            let isMean = scenario.broadcastProtocol.hasPoissonBatches
-            let wait = isMean ? "\(interval) on average" : "up to \(interval)"
-            titles = ["batches \(isMean ? "about " : "")every \(interval)"]
-            reasons = [
-                ["Values wait \(wait) at each hop, and leave together.", "Each hop waits \(wait)."]
-            ]
-        } else {
-            titles = ["no batches"]
-            reasons = [
-                [
-                    "Each value leaves at once, in messages of its own.",
-                    "Each value leaves at once.",
-                ]
-            ]
-        }
-        guard let trials else { return }
+        let scenario = snapshot.scenario
+        describeBatches(of: scenario.broadcastProtocol)
+        reasons.append(change.obstacle(in: snapshot))
+        guard change.sides != nil, let outcome = change.result else { return }
 
         let isChallenge = ChallengeLimits.areMeant(for: scenario)
-        func bar(_ traffic: TrafficCounts, of scenario: Scenario, style: Style) -> Bar {
-            let cost =
-                (isChallenge ? traffic.messagesPerOperation : traffic.messagesPerBroadcast) ?? 0
-            return Bar(
-                label: scenario.broadcastProtocol.batching.interval?.spaced ?? "without",
-                length: cost,
-                number: isChallenge || cost < 9.95 ? cost.withOneDecimal : cost.whole, style: style)
+        let names = SettingName.pair(change.baseline, scenario)
+        headings = Self.costHeadings(in: scenario)
+        reasons += [change.shortcut(names, in: snapshot), change.sharedFault]
+        guard let costs = outcome.costs else {
+            return bars = names.map { Bar(label: $0.short, length: 0, number: "pending") }
         }
-        let before = bar(trials.before, of: change.before.scenario, style: .faint)
-        let now = bar(trials.now, of: scenario, style: .bar)
-        if isChallenge {
-            headings = [
-                "messages per operation, under the same load", "msgs/op, under the same load",
-            ]
-        } else if scenario.workload.isPaced {
-            // Without batches, these clients had sent one value at a time.
-            let size = Workload.burstSize
-            headings = ["\(size) values at a time", "\(size) at once"].map {
-                "messages per value, \($0)"
-            }
-        } else {
-            headings = ["under the same load", "same load"].map { "messages per value, \($0)" }
-        }
-        bars = [before, now]
-        result = (now.number, "messages, not \(before.number)")
 
-        let wasUnbatched = change.before.scenario.broadcastProtocol.batching == .eager
-        if wasUnbatched, now.length < before.length, now.number != before.number {
-            titles = ["batches save messages"]
+        func bar(_ cost: SpreadingCost, _ name: SettingName, style: Style) -> Bar {
+            let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
+            let number = isChallenge ? count.withOneDecimal : Self.text(ofCount: count)
+            return Bar(label: name.short, length: count, number: number, style: style)
         }
-        // The trial includes the idle time at the end, so with empty batches it has the article's
-        // 16.
-        if !scenario.broadcastProtocol.batching.sendsEmpty {
+        bars = [
+            bar(costs.control, names[0], style: .faint), bar(costs.live, names[1], style: .bar),
+        ]
+        result = (bars[1].number, "messages, not \(bars[0].number)")
+        if !names[0].isCombination { claimSaving(between: [change.baseline, scenario]) }
+
+        // A challenge limits all messages, so there the bars include gossip.
+        if !isChallenge { reasons.append(Self.gossipCost(costs)) }
+        if bars[0].number == bars[1].number, !names[0].isCombination {
+            reasons.append([
+                "A longer wait saves messages only if more values arrive during it.",
+                "No further values to batch.",
+            ])
+        }
+        if !scenario.broadcastProtocol.batching.sendsEmpty || snapshot.phase == .operating {
             reasons.append(scenario.remarkOnArticle)
         }
-        let source = "The bars come from extra runs without faults."
-        let repair =
-            scenario.broadcastProtocol.antiEntropy == nil ? "" : " They include anti-entropy."
-        remarks = [[source + repair, source]]
+        if case let aheadCount = costs.live.valueCount - outcome.valueCount, aheadCount > 0 {
+            remarks = [["Both bars also count \(aheadCount.grouped("value")) to come."]]
+        }
+    }
+
+    private mutating func describeBatches(of spreading: BroadcastProtocol) {
+        guard let interval = spreading.batching.interval?.spaced else {
+            titles = ["no batches"]
+            let fact = "Each value leaves at once"
+            return reasons = [["\(fact), in messages of its own.", "\(fact)."]]
+        }
+
+        let isMean = spreading.hasPoissonBatches
+        let wait = isMean ? "\(interval) on average" : "up to \(interval)"
+        titles = ["batches \(isMean ? "about " : "")every \(interval)"]
+        reasons = [
+            ["Values wait \(wait) at each hop, and leave together.", "Each hop waits \(wait)."]
+        ]
+    }
+
+    /// Puts the saving into the title, if the bar of the longer interval shows one.
+    private mutating func claimSaving(between scenarios: [Scenario]) {
+        let intervals = scenarios.map { $0.broadcastProtocol.batching.interval ?? .zero }
+        let (shorter, longer) =
+            intervals[0] < intervals[1] ? (bars[0], bars[1]) : (bars[1], bars[0])
+        guard longer.length < shorter.length, longer.number != shorter.number else { return }
+        titles = [
+            intervals.contains(.zero) ? "batches save messages" : "longer batches save messages"
+        ]
+    }
+
+    private static func costHeadings(in scenario: Scenario) -> [String] {
+        if ChallengeLimits.areMeant(for: scenario) {
+            return ["messages per operation, under the same load", "msgs/op, under the same load"]
+        }
+        guard scenario.workload.rest != nil, scenario.workload.valueInterval == nil,
+            scenario.workload.rate > 0
+        else {
+            return ["under the same load", "same load"].map { "messages per value, \($0)" }
+        }
+
+        // These clients send bursts only while the live nodes batch.
+        let size = scenario.broadcastProtocol.batching == .eager ? 1 : Workload.burstSize
+        return ["\(size.grouped("value")) at a time", "\(size) at once"].map {
+            "messages per value, \($0)"
+        }
+    }
+
+    private static func text(ofCount count: Double) -> String {
+        count < 9.95 ? count.withOneDecimal : count.whole
+    }
+
+    /// Returns the messages of anti-entropy, which the bars leave out; nothing if there are none.
+    private static func gossipCost(_ costs: ControlledResult.Costs) -> [String] {
+        let counts = [costs.control.gossipPerValue, costs.live.gossipPerValue]
+        guard counts.contains(where: { $0 >= 0.05 }) else { return [] }
+
+        let texts = counts.map(text(ofCount:))
+        return texts[0] == texts[1]
+            ? [
+                "Gossip costs another \(texts[0]) on each side.",
+                "Gossip costs another \(texts[0]).",
+            ]
+            : ["Gossip costs another \(texts[0]) and \(texts[1])."]
     }
 }
 

@@ -12,17 +12,20 @@ extension ChangeSummary {
         _ change: LatestChange.Comparison, of shown: ShownValue, map: Rect?
     ) {
         let snapshot = shown.cluster.snapshot
-        let duration = snapshot.now - change.since.period.start
+        guard let since = change.sides?.since else { return }
+        let duration = snapshot.now - since.period.start
         titles = ["partitioned for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
             shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reasons = [Self.rule(of: sides, in: snapshot)]
-        if change.before.backlog.isDisturbed || change.since.backlog.isDisturbed {
+        if since.backlog.isDisturbed
+            || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
+        {
             remarks = [Self.remedy(in: snapshot)]
         }
-        if change.since.lateCount(.delivery) > 0 {
+        if since.lateCount(.delivery) > 0 {
             remarks.append([
                 "Late deliveries have arrived, but a fault has delayed them.",
                 "Late: arrived, but delayed.",
@@ -135,10 +138,11 @@ extension ChangeSummary {
         reasons.append(Self.story(of: healing, in: snapshot))
 
         // The time of an earlier value is in neither maximum, since it is late.
-        guard let spread = healing.value, change.since.period.values.contains(spread.value.index)
+        guard let spread = healing.value, let sides = change.sides,
+            sides.since.period.values.contains(spread.value.index)
         else { return }
         headings = ["time to the last node"]
-        let undisturbed = [change.before, change.since].lazy.compactMap { side -> Bar? in
+        let undisturbed = sides.both.lazy.compactMap { side -> Bar? in
             guard let usual = side.period.timely.slowest, usual.value != spread.value else {
                 return nil
             }

@@ -3,87 +3,169 @@ import Engine
 import Text
 
 /// The summary of a change of topology. The bars are the maxima of the two histograms, and the
-/// sentences are computed from the graphs.
+/// title follows from the bars. The graphs only supply the explanation.
 extension ChangeSummary {
     mutating func compare(
         _ topologies: TopologyComparison, after change: LatestChange.Comparison,
         by measure: LatencyMeasure, in snapshot: ClusterSnapshot
     ) {
+        let names = SettingName.pair(change.baseline, snapshot.scenario)
+        titles = ["\(names[1].short) against \(names[0].short)"]
+        if let sides = change.sides {
+            let origin = sides.since.origin.map { snapshot.names[$0] }
+            headings = measure.maximumHeadings(from: origin)
+            bars = [
+                Self.bar(of: sides.before, names[0], measure, in: snapshot),
+                Self.bar(of: sides.since, names[1], measure, in: snapshot),
+            ]
+            bars[0].style = .faint
+            if !bars[1].unit.isEmpty { result = (bars[1].number, "ms, \(bars[1].label)") }
+            guard !sides.both.contains(where: \.backlog.isDisturbed) else {
+                reportMissedNodes(of: sides)
+                return reasons.append(change.sharedFault)
+            }
+            nameWinner(of: sides, by: measure, in: snapshot)
+        }
+
+        reasons = [change.obstacle(in: snapshot), change.sharedFault]
+        explain(topologies, after: change, names, in: snapshot)
+    }
+
+    /// Adds the facts of the graphs, as far as they explain the measurement.
+    private mutating func explain(
+        _ topologies: TopologyComparison, after change: LatestChange.Comparison,
+        _ names: [SettingName], in snapshot: ClusterSnapshot
+    ) {
         var verdict = TopologyVerdict(comparison: topologies, snapshot: snapshot)
-        verdict.measuredWinner = change.fasterTopology(by: measure)
-        verdict.isUnmeasured = [change.before, change.since].contains {
-            $0.valueCount == 0 && $0.omittedCount > 0
-        }
-        titles = [verdict.title]
-
-        headings = [measure.maximumHeading]
-        bars = [(change.before, Style.faint), (change.since, .bar)].map { period, style in
-            Self.bar(of: period, measure, style: style, in: snapshot)
-        }
-        if let now = bars.last, !now.unit.isEmpty {
-            result = (now.number, "\(now.unit), \(now.label)")
+        verdict.namesWinner = false
+        let shortcut = change.shortcut(names, in: snapshot)
+        guard shortcut.isEmpty else {
+            reasons.append(shortcut)
+            if verdict.caveat.isEmpty { remarks = [Self.worstCaseWithoutGossip(of: verdict)] }
+            return
         }
 
-        // As in the histograms, the present topology comes last.
-        let isWinnerPresent = topologies.winner.overlay == verdict.scenario.overlay
-        let sides = isWinnerPresent ? topologies.sides.reversed() : topologies.sides
-        reasons = Self.reasons(for: verdict, sides) + [verdict.remainingGap, verdict.caveat]
-        guard verdict.isAboutFlood, topologies.loser.worstFlood != nil else { return }
+        // The fronts are the histograms of one value, so they must not be those of another origin.
+        let origin = change.sides?.since.origin ?? topologies.origin
+        let showsFronts = origin == topologies.origin && change.sharedFault.isEmpty
+        reasons += [
+            Self.worstCase(of: verdict), showsFronts ? Self.fronts(of: verdict) : [],
+            verdict.remainingGap,
+        ]
+        guard verdict.isAboutFlood, topologies.loser.worstFlood != nil, !names[0].isCombination,
+            change.sharedFault.isEmpty
+        else { return }
         remarks = [verdict.exception, verdict.advantage, verdict.cost, verdict.average]
     }
 
+    // MARK: The measurement
+
+    /// Replaces the time of each side whose values miss nodes, because stopping early looks fast.
+    private mutating func reportMissedNodes(of sides: LatestChange.Sides) {
+        let longest = bars.map(\.length).reduce(0.001, max)
+        var failures: [(name: String, count: Int)] = []
+        for (index, side) in sides.both.enumerated() where side.backlog.isDisturbed {
+            let name = bars[index].label
+            let word = side.backlog.missing.values > 0 ? "never" : side.heldUpWord
+            bars[index] = Bar(label: name, length: 2 * longest, number: word, style: .lagging)
+            failures.append((name, side.heldUpCount(.delivery)))
+        }
+
+        let subject = failures.count > 1 ? "both miss" : "\(failures[0].name) misses"
+        titles = ["\(subject) some nodes", "some nodes are missed"]
+        reasons = failures.map {
+            ["\($0.name) lacks \($0.count.grouped("delivery", plural: "deliveries"))."]
+        }
+        result = nil
+    }
+
+    /// Gives the title what the bars show, once both have a time.
+    private mutating func nameWinner(
+        of sides: LatestChange.Sides, by measure: LatencyMeasure, in snapshot: ClusterSnapshot
+    ) {
+        let times = sides.both.compactMap { side in
+            side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) }
+        }
+        guard times.count == 2 else { return }
+
+        let (old, new) = (bars[0].label, bars[1].label)
+        let isJitter = max(times[0] - times[1], times[1] - times[0]) <= .milliseconds(2)
+        if bars[0].number == bars[1].number {
+            titles = ["\(new) ties with \(old)", "a tie"]
+        } else if isJitter || RaceCourse.areTied(times[0], times[1]) {
+            titles = ["\(new) is close to \(old)", "nearly a tie"]
+        } else {
+            let (winner, loser) = times[0] < times[1] ? (old, new) : (new, old)
+            titles = ["\(winner) beats \(loser)", "\(winner) wins"]
+        }
+    }
+
     private static func bar(
-        of period: ComparedPeriod, _ measure: LatencyMeasure, style: Style,
+        of period: ComparedPeriod, _ name: SettingName, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
     ) -> Bar {
-        let label = period.scenario.overlay.title
         guard let maximum = period.maximum(measure) else {
-            let isPending = period.backlog.spreadingCount > 0 && !period.isReplaced
-            return Bar(label: label, length: 0, number: isPending ? "pending" : "–")
+            return Bar(
+                label: name.short, length: 0, number: period.hasFinishedValue ? "–" : "pending")
         }
 
         let time = snapshot.shownTime(maximum, measure, of: period)
         return Bar(
-            label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms",
-            style: style)
+            label: name.short, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
     }
 
-    /// Returns the hops from the worst origins, and why they differ.
-    private static func reasons(for verdict: TopologyVerdict, _ sides: [TopologyComparison.Side])
-        -> [[String]]
-    {
-        let topologies = verdict.comparison
-        guard verdict.countsHops, !topologies.isTie, let origin = topologies.origin,
-            let first = sides[0].profile.diameter, let second = sides[1].profile.diameter
-        else { return [verdict.result] }
+    // MARK: The explanation
 
-        let names = sides.map(\.overlay.title)
-        let hops = "\(names[0]) \(first.grouped("hop")), \(names[1]) \(second.grouped)."
-        let worstCase =
-            sides.allSatisfy(\.profile.isExact)
-            ? ["Worst origin: \(hops)", "At worst: \(hops)"] : ["Worst origin found: \(hops)"]
+    /// Returns the worst case with its caveat, neither of which may stand alone.
+    private static func worstCase(of verdict: TopologyVerdict) -> [String] {
+        var facts = verdict.result
+        if let hops = verdict.worstHops {
+            let isExact = verdict.orderedSides.allSatisfy(\.profile.isExact)
+            facts =
+                isExact
+                ? ["Worst origin: \(hops)", "At worst: \(hops)"] : ["Worst origin found: \(hops)"]
+        }
+        guard case let caveats = verdict.caveat, !caveats.isEmpty else { return facts }
+        return facts.flatMap { fact in caveats.map { "\(fact)\n\($0)" } }
+    }
 
-        let counts = zip(names, sides).map { name, side in
-            "\(name) " + side.newNodesPerHop.map { "\($0)" }.joined(separator: " ")
+    private static func worstCaseWithoutGossip(of verdict: TopologyVerdict) -> [String] {
+        guard let hops = verdict.worstHops else { return [] }
+        let fact = "Without gossip, at worst:\n\(hops)"
+        guard !verdict.scenario.broadcastProtocol.gossipsWithNeighbors else { return [fact] }
+        return ["It goes to random nodes, linked or not.\n\(fact)", fact]
+    }
+
+    /// Returns the nodes that each hop reaches, which explain why the hops differ.
+    private static func fronts(of verdict: TopologyVerdict) -> [String] {
+        guard verdict.worstHops != nil, let origin = verdict.comparison.origin else { return [] }
+        let counts = verdict.orderedSides.map { side in
+            "\(side.overlay.title) " + side.newNodesPerHop.map { "\($0)" }.joined(separator: " ")
         }
         let heading = "New nodes per hop, from \(verdict.names[origin]):"
         let fronts = ([heading] + counts).joined(separator: "\n")
-        guard topologies.winner.overlay == .heap else { return [worstCase, [fronts]] }
+        guard verdict.comparison.winner.overlay == .heap else { return [fronts] }
 
         let doubling = "In the heap, each hop reaches up to twice as many nodes as the hop before."
         let brief = "The heap's reach can double with each hop."
-        return [worstCase, ["\(doubling)\n\(fronts)", fronts, doubling, brief]]
+        return ["\(doubling)\n\(fronts)", fronts, doubling, brief]
     }
 }
 
-extension LatestChange.Comparison {
-    /// Returns the topology in which the values have reached their last nodes clearly sooner; nil
-    /// if there is none, or not yet.
-    fileprivate func fasterTopology(by measure: LatencyMeasure) -> Overlay? {
-        guard let earlier = before.maximum(measure), let later = since.maximum(measure),
-            !RaceCourse.areTied(earlier, later)
+extension TopologyVerdict {
+    /// As in the histograms, the present topology comes last.
+    fileprivate var orderedSides: [TopologyComparison.Side] {
+        comparison.winner.overlay == scenario.overlay
+            ? comparison.sides.reversed() : comparison.sides
+    }
+
+    /// The hops from the worst origins: `grid 8 hops, heap 5.` Nil unless they decide.
+    fileprivate var worstHops: String? {
+        let sides = orderedSides
+        guard countsHops, !comparison.isTie, comparison.origin != nil,
+            let first = sides[0].profile.diameter, let second = sides[1].profile.diameter
         else { return nil }
-        let faster = later < earlier ? since : before
-        return faster.backlog.missing.values == 0 ? faster.scenario.overlay : nil
+        return "\(sides[0].overlay.title) \(first.grouped("hop")), "
+            + "\(sides[1].overlay.title) \(second.grouped)."
     }
 }

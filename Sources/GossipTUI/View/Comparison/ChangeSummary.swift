@@ -1,4 +1,5 @@
 import Drawing
+import Engine
 
 /// The effect of a change in words: two bars and a reason. Every text comes in several lengths,
 /// longest first.
@@ -38,8 +39,52 @@ extension ChangeSummary {
             compare(topologies, after: change, by: measure, in: shown.cluster.snapshot)
         case .partition: explainPartition(change, of: shown, map: map)
         case .healing(let healing): explain(healing, after: change, in: shown.cluster.snapshot)
-        case .batching(let trials): compareBatches(after: change, trials)
+        case .batching: compareBatches(after: change, in: shown.cluster.snapshot)
         case .settings: break
         }
+    }
+}
+
+/// The sentences that all summaries of a setting share, each in several lengths.
+extension LatestChange.Comparison {
+    /// Returns the reason why nothing is compared; empty if something is.
+    func obstacle(in snapshot: ClusterSnapshot) -> [String] {
+        guard sides == nil else { return [] }
+        if baseline.nodeCount != snapshot.scenario.nodeCount {
+            return ["No times are compared, because the nodes differ.", "The nodes differ."]
+        }
+        guard let result, !result.isFull else {
+            return [
+                "Nothing is compared, because this cluster cannot run the same values twice.",
+                "There is no control run.",
+            ]
+        }
+        if result.isBehind, snapshot.faults.isEmpty { return ["Running the control…"] }
+        return result.hasOmissions || snapshot.blocksDeliveries
+            ? ["The comparison waits for a value that meets no fault."]
+            : ["No value has been broadcast since the change.", "No new value yet."]
+    }
+
+    /// Returns where gossip has delivered a value; empty if it has not. `names` are those of the
+    /// grey and the coloured side.
+    func shortcut(_ names: [SettingName], in snapshot: ClusterSnapshot) -> [String] {
+        guard let result else { return [] }
+        let places = zip([result.control, result.live], names).filter(\.0.hasShortcut).map(
+            \.1.phrase)
+        guard let first = places.first else { return [] }
+
+        let place = places.count > 1 ? "on both sides" : first
+        let hasLosses =
+            result.hasDownNodes || max(baseline.network.loss, snapshot.scenario.network.loss) > 0
+        let fact = hasLosses ? "Gossip delivered some values" : "Gossip took a shortcut"
+        // The live values may yet take the same shortcut.
+        let isFinal = result.live.backlog.pending.values == 0
+        return (isFinal ? ["\(fact) \(place)."] : []) + ["\(fact)."]
+    }
+
+    /// The crashes that both sides share; empty if there are none.
+    var sharedFault: [String] {
+        result?.hasDownNodes == true
+            ? ["The same nodes were down on both sides.", "Both sides had nodes down."] : []
     }
 }

@@ -2,22 +2,24 @@ import Drawing
 import Engine
 import Text
 
-/// The live histogram after a change: the values from before it above the values since.
+/// The live histogram after a change: the values without it above the values with it.
 struct PeriodsPane: Pane {
     private let comparison: LatestChange.Comparison
+    private let sides: LatestChange.Sides
     @Indirect private var snapshot: ClusterSnapshot
     private let measure: LatencyMeasure
     private let scale: LatencyScale
     /// The percentiles beside each maximum, as far as there is room.
     private let percents: [Int]
 
-    /// Nil if there is no change to compare, or if the user has changed the past. The run that it
-    /// replaced is then the comparison, except for topologies.
+    /// Nil if there is no fair comparison. A partition in the past is compared with the run that it
+    /// has replaced, which `LatencyPane` shows.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
-        guard let comparison = cluster.latestChange.comparison,
-            cluster.details.earlierRun == nil || cluster.latestChange.topologies != nil
+        guard let comparison = cluster.latestChange.comparison, let sides = comparison.sides,
+            cluster.details.earlierRun == nil || !comparison.isAboutPartition
         else { return nil }
         self.comparison = comparison
+        self.sides = sides
         snapshot = cluster.snapshot
         measure = preferences.measure(of: cluster, in: mode)
         scale = preferences.latencyScale
@@ -29,7 +31,14 @@ struct PeriodsPane: Pane {
 
     var title: String { title(within: .max) }
 
-    func title(within columns: Int) -> String { measure.title(within: columns) }
+    func title(within columns: Int) -> String {
+        // Other changes have a summary that names the shortcut.
+        guard comparison.kind == .settings, let result = comparison.result,
+            result.control.hasShortcut || result.live.hasShortcut
+        else { return measure.title(within: columns) }
+        let note = ", gossip helped"
+        return measure.title(within: columns - note.columns) + note
+    }
 
     func summary(within columns: Int) -> StyledText {
         let parts = [true, false].map { isNow -> StyledText in
@@ -51,7 +60,7 @@ struct PeriodsPane: Pane {
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
         var growth = LatencyChart.Growth(of: measure, in: unbatched)
-        if comparison.before.scenario.network != unbatched.network { growth.hop = .zero }
+        if sides.before.scenario.network != unbatched.network { growth.hop = .zero }
 
         var chart = PeriodsChart(
             before: bars(isNow: false, columns: area.columns),
@@ -59,12 +68,12 @@ struct PeriodsPane: Pane {
         chart.heldUpLabel = heldUpLabel
         chart.hasLimits =
             measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
-            && !comparison.since.isHeldUp
+            && !sides.since.isHeldUp
         chart.draw(on: &canvas, in: area)
     }
 
     private func side(isNow: Bool) -> ComparedPeriod {
-        isNow ? comparison.since : comparison.before
+        isNow ? sides.since : sides.before
     }
 
     private func bars(isNow: Bool, columns: Int) -> PeriodsChart.Period {
@@ -77,19 +86,23 @@ struct PeriodsPane: Pane {
 
         guard side.valueCount == 0 else { return period }
 
-        switch (isNow, side.omittedCount > 0) {
-        case (true, true): period.placeholder = "Waiting for a value that meets no fault."
-        case (false, true): period.placeholder = "Each value with these settings met a fault."
-        case (false, false): period.placeholder = "No value was broadcast."
-        case (true, false):
-            if snapshot.phase != .operating { period.placeholder = "The clients have stopped." }
+        if let result = comparison.result {
+            if !isNow {
+                period.placeholder =
+                    result.isBehind ? "Running the control…" : "Waiting for a value."
+            }
+        } else if side.omittedCount > 0 {
+            period.placeholder = "No value had finished undisturbed."
+        } else if !isNow {
+            period.placeholder = "No value had these settings."
+        } else if snapshot.phase != .operating {
+            period.placeholder = "The clients have stopped."
         }
         return period
     }
 
     private var heldUpLabel: String {
-        let sides = [comparison.before, comparison.since]
-        let words = Set(sides.flatMap(heldUpParts).map(\.word))
+        let words = Set(sides.both.flatMap(heldUpParts).map(\.word))
         return words.count > 1 ? "held up" : words.first ?? ""
     }
 
@@ -114,22 +127,30 @@ struct PeriodsPane: Pane {
     /// Returns the names of a period, longest first.
     private func names(isNow: Bool) -> [String] {
         let side = side(isNow: isNow)
-        var settings = side.scenario.differences(from: self.side(isNow: !isNow).scenario)
+        let place = side.origin.map { " from \(snapshot.names[$0])" }
+        let values =
+            (comparison.result?.isFull == true ? "first " : "") + side.valueCount.grouped("value")
         if isAboutPartition {
-            settings = isNow ? ["since the cut", "since"] : ["before the cut", "before"]
-        } else if settings.isEmpty {
-            settings = [isNow ? "now" : "before"]
+            let word = isNow ? "since" : "before"
+            let plain = ["\(word) the cut", word]
+            guard side.valueCount > 0 else { return plain }
+            guard let place else { return ["\(plain[0]), \(values)"] + plain }
+            return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
         }
 
-        let counted = "\(settings[0]), \(side.valueCount.grouped("value"))"
-        let hasSameNodes =
-            side.scenario.overlay.nodeNames.list == snapshot.scenario.overlay.nodeNames.list
-            && side.scenario.nodeCount == snapshot.scenario.nodeCount
-        guard side.valueCount > 0 else { return settings }
-        guard let origin = side.origin, hasSameNodes else { return [counted] + settings }
-        let place = "from \(snapshot.names[origin])"
-        return ["\(counted) \(place)", isAboutPartition ? counted : "\(settings[0]), \(place)"]
-            + settings
+        let name = SettingName.pair(comparison.baseline, snapshot.scenario)[isNow ? 1 : 0]
+        let plain = [name.long, name.short]
+        if !isNow, comparison.result != nil {
+            let same = side.valueCount == 1 ? "same value" : "same values"
+            return ["the \(same) \(name.phrase)", "\(same) \(name.phrase)"]
+                + plain.map { "\(same), \($0)" } + ["same, \(name.short)", name.short]
+        }
+
+        guard side.valueCount > 0 else { return plain }
+        guard let place else { return plain.map { "\($0), \(values)" } + plain }
+        return ["\(name.long), \(values)\(place)"] + plain.map { "\($0),\(place)" } + [
+            "\(name.short)\(place)"
+        ]
     }
 
     /// Returns the figures of a period, longest first.
@@ -160,7 +181,7 @@ struct PeriodsPane: Pane {
     /// they may never do so.
     private func pendingNote(of side: ComparedPeriod, hasMaximum: Bool) -> StyledText {
         let count = side.backlog.pending[measure]
-        let willArrive = side.isForeseeable && !side.isReplaced
+        let willArrive = side.isForeseeable
         guard count > 0, !(willArrive && hasMaximum) else { return .empty }
         return .label("\(count.grouped) \(willArrive ? "pending" : "unfinished")")
     }
@@ -197,33 +218,5 @@ struct PeriodsPane: Pane {
         let total = "\(side.heldUpCount(measure).grouped) held up"
         let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts
         return texts.map { StyledText($0, .lagging) }
-    }
-}
-
-extension Scenario {
-    /// Returns the settings in which `other` differs, in a long and a short form; empty if they
-    /// have no name.
-    fileprivate func differences(from other: Scenario) -> [String] {
-        var parts: [(long: String, short: String)] = []
-        if overlay.title != other.overlay.title { parts.append((overlay.title, overlay.title)) }
-
-        let rule = broadcastProtocol.rule.name
-        let interval = broadcastProtocol.batching.interval
-        if rule != other.broadcastProtocol.rule.name {
-            parts.append((rule, rule))
-        } else if interval != other.broadcastProtocol.batching.interval {
-            parts.append(
-                (
-                    interval.map { "\($0.spaced) batches" } ?? "without batches",
-                    interval?.spaced ?? "unbatched"
-                ))
-        }
-
-        if network.latency.mean != other.network.latency.mean {
-            let latency = network.latency.mean.spaced
-            parts.append(("\(latency) per link", "\(latency) links"))
-        }
-        return parts.isEmpty
-            ? [] : [parts.map(\.long), parts.map(\.short)].map { $0.joined(separator: ", ") }
     }
 }

@@ -9,10 +9,8 @@ struct TopologyVerdict: Equatable {
     let scenario: Scenario
     let names: NodeNames
     private let hasFaults: Bool
-    /// The topology that is faster by the measured times; nil if they do not decide.
-    var measuredWinner: Overlay?
-    /// True if faults have left one of the topologies without a measured time.
-    var isUnmeasured = false
+    /// False beside measured times, which alone may name a winner.
+    var namesWinner = true
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
         (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
@@ -32,20 +30,12 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// True if the topology with the shorter paths is faster. For a flood, that is expected until
-    /// the measurements disagree; for other protocols, they must show it.
-    private var hasWinner: Bool {
-        guard let measured = measuredWinner?.unseeded else { return isAboutFlood && !isUnmeasured }
-        return measured == winner.overlay.unseeded
-            || (isAboutFlood && measured != loser.overlay.unseeded)
-    }
+    /// True if the topology with the shorter paths is called faster. That holds only for a flood.
+    private var hasWinner: Bool { isAboutFlood && namesWinner }
 
-    /// The result without its reason.
-    var title: String {
-        if comparison.isTie {
-            return isAboutFlood ? "\(first) ties with \(second)" : "equally long paths"
-        }
-        return hasWinner ? "\(first) beats \(second)" : "shorter paths in \(first)"
+    /// The result without its reason, unless it is a tie.
+    private var title: String {
+        hasWinner ? "\(first) beats \(second)" : "\(first) has shorter paths"
     }
 
     /// The start of a short result.
@@ -68,7 +58,7 @@ struct TopologyVerdict: Equatable {
         }
         guard let more = loser.profile.diameter, let longer = loser.profile.worstLatency else {
             return [
-                "\(title), where some nodes cannot reach each other.", "\(second) is disconnected.",
+                "In \(second), some nodes cannot reach each other.", "\(second) is disconnected.",
             ]
         }
         guard !comparison.isTie else { return tie(hops: hops) }
@@ -96,10 +86,12 @@ struct TopologyVerdict: Equatable {
         let both =
             countsHops
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
-        guard isAboutFlood, costs[0] < costs[1] else { return ["\(both).", "It is a tie."] }
+        guard isAboutFlood, costs[0] < costs[1] else {
+            return ["\(both).", "At worst, it is a tie."]
+        }
         return [
             "\(both), but \(name) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
-            "\(name) is as fast, and cheaper.",
+            "A tie at worst; \(name) is cheaper.",
         ]
     }
 
@@ -107,8 +99,9 @@ struct TopologyVerdict: Equatable {
     /// link belongs.
     var remainingGap: [String] {
         let present = scenario.overlay
-        guard loser.overlay == present, !present.edits.isEmpty, countsHops,
-            let longest = loser.profile.hops?.longest
+        let side = winner.overlay == present ? winner : loser
+        guard loser.overlay == present || comparison.isTie, !present.edits.isEmpty, countsHops,
+            let longest = side.profile.hops?.longest
         else { return [] }
         let (one, other) = (names[longest.origin], names[longest.farthest])
         return [
@@ -169,7 +162,7 @@ struct TopologyVerdict: Equatable {
         guard other.upperBound < own.lowerBound else { return [] }
         let counts = "\(own.grouped) against \(other.grouped)"
         return [
-            "The price is more messages per value: \(counts).", "\(first) sends more messages.",
+            "\(first) sends more messages per value: \(counts).", "\(first) sends more messages.",
         ]
     }
 

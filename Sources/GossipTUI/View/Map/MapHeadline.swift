@@ -63,7 +63,7 @@ struct MapHeadline {
     /// The stable latencies that the challenges judge; nil for any other cluster or load.
     private var judgedHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
-        let heading = LatencyMeasure.stable.maximumHeading
+        let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
         else {

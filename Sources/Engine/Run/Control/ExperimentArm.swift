@@ -1,0 +1,120 @@
+/// One side of a controlled experiment: a cluster that nobody watches, and its values' records.
+struct ExperimentArm: Sendable {
+    /// The time without a delivery after which a value is examined, after which it counts as
+    /// stalled if its fate is unknown, and after which it does so in any case.
+    private static let patience = (
+        first: TimeSpan.milliseconds(500), unknown: TimeSpan.seconds(10),
+        last: TimeSpan.seconds(120)
+    )
+
+    var cluster: SimulatedCluster
+    var recorder: ValueRecorder
+    /// The most events that one call of `run` handles.
+    private let stepLength: Int
+
+    /// Continues a watched cluster.
+    init(continuing watched: SimulatedCluster) {
+        var cluster = watched
+        cluster.stopMeasuring()
+        self.init(cluster, checker: watched.measurements.checker)
+    }
+
+    /// Starts `scenario`.
+    init(_ scenario: Scenario) {
+        self.init(
+            SimulatedCluster(scenario, isMeasured: false),
+            checker: SetFullChecker(nodeCount: scenario.nodeCount))
+    }
+
+    private init(_ cluster: SimulatedCluster, checker: SetFullChecker) {
+        self.cluster = cluster
+        recorder = ValueRecorder(after: checker, in: cluster.phase)
+        // An event of a protocol file takes as long as its handler likes.
+        stepLength = cluster.current.broadcastProtocol.traits.file == nil ? 64 : 2
+        updateConditions()
+    }
+
+    /// Handles some of the events up to `instant`. Returns true if none is left.
+    mutating func run(until instant: Instant) -> Bool {
+        let faultCount = cluster.simulation.effort.faultCount
+        var remainingCount = stepLength
+        while remainingCount > 0, cluster.step(until: instant) {
+            // The values after a fault meet other conditions.
+            let isFault = cluster.simulation.effort.faultCount != faultCount
+            remainingCount = isFault ? 0 : remainingCount - 1
+        }
+
+        readTrace()
+        if recorder.conditions.hasFault || cluster.simulation.effort.faultCount != faultCount {
+            updateConditions()
+        }
+        guard remainingCount > 0 else { return false }
+        cluster.moveClock(to: instant)
+        return true
+    }
+
+    mutating func apply(_ command: LiveCommand) {
+        cluster.apply(command)
+        readTrace()
+        if case .message = command { recorder.disturbSpreadingValues() }
+        updateConditions()
+    }
+
+    private mutating func readTrace() {
+        for next in cluster.takeTrace() { recorder.fold(next.event, at: next.instant) }
+    }
+
+    private mutating func updateConditions() {
+        let spreading = cluster.simulation.current.broadcastProtocol
+        recorder.conditions = ValueRecorder.Conditions(
+            nodeStates: cluster.simulation.outages.states,
+            hasFault: cluster.simulation.faults.contains { $0.killed == nil }
+                || !cluster.simulation.pendingCommands.isEmpty,
+            gossip: spreading.rule.sendsNothing ? nil : spreading.antiEntropy)
+    }
+
+    /// Gives an outcome to the values that have stopped short of some node by `now`.
+    mutating func surveyIdleValues(at now: Instant) {
+        let isFinished = cluster.simulation.phase == .finished
+        let idle = recorder.records.filter {
+            $0.outcome == .spreading && now >= $0.progressAt + Self.patience.first
+                && ($0.acceptedAt != nil || isFinished)
+        }
+        guard !idle.isEmpty else { return }
+
+        let spreads = idle.map {
+            ValueSpread(
+                value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
+                holders: cluster.simulation.holdings.holders(of: $0.value))
+        }
+        let states = ValueSurvey.states(
+            of: spreads, among: spreads.count, in: cluster, faults: FaultLog())
+
+        for record in idle {
+            guard let index = recorder.index(of: record.value) else { continue }
+            let state = states.state(of: record.value)
+            let limit = state == .unknown ? Self.patience.unknown : Self.patience.last
+            if isFinished || !(state.isUnderWay || state == .unknown) {
+                recorder.records[index].outcome = .stopped
+            } else if now >= record.progressAt + limit {
+                recorder.records[index].outcome = .stalled
+            }
+        }
+    }
+
+    /// Returns true if the first `count` values have their outcomes, and if their last nodes have
+    /// had the time to send their own batches by `now`.
+    mutating func hasSettled(_ count: Int, at now: Instant) -> Bool {
+        let wait = cluster.simulation.current.broadcastProtocol.batching.interval ?? .zero
+        return recorder.records.prefix(count).allSatisfy {
+            $0.outcome != .spreading && $0.progressAt + wait <= now
+        }
+    }
+
+    /// Removes and returns the records of the first `count` values, as far as there are any.
+    mutating func takeRecords(_ count: Int) -> [ValueRecord] {
+        let taken = Array(recorder.records.prefix(count))
+        recorder.records.removeFirst(taken.count)
+        return taken
+    }
+}

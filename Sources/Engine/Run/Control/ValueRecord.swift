@@ -1,0 +1,58 @@
+/// The course and the cost of one value on one side of a controlled experiment.
+struct ValueRecord: Sendable {
+    enum Outcome {
+        case spreading
+        case complete
+        /// It will reach no further node.
+        case stopped
+        /// It has not moved for a long time, but still might.
+        case stalled
+        /// It has met a fault, and so says nothing about the setting.
+        case disturbed
+    }
+
+    let value: ValueID
+    let origin: NodeID
+    let requestedAt: Instant
+    /// The number of live nodes other than the origin.
+    let receiverCount: Int
+    var outcome = Outcome.spreading
+
+    /// Nil until the origin has taken the request.
+    var acceptedAt: Instant?
+    /// The latencies of its deliveries, ascending.
+    var latencies: [TimeSpan] = []
+    /// Maelstrom's estimate of the last of them, once the value is complete.
+    var stableLatency = TimeSpan.zero
+    /// The time of its first delivery by anti-entropy; nil if there was none.
+    var shortcutAt: Instant?
+    var cost = SpreadingCost(valueCount: 1)
+
+    /// The time at which it reached its latest node.
+    var progressAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
+}
+
+/// The messages of some values. A message that spreads no particular value counts towards the
+/// newest value, and so does a read.
+package struct SpreadingCost: Hashable, Sendable {
+    package internal(set) var valueCount = 0
+    /// The messages other than those of anti-entropy.
+    var messageCount = 0
+    var gossipCount = 0
+    var operationCount = 0
+
+    package var messagesPerValue: Double { Double(messageCount) / Double(max(1, valueCount)) }
+    package var gossipPerValue: Double { Double(gossipCount) / Double(max(1, valueCount)) }
+
+    /// Maelstrom's msgs/op, which includes anti-entropy.
+    package var messagesPerOperation: Double {
+        Double(messageCount + gossipCount) / Double(max(1, operationCount))
+    }
+
+    mutating func add(_ other: SpreadingCost) {
+        valueCount += other.valueCount
+        messageCount += other.messageCount
+        gossipCount += other.gossipCount
+        operationCount += other.operationCount
+    }
+}

@@ -1,0 +1,115 @@
+/// Folds a trace into a `ValueRecord` for each value that is broadcast while it records.
+struct ValueRecorder: Sendable {
+    /// The state of the cluster that a new value meets.
+    struct Conditions: Sendable {
+        var nodeStates: [NodeState] = []
+        /// True if a fault is active. A node that stays down does not count: both sides then
+        /// simply have one node less.
+        var hasFault = false
+        /// The anti-entropy beside the dissemination; nil if there is none, or no dissemination.
+        var gossip: AntiEntropy?
+    }
+
+    var conditions = Conditions()
+    var isRecording = false
+    /// The records that the owner has not taken yet. Their values are consecutive.
+    var records: [ValueRecord] = []
+    /// The requests that the owner has not taken yet, without the final reads.
+    var requests: [(instant: Instant, operation: ClientOperation)] = []
+
+    private var checker: SetFullChecker
+    private var haveClientsStopped: Bool
+    /// True if the latest message, which brought the values learned next, was anti-entropy.
+    private var isCarrierGossip = false
+
+    /// Creates a recorder that continues a run in `phase`, whose reads so far are in `checker`.
+    init(after checker: SetFullChecker, in phase: RunPhase) {
+        self.checker = checker
+        haveClientsStopped = phase != .operating
+    }
+
+    mutating func fold(_ event: RunEvent, at instant: Instant) {
+        switch event {
+        case .sent(let message): count(message.content)
+        case .delivered(let message): isCarrierGossip = isGossip(message.content)
+        case .learned(let node, let value, _):
+            checker.learn(value, at: node)
+            learn(value, at: instant)
+        case .invoked(let operation):
+            checker.invoke(operation, at: instant)
+            if isRecording { invoke(operation, at: instant) }
+        case .completed(let operation): checker.complete(operation, at: instant)
+        case .timedOut, .failed: checker.skip()
+        case .cut, .impaired, .nodes: disturbSpreadingValues()
+        case .entered(let phase): haveClientsStopped = phase != .operating
+        case .dropped, .duplicated, .believed, .changed: break
+        }
+    }
+
+    /// Records that a fault has begun or ended.
+    mutating func disturbSpreadingValues() {
+        for index in records.indices where records[index].outcome == .spreading {
+            records[index].outcome = .disturbed
+        }
+    }
+
+    /// Returns the place of `value` in `records`; nil if it has none.
+    mutating func index(of value: ValueID) -> Int? {
+        let count = records.count
+        guard count > 0 else { return nil }
+        let index = value.index - records[0].value.index
+        return index >= 0 && index < count ? index : nil
+    }
+
+    private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
+        if case .broadcast(let value) = operation.action {
+            let states = conditions.nodeStates
+            var record = ValueRecord(
+                value: value, origin: operation.node, requestedAt: instant,
+                receiverCount: states.count { $0 != .down } - 1)
+            if conditions.hasFault || states[operation.node.index] != .running {
+                record.outcome = .disturbed
+            }
+            records.append(record)
+        }
+
+        let isFinalRead = haveClientsStopped && operation.action == .read
+        if !isFinalRead { requests.append((instant, operation)) }
+        if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
+    }
+
+    private mutating func learn(_ value: ValueID, at instant: Instant) {
+        guard let index = index(of: value), case .spreading = records[index].outcome else { return }
+        if let start = records[index].acceptedAt {
+            records[index].latencies.append(instant - start)
+            if isCarrierGossip, records[index].shortcutAt == nil {
+                records[index].shortcutAt = instant
+            }
+        } else {
+            records[index].acceptedAt = instant
+        }
+
+        guard records[index].latencies.count == records[index].receiverCount else { return }
+        records[index].outcome = .complete
+        records[index].stableLatency = checker.stableLatency(ofComplete: value)
+    }
+
+    private mutating func count(_ content: Message.Content) {
+        let newest = records.count - 1
+        guard newest >= 0 else { return }
+
+        if isGossip(content) {
+            records[newest].cost.gossipCount += 1
+        } else if let value = content.chargedValue {
+            if let index = index(of: value) { records[index].cost.messageCount += 1 }
+        } else {
+            records[newest].cost.messageCount += 1
+        }
+    }
+
+    private mutating func isGossip(_ content: Message.Content) -> Bool {
+        if case .dissemination = content.kind { return false }
+        guard let gossip = conditions.gossip else { return false }
+        return content.controlMessage == nil || (gossip.usesVectors && content.purpose() == .repair)
+    }
+}

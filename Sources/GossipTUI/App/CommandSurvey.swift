@@ -1,0 +1,84 @@
+import Engine
+
+/// The latest change among the commands of a run, and the latest change of a setting.
+struct CommandSurvey {
+    enum Subject {
+        case settings
+        case links
+        /// Another fault, or its end. It has no comparison of its own.
+        case other
+    }
+
+    /// The subject of the latest change, and the number of commands up to it.
+    private(set) var latest = (subject: Subject.settings, commandCount: 0)
+    /// Nil if no setting has changed under the present load.
+    private(set) var setting: SettingChange?
+    /// The number of commands up to the start of the latest fault.
+    private var faultCommandCount = 0
+
+    /// True if a command has started a fault since the `setting`.
+    var hasFaultSinceSetting: Bool { faultCommandCount > setting?.commands.upperBound ?? 0 }
+
+    /// Reads the `commands` of a run of `scenario`, which may have replaced a `predecessor`.
+    init(
+        _ commands: ArraySlice<RunHistory.Entry>, in scenario: Scenario,
+        after predecessor: Scenario?
+    ) {
+        setting = predecessor.map { SettingChange(from: $0) }
+        var scenario = scenario
+        var index = commands.startIndex
+
+        while index < commands.endIndex {
+            let entry = commands[index]
+            var end = index + 1
+            switch entry.liveCommand {
+            case .broadcast, .message: break
+            case .change:
+                // One key or line may change several things.
+                let group = commands[index...].prefix {
+                    $0.moment.instant == entry.moment.instant && $0.liveCommand.change != nil
+                }
+                read(group, at: entry.moment.instant, changing: &scenario)
+                end = group.endIndex
+            case .heal, .healLinks: latest = (.links, end)
+            case .restart, .resume: latest = (.other, end)
+            case .partition, .strike:
+                latest = (entry.liveCommand.cutsLinks ? .links : .other, end)
+                faultCommandCount = end
+            }
+            index = end
+        }
+    }
+
+    private mutating func read(
+        _ group: ArraySlice<RunHistory.Entry>, at instant: Instant,
+        changing scenario: inout Scenario
+    ) {
+        let previous = scenario
+        var periods = PeriodRule(broadcastProtocol: scenario.broadcastProtocol)
+        var changesSetting = false
+        for change in group.compactMap(\.liveCommand.change) {
+            change.apply(to: &scenario)
+            if case .rate = change { continue }
+            if periods.begins(with: change) { changesSetting = true }
+        }
+
+        // Under another rule, the control would not get the anti-entropy that has been added.
+        let isOneSided =
+            scenario.broadcastProtocol != previous.broadcastProtocol
+            && setting?.previous.broadcastProtocol.rule != scenario.broadcastProtocol.rule
+        let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
+        if changesSetting {
+            latest = (.settings, group.endIndex)
+            setting = SettingChange(from: previous, at: instant, commands: group.indices)
+        } else if hasNewLoad || isOneSided {
+            setting = nil
+        }
+    }
+}
+
+extension LiveCommand {
+    fileprivate var change: LiveChange? {
+        if case .change(let change) = self { change } else { nil }
+    }
+}
