@@ -101,6 +101,15 @@ private struct ScreenReading {
 
     func check() -> [Law] {
         guard !bars.isEmpty else { return checkTitle() }
+
+        // A random graph may leave a node out. Nothing else may make a value miss it.
+        if headings.joined().contains("missing") {
+            let overlays = replay.settings.suffix(2).map(\.scenario.overlay)
+            let nodeCount = replay.run.scenario.nodeCount
+            #expect(overlays.contains { $0.diameter(nodeCount: nodeCount) == nil }, note)
+            #expect(!isAboutLatency || title.contains("miss"), note)
+            return checkTitle()
+        }
         return checkTitle() + checkBars() + checkGraphs() + checkDeliveries()
     }
 
