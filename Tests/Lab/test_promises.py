@@ -107,7 +107,8 @@ def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(line, digests):
 
 @for_each("do")
 def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
-    again = report(*shlex.split(path.read_text())[1:], cwd=path.parent)
+    program, *words = shlex.split(path.read_text())
+    again = report(*(words[1:] if program == "gossip-lab" else words), cwd=path.parent)
     assert as_released(again, expected) == expected
 
 

@@ -36,9 +36,11 @@ extension DashboardModel {
 
         guard isFork else { return notice }
         state.run.clock.sessionEnd = nil
+        updateState()
+        let isCovered = state.run.cluster.latestChange.comparedSetting != nil
+        let place = isCovered ? "behind the comparison" : "in the charts"
         notice?.text +=
-            clusters.rivals.isEmpty
-            ? "; the earlier run stays in the charts" : "; later events are gone"
+            clusters.rivals.isEmpty ? "; the earlier run stays \(place)" : "; later events are gone"
         return notice
     }
 

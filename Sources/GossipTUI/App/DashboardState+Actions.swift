@@ -68,7 +68,8 @@ extension DashboardState {
         } else if run.cluster.details.path?.isChosen == true, run.views.spread.followsSelection {
             run.views.spread.followsSelection = false
         } else if run.cluster.details.earlierRun != nil {
-            return .perform(.hideEarlierRun)
+            let cover = run.cluster.latestChange.comparedSetting
+            return .perform(cover.map { .closeComparison($0.id) } ?? .hideEarlierRun)
         } else if run.views.isZoomed {
             run.views.isZoomed = false
         } else {

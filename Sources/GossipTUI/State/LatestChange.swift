@@ -107,6 +107,12 @@ struct LatestChange: Hashable {
     /// True if two batch intervals are compared.
     var comparesBatches: Bool { comparison?.kind == .batching }
 
+    /// The comparison if it has two histograms of a setting. They take the place of a run that a
+    /// change in the past has replaced, because that had other values.
+    var comparedSetting: Comparison? {
+        comparison.flatMap { $0.sides == nil || $0.isAboutPartition ? nil : $0 }
+    }
+
     /// True if a control run has yet to catch up with the moment shown.
     var awaitsControl: Bool { comparison?.result?.isBehind == true }
 }

@@ -16,7 +16,7 @@ struct PeriodsPane: Pane {
     /// has replaced, which `LatencyPane` shows.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
         guard let comparison = cluster.latestChange.comparison, let sides = comparison.sides,
-            cluster.details.earlierRun == nil || !comparison.isAboutPartition
+            cluster.details.earlierRun == nil || cluster.latestChange.comparedSetting != nil
         else { return nil }
         self.comparison = comparison
         self.sides = sides
