@@ -238,7 +238,7 @@ extension HostedNode {
     }
 
     /// Takes the random numbers and the batch phase of `twin`, a copy of this node that has changed
-    /// its protocol. Otherwise other gossip peers, or a luckier timer, could decide a comparison.
+    /// its protocol. Otherwise other gossip peers, or an earlier timer, could decide a comparison.
     mutating func synchronize(with twin: HostedNode, on host: inout some NodeHost) {
         sampler = twin.sampler
         batcher.alignTimer(with: twin.batcher, on: &host)

@@ -245,7 +245,7 @@ extension SimulatedCluster {
         simulation.invoke(operation, &nodes)
     }
 
-    /// Gives each running node the luck of the same node in `twin`.
+    /// Gives each running node the random numbers and the batch phase of the same node in `twin`.
     mutating func synchronizeNodes(with twin: SimulatedCluster) {
         for node in twin.nodes.all where !simulation.outages.isStopped(node.id) {
             simulation.actingNode = node.id

@@ -39,7 +39,7 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// `countsMessages` asks for the costs. Whether a burst shares one batch is a matter of luck,
+    /// `countsMessages` asks for the costs. Whether a burst shares one batch depends on chance,
     /// so those cover a few hundred values, even if the clock has not reached them yet.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool

@@ -2,7 +2,7 @@
 struct ExperimentArm: Sendable {
     /// The time without a delivery after which a value is examined, after which it counts as
     /// stalled if its fate is unknown, and after which it does so in any case.
-    private static let patience = (
+    private static let timeouts = (
         first: TimeSpan.milliseconds(500), unknown: TimeSpan.seconds(10),
         last: TimeSpan.seconds(120)
     )
@@ -77,7 +77,7 @@ struct ExperimentArm: Sendable {
     mutating func surveyIdleValues(at now: Instant) {
         let isFinished = cluster.simulation.phase == .finished
         let idle = recorder.records.filter {
-            $0.outcome == .spreading && now >= $0.progressAt + Self.patience.first
+            $0.outcome == .spreading && now >= $0.progressAt + Self.timeouts.first
                 && ($0.acceptedAt != nil || isFinished)
         }
         guard !idle.isEmpty else { return }
@@ -93,7 +93,7 @@ struct ExperimentArm: Sendable {
         for record in idle {
             guard let index = recorder.index(of: record.value) else { continue }
             let state = states.state(of: record.value)
-            let limit = state == .unknown ? Self.patience.unknown : Self.patience.last
+            let limit = state == .unknown ? Self.timeouts.unknown : Self.timeouts.last
             if isFinished || !(state.isUnderWay || state == .unknown) {
                 recorder.records[index].outcome = .stopped
             } else if now >= record.progressAt + limit {

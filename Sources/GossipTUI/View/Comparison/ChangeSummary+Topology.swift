@@ -88,7 +88,8 @@ extension ChangeSummary {
         }
         guard times.count == 2 else { return }
 
-        let (old, new) = (bars[0].label, bars[1].label)
+        let old = bars[0].label
+        let new = bars[1].label
         let isJitter = max(times[0] - times[1], times[1] - times[0]) <= .milliseconds(2)
         if bars[0].number == bars[1].number {
             titles = ["\(new) ties with \(old)", "a tie"]
