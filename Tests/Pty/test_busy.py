@@ -26,7 +26,9 @@ def computing(dashboard, *options):
     session.press(":speed x1000\r")
     session.wait_for("x1000 actual", limit=PATIENCE)
     # Time has left zero. At this speed, a command first runs to the next multiple of 100 ms.
-    session.press("b")
+    # The turn before the keys may be slow too, and looks the same. Only their own writes the file.
+    session.press(":export begun.txt\rb")
+    session.wait_until(pathlib.Path("begun.txt").exists, "the turn of the keys", limit=PATIENCE)
     session.wait_for("still computing")
     return session
 
