@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -97,6 +98,18 @@ def test_keys_act_on_the_processes(watch, node):
     events = map(json.loads, pathlib.Path("store/latest/log.ndjson").read_text().splitlines())
     *_, last = (event for event in events if event.get("event") == "changed")
     assert list(last["settings"]) == ["topology"]
+
+
+def test_a_steady_load_is_compared_before_and_since_a_change_until_a_node_crashes(watch):
+    session = watch(*LONG, "--latency", "10")
+    session.wait_until(
+        lambda: re.search(r"slowest of \d\d+ values", session.text), "ten values", limit=PATIENCE)
+    session.press(":latency 30\r")
+    session.wait_for("10 ms per link, ", limit=PATIENCE)
+    session.press("x")
+    session.wait_for("1 down")
+    session.wait_for_absence("10 ms per link, ")
+    session.assert_quits()
 
 
 def test_one_can_look_back_while_the_nodes_wait(watch):

@@ -66,6 +66,14 @@ package struct FaultLog: Sendable {
     private var outages: [[Period]] = []
     private var drops = ValueTable<[Drops]>()
 
+    /// Returns true if a node has crashed or restarted after `instant`.
+    package func hasCrashOrRestart(after instant: Instant) -> Bool {
+        outages.joined().contains { outage in
+            let latest = outage.end == .distantFuture ? outage.start : outage.end
+            return outage.obstacle == .crash && latest > instant
+        }
+    }
+
     mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .cut(let links):

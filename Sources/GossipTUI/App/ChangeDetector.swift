@@ -125,6 +125,11 @@ struct ChangeDetector {
     /// value each from the same origin.
     private var periodsBeforeAndSince: LatestChange.Sides? {
         guard let earlier = run.latestSettingsChange?.before else { return nil }
+        // These begin no period, so the sides would differ in more than their labels say.
+        guard survey.antiEntropyStart <= earlier.start,
+            !run.faultLog.hasCrashOrRestart(after: earlier.start)
+        else { return nil }
+
         let present = run.currentPeriod
         // The effect of another rate of loss is precisely the values that meet it.
         let isAboutLoss = earlier.scenario.network.loss != present.scenario.network.loss

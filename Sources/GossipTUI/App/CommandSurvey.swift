@@ -13,6 +13,8 @@ struct CommandSurvey {
     private(set) var latest = (subject: Subject.settings, commandCount: 0)
     /// Nil if no setting has changed under the present load.
     private(set) var setting: SettingChange?
+    /// The latest time at which a command switched anti-entropy on; zero if none has.
+    private(set) var antiEntropyStart = Instant.zero
     /// The number of commands up to the start of the latest fault.
     private var faultCommandCount = 0
 
@@ -61,6 +63,12 @@ struct CommandSurvey {
             change.apply(to: &scenario)
             if case .rate = change { continue }
             if periods.begins(with: change) { changesSetting = true }
+        }
+
+        if previous.broadcastProtocol.antiEntropy == nil,
+            scenario.broadcastProtocol.antiEntropy != nil
+        {
+            antiEntropyStart = instant
         }
 
         // Under another rule, the control would not get the anti-entropy that has been added.
