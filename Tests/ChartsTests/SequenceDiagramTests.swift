@@ -90,10 +90,4 @@ struct SequenceDiagramTests {
         #expect(diagram.mermaid.contains("as a#59; end#35;\n"))
         #expect(diagram.mermaid.contains("as #34;#37;#37;\n"))
     }
-
-    @Test func `A list of values counts those that have no room`() {
-        let values = (10..<20).map(ValueID.init)
-        #expect(values.braced(within: 10) == "{10 11 +8}" && values.braced(within: 0) == "{10 +9}")
-        #expect(values.braced(within: 31) == "{10 11 12 13 14 15 16 17 18 19}")
-    }
 }

@@ -8,6 +8,13 @@ import Testing
 @Suite struct FaultStatementTests {
     private static let cluster = NodeResolver(Scenario())
 
+    @Test func `A partition of chosen nodes is a cut between them and the others`() throws {
+        let statements = try ["partition n3,n4", "cut n3,n4|n0-n2,n5-n24"].map {
+            try FaultStatement("\($0) at 1s for 2s", nodes: Self.cluster)
+        }
+        #expect(statements[0].meaning == statements[1].meaning)
+    }
+
     private static func nodes(_ numbers: Int...) -> NodeGroup {
         .nodes(NodeSet(numbers.map(NodeID.init)))
     }

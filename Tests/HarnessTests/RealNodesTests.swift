@@ -29,19 +29,19 @@ struct RealNodesTests {
     @Test func commandsReachTheNodesOrSayWhyNot() {
         var live = state()
         #expect(
-            live.perform(.cluster(.broadcast(at: nil)), at: .now)
+            live.perform(.cluster(.broadcast(at: nil)), at: .now).effect
                 == .commands([.broadcast(at: live.run.selection.node)]))
-        #expect(live.perform(.cluster(.cycleBatchInterval), at: .now) == nil)
+        #expect(live.perform(.cluster(.cycleBatchInterval), at: .now).effect == nil)
         #expect(live.notice.text == "your program decides how it sends values")
         #expect(
             live.runCommand("batch-interval 50ms")
                 == .notice("your program decides how it sends values"))
         live.run.cluster.timeline.isLive = false
-        #expect(live.perform(.cluster(.killOrRestart), at: .now) == nil)
+        #expect(live.perform(.cluster(.killOrRestart), at: .now).effect == nil)
         #expect(live.notice.text?.hasPrefix("real nodes cannot go back") ?? false)
         for (change, reason) in [(false, "not ready"), (true, "over")] {
             var other = state({ $0.isStarting = !change }, isRecording: change)
-            #expect(other.perform(.cluster(.nextTopology), at: .now) == nil)
+            #expect(other.perform(.cluster(.nextTopology), at: .now).effect == nil)
             #expect(other.notice.text?.contains(reason) ?? false)
         }
     }
@@ -51,35 +51,40 @@ struct RealNodesTests {
         live.run.clock.speed = .opening
         #expect(live.run.speedOfNodes == 250)
         #expect(
-            live.perform(.time(.slower), at: .now) == nil && live.run.speedOfNodes == 100
+            live.perform(.time(.slower), at: .now).effect == nil && live.run.speedOfNodes == 100
                 && live.notice.text == nil)
         live.run.cluster.timeline.isLive = false
         #expect(live.run.speedOfNodes == 0)
         live.run.cluster.timeline.isLive = true
-        #expect(live.perform(.time(.togglePause), at: .now) == nil && live.run.speedOfNodes == 0)
+        #expect(
+            live.perform(.time(.togglePause), at: .now).effect == nil && live.run.speedOfNodes == 0)
         live.run.clock.playback = .heading(Waypoint(milestone: .wave, limit: .zero + .seconds(30)))
         #expect(live.run.speedOfNodes == nil)
         // A new run is as slow as this one.
-        #expect(live.perform(.run(.again), at: .now) != nil && live.run.speedOfNodes == 100)
+        #expect(live.perform(.run(.again), at: .now).effect != nil && live.run.speedOfNodes == 100)
     }
 
     @Test func nodesStopAtAMistakeIfTheyCan() {
         var live = state { $0.isPaced = true }
         #expect(
-            live.perform(.time(.stopAtMistake), at: .now) == nil && live.run.clock.stopsAtMistake)
+            live.perform(.time(.stopAtMistake), at: .now).effect == nil
+                && live.run.clock.stopsAtMistake)
         #expect(RealNodes.adviceAfterStop(live.keys).hasSuffix(": . steps, space resumes"))
         #expect(
-            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
+            live.perform(.time(.stopAtMistake), at: .now).effect == nil
+                && !live.run.clock.stopsAtMistake)
         live = state {
             $0.isPaced = true
             $0.realTimeReason = "--real-time asks for it"
         }
         #expect(
-            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
+            live.perform(.time(.stopAtMistake), at: .now).effect == nil
+                && !live.run.clock.stopsAtMistake)
         #expect(live.notice.text?.hasPrefix("the nodes cannot stop") == true)
         live.run.cluster.realNodes = nil
         #expect(
-            live.perform(.time(.stopAtMistake), at: .now) == nil && !live.run.clock.stopsAtMistake)
+            live.perform(.time(.stopAtMistake), at: .now).effect == nil
+                && !live.run.clock.stopsAtMistake)
         #expect(!live.context.activeBindings.map(\.action).contains(.time(.stopAtMistake)))
     }
 
@@ -89,7 +94,7 @@ struct RealNodesTests {
             _ = live.perform(action, at: .now)
             #expect(live.notice.text?.hasSuffix("another program over a socket") == true)
         }
-        #expect(live.perform(.run(.again), at: .now) != nil && live.run.clock.speed == .real)
+        #expect(live.perform(.run(.again), at: .now).effect != nil && live.run.clock.speed == .real)
     }
 
     @Test func aStepEndsWithNews() {
@@ -147,7 +152,7 @@ struct RealNodesTests {
         state.run.views.current = .statistics
         #expect(!ScreenLayout(state).includes(.value) && !ScreenLayout(state).includes(.tradeOff))
         #expect(!names(state).contains("topology") && names(state).contains("latency"))
-        #expect(state.perform(.view(.show(.value)), at: .now) == nil)
+        #expect(state.perform(.view(.show(.value)), at: .now).effect == nil)
         #expect(state.notice.text == "the nodes of this workload spread no values")
         _ = state.perform(.menu(.open), at: .now)
         #expect(state.menu.parameters.contains(state.run.views.menuRow))

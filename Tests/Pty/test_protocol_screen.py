@@ -192,7 +192,7 @@ def test_a_typed_file_gets_no_anti_entropy_and_can_be_saved_in_a_race(dashboard)
     session.press(":protocol mine.py\r")
     session.wait_for("new run: protocol mine.py")
     session.press("p")
-    session.wait_for("partitioned: p heals")
+    session.wait_for("partitioned: p or 0 heals")
     assert "anti-entropy" not in session.text
     session.press(":race ring\r")
     session.wait_for("the same value in both")

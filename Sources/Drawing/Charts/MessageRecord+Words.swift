@@ -11,11 +11,6 @@ extension MessageRecord {
         if case .reply = kind { .clients } else { .node(destination) }
     }
 
-    /// True if the message has arrived with values, all of which its receiver had.
-    package var isRedundant: Bool {
-        number != nil && fate == .delivered && !wasUseful && content.valueCount > 0
-    }
-
     /// The words for anything but a plain delivery, such as `cut`; empty if there are none.
     package var remarks: [String] {
         var words: [String] =
@@ -31,13 +26,13 @@ extension MessageRecord {
         return words
     }
 
-    /// Returns the label with the remarks: `{3 4} (lost)`.
+    /// Returns the label with the remarks: `{3-4} (lost)`.
     func caption(within columns: Int) -> String {
         let words = remarks + (fate == .inFlight ? ["in flight"] : [])
         return label(within: columns) + (words.isEmpty ? "" : " (\(words.joined(separator: ", ")))")
     }
 
-    /// Returns the type and as many values as fit: `{3 4}`, `graft {17}`, `broadcast_ok`. The type
+    /// Returns the type and as many values as fit: `{3-4}`, `graft {17}`, `broadcast_ok`. The type
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
@@ -72,12 +67,24 @@ extension MessageRecord {
 
     private func payload(within columns: Int) -> String {
         if let named = content.controlMessage?.named, !named.isEmpty {
-            return named.braced(within: columns)
+            return named.setNotation(within: columns)
         }
-        switch content.payload {
-        case .all(let values): return "all \(values.count.grouped)"
-        case .digest(let values): return "digest \(values.count.grouped)"
-        case .one, .batch, .difference: return content.values.braced(within: columns)
+        return content.payload.text(within: columns)
+    }
+}
+
+extension Message.Payload {
+    /// Returns the values as a set, such as `{2-9}`. A word marks a node's whole set, `all {0-9}`,
+    /// and a digest, which only names its values.
+    package func text(within columns: Int) -> String {
+        func text(_ word: String, _ values: ValueSet) -> String {
+            "\(word) \(values.ranges.setNotation(within: columns - word.columns - 1))"
+        }
+        return switch self {
+        case .one(let value): [value].setNotation()
+        case .batch(let values), .difference(let values, _): values.setNotation(within: columns)
+        case .all(let values): text("all", values)
+        case .digest(let values): text("digest", values)
         }
     }
 }
@@ -89,22 +96,6 @@ extension ClientOperation.Action {
         case .read: "read"
         case .call: "call"
         }
-    }
-}
-
-extension [ValueID] {
-    /// Returns as many values as fit, at least one, and the number of the others: `{3 4 +12}`.
-    package func braced(within columns: Int) -> String {
-        var text = "{"
-        for (index, value) in enumerated() {
-            let next = (index > 0 ? " " : "") + value.description
-            let rest = index == count - 1 ? 0 : " +\(count - index - 1)".count
-            if index > 0, text.count + next.count + rest + 1 > columns {
-                return "\(text) +\(count - index)}"
-            }
-            text += next
-        }
-        return text + "}"
     }
 }
 

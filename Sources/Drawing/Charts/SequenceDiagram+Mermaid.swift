@@ -21,7 +21,7 @@ extension SequenceDiagram {
                 switch record.fate {
                 case .inFlight: "--)"
                 case .dropped, .timedOut: "-x"
-                case .delivered: record.isRedundant ? "-->>" : "->>"
+                case .delivered: record.outcome == .redundant ? "-->>" : "->>"
                 }
             let (from, to) = (columns[record.sender] ?? 0, columns[record.receiver] ?? 0)
             let text = "\(record.sentAt.timestamp) s \(record.caption(within: 40))"

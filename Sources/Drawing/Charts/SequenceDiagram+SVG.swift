@@ -163,7 +163,7 @@ extension SequenceDiagram {
         case .delivered:
             record.number == nil
                 ? "client"
-                : record.wasUseful ? "useful" : record.isRedundant ? "redundant" : "other"
+                : record.wasUseful ? "useful" : record.outcome == .redundant ? "redundant" : "other"
         }
     }
 

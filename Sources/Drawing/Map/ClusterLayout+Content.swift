@@ -8,13 +8,16 @@ extension ClusterLayout {
         private var nameColumns = 0
         /// False for workloads that broadcast no values.
         private var hasValues = true
+        /// True if nodes take a single row, however much room there is.
+        private var hasOnlyNames = false
 
         /// The width beyond which names are shortened.
         private static let maxNameColumns = 15
 
         package init() {}
 
-        package init(_ snapshot: ClusterSnapshot) {
+        package init(_ snapshot: ClusterSnapshot, hasOnlyNames: Bool = false) {
+            self.hasOnlyNames = hasOnlyNames
             nameColumns = min(Self.maxNameColumns, snapshot.names.list.map(\.columns).max() ?? 0)
             hasValues = snapshot.answers == nil
         }
@@ -26,7 +29,8 @@ extension ClusterLayout {
             let sets =
                 hasValues ? NodeSize.withValueSet(widest, nodeCount: nodeCount, in: area) : []
             let long = nameColumns > shortest ? NodeSize.named(nameColumns) : []
-            return sets + long.filter { $0.columns >= nameColumns } + NodeSize.named(shortest)
+            let sizes = sets + long.filter { $0.columns >= nameColumns } + NodeSize.named(shortest)
+            return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
         }
     }
 
@@ -40,9 +44,11 @@ extension ClusterLayout {
         private let serviceCount: Int
         private let ignoresLinks: Bool
         private let hasValues: Bool
+        private let hasOnlyNames: Bool
         private let bounds: Rect
 
-        init(_ snapshot: ClusterSnapshot, bounds: Rect) {
+        init(_ snapshot: ClusterSnapshot, bounds: Rect, hasOnlyNames: Bool) {
+            self.hasOnlyNames = hasOnlyNames
             overlay = snapshot.drawnOverlay
             neighbors = snapshot.drawnLinks
             center = snapshot.protocolState.center

@@ -134,21 +134,24 @@ package struct ClusterLayout: Hashable, Sendable {
         return fits ? layout : nil
     }
 
-    /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
-    package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int) {
+    /// Lays out a snapshot's cluster, including its services and latency groups if they fit. With
+    /// `hasOnlyNames`, the nodes get no room for their values.
+    package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, hasOnlyNames: Bool = false) {
         let nodeCount = snapshot.neighbors.count
         guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
             return
         }
-        let key = Key(snapshot, bounds: Rect(columns: columns, rows: rows))
+        let key = Key(
+            snapshot, bounds: Rect(columns: columns, rows: rows), hasOnlyNames: hasOnlyNames)
         self = Self.cache.value(for: key) {
-            ClusterLayout(arranging: snapshot, columns: columns, rows: rows)
+            ClusterLayout(
+                arranging: snapshot, columns: columns, rows: rows, hasOnlyNames: hasOnlyNames)
         }
     }
 
-    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int) {
+    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, hasOnlyNames: Bool) {
         let (serviceCount, service) = (snapshot.services.count, Self.serviceSize)
         let hasServices =
             serviceCount > 0 && rows >= Self.minRowsWithServices
@@ -163,7 +166,7 @@ package struct ClusterLayout: Hashable, Sendable {
             let nodeCount = snapshot.neighbors.count
             self.init(
                 overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns,
-                rows: nodeRows, content: NodeContent(snapshot))
+                rows: nodeRows, content: NodeContent(snapshot, hasOnlyNames: hasOnlyNames))
             if let center = snapshot.protocolState.center, !isTerritory {
                 // A star has its first position in the middle. The other nodes stay in order.
                 let middle = positions.removeFirst()

@@ -8,7 +8,7 @@ import Engine
 extension ClusterPane {
     /// Returns the arrival time scale for a picture in `area`, at most `columns` wide.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        let layout = ClusterLayout(snapshot, columns: area.columns, rows: area.rows)
+        let layout = restingLayout(in: area)
         if let marks { return marks.legend(of: layout, within: columns) }
         guard arrivalMap != nil else { return .empty }
         let essentials = essentials(in: layout)
@@ -59,6 +59,12 @@ extension ClusterPane {
         let marked = lines.filter { $0.columns > short.columns + shortest.columns + 2 }
             .flatMap { line in antiEntropyLegends.map { StyledText.joining([line, $0]) } }
         return marked.sorted { $0.columns > $1.columns } + lines
+    }
+
+    /// Returns true if the `essentials` include the mark of anti-entropy.
+    private func batchesExplainGossip(in layout: ClusterLayout) -> Bool {
+        snapshot.scenario.broadcastProtocol.antiEntropy != nil && !layout.isTerritory
+            && batchLegends(in: layout).count > 1
     }
 
     /// The explanations of the mark of anti-entropy, longest first.
@@ -133,7 +139,7 @@ extension ClusterPane {
 
     /// Returns the same scale, and the main symbols if there is room.
     package func legendWithSymbols(ofPictureIn area: Rect, within columns: Int) -> StyledText {
-        legend(of: ClusterLayout(snapshot, columns: area.columns, rows: area.rows), within: columns)
+        legend(of: restingLayout(in: area), within: columns)
     }
 
     /// Returns the arrival time scale with the main symbols, or with a note if some links between
@@ -197,7 +203,9 @@ extension ClusterPane {
         let mesh = meshSymbols(in: layout)
         let marks = symbolLegend
         let signs = ClusterGlyphs(glyphs)
-        let name = arrivalMap?.repairedNodes.isEmpty == false ? arrivalMap?.repairName : nil
+        let needsRepair =
+            arrivalMap?.repairedNodes.isEmpty == false && !batchesExplainGossip(in: layout)
+        let name = needsRepair ? arrivalMap?.repairName : nil
         let repair = name.map { StyledText.sign(signs.repair, .repair) + .faint(" \($0)") }
         if crossing?.isByAntiEntropy == true, name != nil,
             snapshot.scenario.broadcastProtocol.antiEntropy != nil

@@ -21,7 +21,9 @@ package struct ClusterPane {
     package var arrivalMap: ArrivalMap?
     /// The holders of all values; nil to show only the newest values in the nodes.
     package var heldRanges: [HeldRange]?
-    /// The form in which the picture shows these times.
+    /// The richest form in which the nodes may show their values.
+    package var valueForm = ValueForm.sets
+    /// The form in which the picture shows the times of arrival.
     package var scale = ArrivalScale.colors
     /// Messages that the network has just lost.
     package var losses: [Message] = []
@@ -113,8 +115,14 @@ package struct ClusterPane {
         return plan.links[index].route(from: source).steps.map(\.cell)
     }
 
+    /// Returns the layout of a picture in `area`, without any animation.
+    package func restingLayout(in area: Rect) -> ClusterLayout {
+        ClusterLayout(
+            snapshot, columns: area.columns, rows: area.rows, hasOnlyNames: valueForm == .hidden)
+    }
+
     private func layout(columns: Int, rows: Int) -> ClusterLayout {
-        let layout = ClusterLayout(snapshot, columns: columns, rows: rows)
+        let layout = restingLayout(in: Rect(columns: columns, rows: rows))
         // Groups stay where they are.
         guard let transition, !layout.isGrouped else { return layout }
         return layout.interpolated(transition, columns: columns, rows: rows)
@@ -218,9 +226,19 @@ extension ClusterPane {
         ]
         let choices: [[String]] = groups.prefix(brief.isEmpty ? 4 : 5).map { Array($0.joined()) }
         let isIntact = partition.isEmpty && outages.isEmpty && brief.isEmpty
-        let remarks = isIntact ? unusedTopologyTitles + meshTitles : []
+        let remarks = isIntact ? unusedTopologyTitles + meshTitles : bypassTitles
         let titles = remarks + choices.map { "cluster ── " + $0.joined(separator: ", ") }
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
+    }
+
+    /// The titles, longest first, for cut links that gossip goes around; otherwise empty.
+    private var bypassTitles: [String] {
+        guard snapshot.gossipBypassesCut else { return [] }
+        let faults = outages + impairments.map(\.brief)
+        let choices: [[String]] = [[size] + partition, partition, ["links cut"]]
+        return choices.map {
+            "cluster ── " + [$0, ["gossip goes around"], faults].joined().joined(separator: ", ")
+        }
     }
 
     /// The titles, longest first, for a cluster whose chosen topology has no effect on its random

@@ -10,6 +10,30 @@ extension ClusterSnapshot {
         return recentValues.last { $0.value == value }
     }
 
+    /// True if the cluster has sides between which no message passes, in either direction.
+    package var isPartitioned: Bool {
+        guard sides.contains(1) else { return false }
+        // An open link between sides has a blocked way back, which only a one-way cut causes.
+        return !faults.contains { fault in
+            guard case .cut(let links) = fault, !links.isMutual else { return false }
+            let sources = links.sources.nodes(nodeCount: sides.count)
+            return links.destinations.nodes(nodeCount: sides.count).contains { node in
+                sources.contains {
+                    sides[$0.index] != sides[node.index]
+                        && !blockedLinks.contains(from: node, to: $0)
+                }
+            }
+        }
+    }
+
+    /// True if links are cut, but anti-entropy still connects all nodes, since it ignores the
+    /// topology.
+    package var gossipBypassesCut: Bool {
+        let spreading = scenario.broadcastProtocol
+        return !blockedLinks.isEmpty && !sides.contains(1) && spreading.antiEntropy != nil
+            && !spreading.gossipsWithNeighbors
+    }
+
     /// The direction in which messages still pass between the two sides of a one-way cut; nil for
     /// any other cut.
     package var openDirection: (from: Int, to: Int)? {

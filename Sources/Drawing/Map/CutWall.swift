@@ -34,6 +34,10 @@ struct CutWall: Sendable {
             guard let path = prefersLine ? line?.path : frame ?? line?.path else { return nil }
             add(path)
         }
+
+        // Where the line cannot avoid an intact link, it passes behind that link.
+        guard !plan.input.isVolatile else { return }
+        for cell in plan.cellsOfLinks(within: sides) { cells[cell] = nil }
     }
 
     /// True if the nodes are on different sides.

@@ -25,8 +25,3 @@ extension [HeldRange] {
         return held
     }
 }
-
-extension ClosedRange<Int> {
-    /// The values as a part of a set: `0-4`, or `7`.
-    var setNotation: String { count == 1 ? "\(lowerBound)" : "\(lowerBound)-\(upperBound)" }
-}

@@ -3,9 +3,9 @@ import Engine
 /// A line of horizontal and vertical pieces that has some nodes on one side, and all others on the
 /// other. It runs from top to bottom or from left to right, and never turns back.
 ///
-/// Dynamic programming finds the cheapest line, row by row, in O(cells). Corners cost most, then
-/// crossings of links, then closeness to nodes. Where the sides touch, the line passes behind a
-/// node.
+/// Dynamic programming finds the cheapest line, row by row, in O(cells). Crossings of intact links
+/// cost most, then corners, then other crossings, then closeness to nodes. Where the sides touch,
+/// the line passes behind a node.
 struct SeparatingLine {
     /// The ends, which lie outside the picture, and the corners between them.
     let path: [Point]
@@ -15,6 +15,7 @@ struct SeparatingLine {
 
     var cornerCount: Int { path.count - 2 }
 
+    private static let intactCrossingCost = 400
     private static let cornerCost = 150
     private static let crossingCost = 40
     private static let closenessCost = 6
@@ -31,6 +32,7 @@ struct SeparatingLine {
         private(set) var gaps: [(first: Int, last: Int)] = []
         private(set) var isClear = true
         let columns: Int
+        private let intactCells: Set<Point>
 
         init(_ plan: LinkPlan, isLeft: [Bool], isTransposed: Bool) {
             func turned(_ area: Rect) -> Rect {
@@ -43,6 +45,7 @@ struct SeparatingLine {
             self.plan = plan
             self.isTransposed = isTransposed
             columns = bounds.columns
+            intactCells = plan.cellsOfLinks(within: isLeft)
 
             gaps = Array(repeating: (-1, columns), count: bounds.rows)
             for (box, isLeft) in zip(plan.input.boxes.map(turned), isLeft) {
@@ -71,7 +74,9 @@ struct SeparatingLine {
             let here = cell(column, row)
             if plan.router.owners[here] >= 0 { return cornerCost }
             // Links that come and go must not move the line.
-            if plan.router.strokes[here] != nil, !plan.input.isVolatile { return crossingCost }
+            if plan.router.strokes[here] != nil, !plan.input.isVolatile {
+                return intactCells.contains(here) ? intactCrossingCost : crossingCost
+            }
 
             let touches =
                 plan.router.owners[cell(column, row - 1)] >= 0
@@ -138,5 +143,16 @@ struct SeparatingLine {
         }
         costs = exits
         return entries
+    }
+}
+
+extension LinkPlan {
+    /// Returns the cells of the links whose ends are on the same side. Node i is on `sides[i]`.
+    func cellsOfLinks(within sides: [some Equatable]) -> Set<Point> {
+        let inner = links.filter {
+            max($0.source, $0.destination).index < sides.count
+                && sides[$0.source.index] == sides[$0.destination.index]
+        }
+        return Set(inner.flatMap { $0.route.steps.map(\.cell) })
     }
 }

@@ -15,7 +15,9 @@ struct TileValues {
 
     /// Creates texts of at most `columns`. Without `heldRanges`, only the snapshot's values are
     /// known.
-    init(_ snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int) {
+    init(
+        _ snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int, allowsSets: Bool = true
+    ) {
         let workload = snapshot.scenario.workload
         let isUnderLoad = !workload.isPaced && workload.rate > Self.maxOrderlyRate
         // Gaps that come and go would change the form from frame to frame.
@@ -24,7 +26,7 @@ struct TileValues {
         // As in `{0-12 15}`.
         let hasRoomForGap = columns >= 3 * digitCount + 4
         let sets =
-            expectsGaps && !hasRoomForGap
+            !allowsSets || (expectsGaps && !hasRoomForGap)
             ? nil : Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns)
 
         areCounts = sets == nil
@@ -44,7 +46,7 @@ struct TileValues {
         var texts: [String] = []
         for index in snapshot.nodeStates.indices {
             let held = known.values(of: NodeID(index), separatesPresumed: false)
-            let text = "{\(held.map(\.values.setNotation).joined(separator: " "))}"
+            let text = held.map(\.values).setNotation()
             guard text.utf8.count <= columns else { return nil }
             texts.append(text)
         }
@@ -76,11 +78,37 @@ struct TileValues {
 }
 
 extension ClusterPane {
+    /// The ways in which nodes show their values, from the poorest to the richest.
+    package enum ValueForm: Comparable {
+        case hidden
+        case counts
+        case sets
+    }
+
     /// Returns the sets in the tiles of `layout`; nil if they show none.
     func tileValues(in layout: ClusterLayout) -> TileValues? {
-        guard layout.hasRoomForValueSets, snapshot.answers == nil else { return nil }
+        guard layout.hasRoomForValueSets, snapshot.answers == nil, valueForm != .hidden else {
+            return nil
+        }
         return TileValues(
             snapshot, heldRanges: heldRanges,
-            columns: layout.size.columns - (layout.hasTileMargins ? 2 : 0))
+            columns: layout.size.columns - (layout.hasTileMargins ? 2 : 0),
+            allowsSets: valueForm == .sets)
+    }
+
+    /// Returns `panes` with the richest form of values that all their pictures have room for, so
+    /// that clusters side by side differ only in what they do.
+    package static func drawnAlike(_ panes: [ClusterPane], in pictures: [Rect]) -> [ClusterPane] {
+        let forms = zip(panes, pictures).map { pane, area -> ValueForm in
+            guard let values = pane.tileValues(in: pane.restingLayout(in: area)) else {
+                return .hidden
+            }
+            return values.areCounts ? .counts : .sets
+        }
+        guard let poorest = forms.min() else { return panes }
+
+        var panes = panes
+        for index in forms.indices where forms[index] > poorest { panes[index].valueForm = poorest }
+        return panes
     }
 }

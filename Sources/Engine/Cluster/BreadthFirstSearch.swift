@@ -73,6 +73,9 @@ package struct BreadthFirstSearch {
             totalHopCount: total, isComplete: tail == queue.count)
     }
 
+    /// Returns true if the latest search reached `node`.
+    package func hasReached(_ node: NodeID) -> Bool { parents[node.index] >= 0 }
+
     /// The lowest node that the latest search did not reach; nil if it reached all. O(n).
     var firstUnreached: NodeID? { parents.firstIndex(of: -1).map(NodeID.init) }
 

@@ -30,8 +30,6 @@ public struct Measurements: Sendable {
     private var sendRate = SendRate()
     /// The latest delivery. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
-    /// The redundant copies of the whole run, up to the newest broadcast.
-    private var earlierRedundantCount = 0
     /// The number of the first value accepted since the last change that may be incomplete; all
     /// earlier ones since then are complete.
     private var firstOpenValue = 0
@@ -97,9 +95,6 @@ public struct Measurements: Sendable {
         if age > period.slowest?.latency ?? .zero { statistics.slowestValue = oldest.value }
         return statistics
     }
-
-    /// The redundant copies since the newest broadcast.
-    var newestRedundantCount: Int { traffic.redundantCopies - earlierRedundantCount }
 
     /// The number of nodes, without those that have been down since before the first value.
     var participantCount: Int {
@@ -275,10 +270,7 @@ public struct Measurements: Sendable {
 
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
         switch operation.action {
-        case .broadcast:
-            traffic.broadcastCount += 1
-            earlierRedundantCount =
-                traffic.redundantCopies
+        case .broadcast: traffic.broadcastCount += 1
         case .read: traffic.readCount += 1
         case .call: traffic.callCount += 1
         }

@@ -1,11 +1,12 @@
 /// The redundant copies of the newest values at each node: messages that brought the node a value
 /// that it already had.
 struct RedundancyLog: Sendable {
-    /// The largest cluster in which copies are counted.
+    /// The largest cluster in which copies are counted for each node.
     private static let maxNodeCount = 1_024
     /// The number of counters that are kept, for all values and nodes together.
     private static let capacity = 32_768
-    /// The number of values that are looked up in a message with a node's whole set.
+    /// The number of values that are looked up in a message with a node's whole set, and that
+    /// have `totals`.
     private static let fullSetDepth = 32
 
     private let nodeCount: Int
@@ -13,6 +14,8 @@ struct RedundancyLog: Sendable {
     private let valueCapacity: Int
     /// A ring with `nodeCount` counters for each value. They wrap around.
     private var counts: [UInt16] = []
+    /// A ring with the copies of each of the `newestValues` at all nodes together.
+    private var totals = [Int](repeating: 0, count: fullSetDepth)
     /// The number of values so far.
     private var valueCount = 0
 
@@ -21,13 +24,19 @@ struct RedundancyLog: Sendable {
         valueCapacity = (1...Self.maxNodeCount).contains(nodeCount) ? Self.capacity / nodeCount : 0
     }
 
+    /// The numbers of the values that have a `total`.
+    var newestValues: Range<Int> { max(0, valueCount - Self.fullSetDepth)..<valueCount }
+
     /// Makes room for a new value.
     mutating func begin(_ value: ValueID) {
-        while valueCapacity > 0, valueCount <= value.index {
+        while valueCount <= value.index {
+            defer { valueCount += 1 }
+            totals[valueCount % Self.fullSetDepth] = 0
+            guard valueCapacity > 0 else { continue }
+
             let start = valueCount % valueCapacity * nodeCount
             let old = start..<min(start + nodeCount, counts.count)
             counts.replaceSubrange(old, with: repeatElement(0, count: nodeCount))
-            valueCount += 1
         }
     }
 
@@ -36,14 +45,12 @@ struct RedundancyLog: Sendable {
     /// Anti-entropy repeats whole sets for ever, so these count only for the newest values.
     @inline(__always)
     mutating func countDelivery(of content: Message.Content, to node: NodeID) {
-        guard valueCapacity > 0 else { return }
         switch content.payload {
         case .one(let value): count(value, at: node)
         case .batch(let values), .difference(let values, _):
             for value in values { count(value, at: node) }
         case .all(let values):
-            for index in max(0, valueCount - Self.fullSetDepth)..<valueCount
-            where values.contains(ValueID(index)) {
+            for index in newestValues where values.contains(ValueID(index)) {
                 count(ValueID(index), at: node)
             }
         case .digest: break
@@ -53,6 +60,7 @@ struct RedundancyLog: Sendable {
     /// Takes back the copy from which `node` has just learned `value`.
     @inline(__always)
     mutating func countUseful(_ value: ValueID, at node: NodeID) {
+        addToTotal(-1, of: value)
         guard let index = start(of: value).map({ $0 + node.index }), counts[index] > 0 else {
             return
         }
@@ -64,8 +72,17 @@ struct RedundancyLog: Sendable {
         start(of: value).map { counts[$0..<$0 + nodeCount].map(Int.init) } ?? []
     }
 
+    /// Returns the redundant copies of one of the `newestValues` at all nodes.
+    func total(of value: ValueID) -> Int { max(0, totals[value.index % Self.fullSetDepth]) }
+
+    @inline(__always)
+    private mutating func addToTotal(_ count: Int, of value: ValueID) {
+        if newestValues.contains(value.index) { totals[value.index % Self.fullSetDepth] += count }
+    }
+
     @inline(__always)
     private mutating func count(_ value: ValueID, at node: NodeID) {
+        addToTotal(1, of: value)
         if let start = start(of: value) { counts[start + node.index] &+= 1 }
     }
 

@@ -86,6 +86,9 @@ public struct TrafficCounts: Hashable, Sendable {
         deliveredCopies == 0 ? nil : Double(usefulCopies) / Double(deliveredCopies)
     }
 
+    /// The messages that were dropped by cut links, by the network, or at nodes that are down.
+    package var droppedCount: Int { cutCount + lostCount + downCount }
+
     /// The delivered copies that their receivers had already.
     package var redundantCopies: Int { deliveredCopies - usefulCopies }
 

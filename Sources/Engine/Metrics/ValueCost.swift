@@ -6,8 +6,8 @@ package struct ValueCost: Hashable, Sendable {
     package var usefulCount: Double
     /// The mean number of new values in a useful message.
     package var newValuesPerUsefulMessage = 1.0
-    /// The redundant copies per value, without the newest value; nil unless values are being sent
-    /// one at a time.
+    /// The redundant copies per value, as in the metric `settled-duplicates`; nil if that leaves
+    /// out no value.
     var redundantCount: Double?
 
     /// Creates a cost.
@@ -113,6 +113,7 @@ struct CostLog: Sendable {
         var valueCount =
             isOver
             ? traffic.broadcastCount : acceptedCount - (isSinceChange ? acceptedCountBefore : 0)
+        var settledUsefulCount = traffic.outcomes[.useful]
         var spreadCount = 0
         var usefulCount = 0
         var newValueCount = 0
@@ -125,13 +126,21 @@ struct CostLog: Sendable {
                 newValueCount += Int(entries[index].newValueCount)
             } else {
                 messageCount -= Int(entries[index].sentCount)
+                settledUsefulCount -= Int(entries[index].usefulCount)
                 valueCount -= 1
             }
         }
         guard spreadCount > 0, valueCount > 0 else { return nil }
+
+        // The counts of `traffic` also reach beyond the sample, but after a change they include
+        // the messages that were useful for earlier values.
+        let usefulPerValue =
+            spreadCount < Self.sampleSize
+            ? Double(usefulCount) / Double(spreadCount)
+            : Double(max(0, settledUsefulCount)) / Double(valueCount)
         var cost = ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
-            usefulCount: Double(usefulCount) / Double(spreadCount))
+            usefulCount: usefulPerValue)
         if usefulCount > 0 {
             cost.newValuesPerUsefulMessage = Double(newValueCount) / Double(usefulCount)
         }

@@ -17,19 +17,38 @@ extension WatchedCluster {
         // The last nodes to learn a value forward it with their next batch.
         let end = now - (current.broadcastProtocol.batching.interval ?? .zero)
         let isCut = measurements.faults.cuts.last?.period.end == .distantFuture
-        var cost = watchLog.costs.mean(
-            of: traffic, isSinceChange: start > .zero, isOver: phase == .finished
-        ) { value in
+        func hasSpread(_ value: ValueID) -> Bool? {
             // A value that a fault holds up keeps costing messages, which must not be left out.
             let state = states.state(of: value)
             let isHeldUp = state.isStranded || (state == .unknown && isCut)
             return ledger.hasArrived(value, from: start, by: end).map { $0 || isHeldUp }
         }
-        if phase == .operating, !current.workload.isConcurrent, traffic.broadcastCount > 1 {
-            let count = max(0, traffic.redundantCopies - measurements.newestRedundantCount)
-            cost?.redundantCount = Double(count) / Double(traffic.broadcastCount - 1)
+
+        var cost = watchLog.costs.mean(
+            of: traffic, isSinceChange: start > .zero, isOver: phase == .finished,
+            hasSpread: hasSpread)
+        if phase == .operating, !current.workload.isConcurrent {
+            cost?.redundantCount = settledRedundantCount(of: traffic, hasSpread: hasSpread)
         }
         return cost
+    }
+
+    /// Returns the redundant copies per value of `traffic`, without the values that are still
+    /// spreading and their copies; nil if no value remains.
+    private func settledRedundantCount(of traffic: TrafficCounts, hasSpread: (ValueID) -> Bool?)
+        -> Double?
+    {
+        let log = watchLog.redundancy
+        // Copies keep arriving after the last node has a value, so the figure would dip with each
+        // value of the clients.
+        let newest = current.workload.rate > 0 ? log.newestValues.last : nil
+        let unsettled = log.newestValues.map(ValueID.init).filter { value in
+            hasSpread(value).map { !$0 || value.index == newest } ?? false
+        }
+
+        let valueCount = traffic.broadcastCount - unsettled.count
+        let copyCount = traffic.redundantCopies - unsettled.map(log.total).reduce(0, +)
+        return valueCount > 0 ? Double(max(0, copyCount)) / Double(valueCount) : nil
     }
 
     /// Returns the accepted values as ranges, ascending. Values that every live node is known to

@@ -44,7 +44,7 @@ extension SimulatedCluster: WatchedCluster {
     var valueStates: ValueStates { valueStates(inFlight: nil) }
 
     func spread(of value: ValueID) -> ValueSpread {
-        simulation.measurements.ledger.spread(of: value)
+        simulation.includingStoredCopy(simulation.measurements.ledger.spread(of: value))
     }
 
     /// The largest cluster for which a snapshot counts the values that wait for a batch.

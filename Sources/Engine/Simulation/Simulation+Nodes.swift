@@ -63,6 +63,16 @@ extension Simulation {
         actingNode = node
     }
 
+    /// Returns `spread` with its origin as a holder, if that is a dormant durable node. Such a node
+    /// has yet to load its values, but would return them to the first read.
+    func includingStoredCopy(_ spread: ValueSpread) -> ValueSpread {
+        guard !stores.isEmpty, dormantNodes.contains(spread.origin) else { return spread }
+        var spread = spread
+        spread.holders.insert(spread.origin)
+        spread.holderCount = spread.holders.count
+        return spread
+    }
+
     var announcesRestarts: Bool {
         current.broadcastProtocol.announcesRestarts && !scenario.hasLegacyRestarts
     }

@@ -245,10 +245,14 @@ extension SimulatedCluster {
         inFlight: (messages: [Transfer], omittedCount: Int)?, _ measurements: Measurements? = nil
     ) -> ValueStates {
         let measurements = measurements ?? simulation.measurements
+        let ledger = measurements.ledger
+        var incomplete = ledger.incompleteSpreads(simulation.isObserved ? nil : simulation.holdings)
+        if simulation.hasDormantNodes {
+            incomplete = incomplete.map(simulation.includingStoredCopy)
+                .filter { $0.holderCount < ledger.liveCount }
+        }
         return ValueSurvey.states(
-            of: measurements.ledger.incompleteSpreads(
-                simulation.isObserved ? nil : simulation.holdings),
-            among: measurements.ledger.acceptedCount, in: self, faults: measurements.faults,
+            of: incomplete, among: ledger.acceptedCount, in: self, faults: measurements.faults,
             inFlight: inFlight)
     }
 }

@@ -49,6 +49,13 @@ package struct MessageRecord: Hashable, Sendable {
     /// The number in the trace; nil for a client's request or reply.
     package var number: Int? { if case .message(let number) = kind { number } else { nil } }
 
+    /// The outcome so far; nil for a client's request or reply.
+    package var outcome: MessageOutcome? {
+        guard number != nil else { return nil }
+        guard fate == .delivered else { return .undelivered }
+        return wasUseful ? .useful : content.outcomeUnlessUseful
+    }
+
     /// The values that its receiver did not have before.
     package var newValues: [ValueID] {
         wasUseful && newAmongSeveral.isEmpty ? content.values : newAmongSeveral

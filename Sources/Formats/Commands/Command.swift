@@ -20,6 +20,8 @@ package enum Command: Hashable, Sendable {
 package enum FaultCommand: Hashable, Sendable {
     case cut(LinkReference)
     case partition(PartitionKind)
+    /// Cuts all links between these nodes and the others.
+    case cutOff([NodeReference])
     case loss(LinkReference, share: Double)
     case duplicate(LinkReference, share: Double)
     case clog(LinkReference, by: TimeSpan)

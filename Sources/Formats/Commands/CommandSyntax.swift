@@ -20,9 +20,12 @@ package struct CommandSyntax: Sendable {
         CommandSyntax("cut", fault: "LINKS", "n3|n7, n0-n4|n5-n24, n1>n2") {
             .fault(.cut(try $0.links()))
         },
-        CommandSyntax("partition", fault: "KIND", "majority", choices: partitionKinds) {
-            let expectation = "a kind (\(partitionKinds.joined(separator: ", ")))"
-            return .fault(.partition(try $0.next(expectation, PartitionKind.init(rawValue:))))
+        CommandSyntax("partition", fault: "NODES|KIND", "n3,n4", choices: partitionKinds) {
+            for kind in PartitionKind.allCases where $0.skip(kind.rawValue) {
+                return .fault(.partition(kind))
+            }
+            guard !$0.isAtEnd else { throw ValidationError("expected \(partitionArguments)") }
+            return .fault(.cutOff(try $0.nodes()))
         },
         CommandSyntax("loss", fault: "SHARE LINKS", "0.3 n0>n1") {
             let (share, links) = try $0.quantityAndLinks(.share)
@@ -75,6 +78,8 @@ package struct CommandSyntax: Sendable {
     ]
 
     private static let partitionKinds = PartitionKind.allCases.map(\.rawValue)
+    /// The arguments of `partition`, for errors.
+    static let partitionArguments = "nodes or a kind (\(partitionKinds.joined(separator: ", ")))"
 
     private static func link(isPresent: Bool, _ reader: inout CommandReader) -> Command {
         let isOneWay = reader.contains(">")
@@ -98,7 +103,10 @@ package struct CommandSyntax: Sendable {
     package static func named(_ name: String) -> CommandSyntax? { all.first { $0.name == name } }
 
     /// A whole command with this verb, such as `cut n3|n7`.
-    var example: String { "\(name) \(examples.prefix { $0 != "," })" }
+    package var example: String { "\(name) \(examples.split(separator: ", ")[0])" }
+
+    /// Returns the end of an error that shows `example`.
+    package static func ending(with example: String) -> String { "; an example is \(example)" }
 
     /// Parses the words after the verb.
     ///
@@ -110,7 +118,7 @@ package struct CommandSyntax: Sendable {
             try reader.finish()
             return command
         } catch {
-            throw ValidationError("\(error); an example is \(example)")
+            throw ValidationError("\(error)" + Self.ending(with: example))
         }
     }
 }

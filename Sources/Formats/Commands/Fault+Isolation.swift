@@ -12,10 +12,8 @@ extension Fault {
             nodes.count > 1, nodes.count < scenario.nodeCount
         else { return nil }
 
-        let rest = nodes.complement(nodeCount: scenario.nodeCount)
-        let halves = scenario.unambiguous(
-            "cut \(LinkGroup(from: .nodes(nodes), to: .nodes(rest), isMutual: true))")
-        let advice = halves.count <= 60 ? "write '\(halves)'" : "list the nodes of both"
+        let halves = scenario.unambiguous("partition \(NodeGroup.nodes(nodes))")
+        let advice = halves.count <= 60 ? "write '\(halves)'" : "give the list to 'partition'"
         return
             "'*' includes the list, so this cut isolates each of \(nodes.count.grouped("node")); for two sides, \(advice)"
     }

@@ -116,6 +116,21 @@ package struct NodeResolver: Sendable {
             to: side(destinations.nodes, opposite: sources), isMutual: links.isMutual)
     }
 
+    /// Returns all links between the nodes of `side` and the other nodes. The caller checks that
+    /// positions are in the cluster, and that there are other nodes.
+    func links(around side: [NodeReference]) throws -> LinkGroup {
+        // A single word may be a mistyped kind. A share would need another rest for each seed.
+        if side.count == 1, !isNode(side[0]), groups?.nodes(of: side[0].text) == nil {
+            throw ValidationError(
+                "expected \(CommandSyntax.partitionArguments), found '\(side[0].text.visible)'")
+        }
+        guard case .nodes(let nodes) = try list(side).nodes else {
+            return LinkGroup(from: .everyone, to: .nodes(NodeSet()), isMutual: true)
+        }
+        let others = nodes.complement(nodeCount: nodeCount)
+        return LinkGroup(from: .nodes(nodes), to: .nodes(others), isMutual: true)
+    }
+
     /// Returns the share that `references` name; nil if they name nodes in another way.
     func share(_ references: [NodeReference]) throws -> NodeShare? {
         guard let word = references.first(where: { $0.text.hasSuffix("%") && lookUp($0) == nil }),

@@ -35,7 +35,7 @@ extension FaultCommand {
     var isEnd: Bool {
         switch self {
         case .heal, .restart, .resume: true
-        case .cut, .partition, .loss, .duplicate, .clog, .kill, .pause: false
+        case .cut, .cutOff, .partition, .loss, .duplicate, .clog, .kill, .pause: false
         }
     }
 
@@ -48,7 +48,7 @@ extension FaultCommand {
             .heal(let links?):
             try nodes.share(links.sources).map { FaultShare($0, isDestination: false) }
                 ?? nodes.share(links.destinations).map { FaultShare($0, isDestination: true) }
-        case .partition, .heal(nil), .restart(nil), .resume(nil): nil
+        case .partition, .cutOff, .heal(nil), .restart(nil), .resume(nil): nil
         }
     }
 
@@ -63,7 +63,7 @@ extension FaultCommand {
         }
 
         var bounds = FaultBounds(nodeCount: nodeCount, timeLimit: nil, names: nodes.nodeNames)
-        bounds.allowsSelfLoop = share != nil
+        bounds.hasShare = share != nil
         try bounds.check(change, of: line)
         return try change.command(share: share)
     }
@@ -72,6 +72,7 @@ extension FaultCommand {
     func change(_ nodes: NodeResolver) throws -> FaultChange {
         switch self {
         case .cut(let links): .begin(.cut(try nodes.links(links)))
+        case .cutOff(let side): .begin(.cut(try nodes.links(around: side)))
         case .partition(let kind): .begin(.partition(kind))
         case .loss(let links, let share): .begin(.loss(try nodes.links(links), share: share))
         case .duplicate(let links, let share):

@@ -58,8 +58,8 @@ struct FaultBounds {
     let timeLimit: TimeSpan?
     /// The names of the nodes in errors.
     var names = NodeNames()
-    /// True if both ends of a link may be the same node, because the seed chooses one end.
-    var allowsSelfLoop = false
+    /// True if the seed chooses one end of the links, which may then be empty, or the other end.
+    var hasShare = false
 
     /// Throws a `ValidationError` with advice if the `change` that `line` makes at once is outside
     /// the limits.
@@ -80,7 +80,7 @@ struct FaultBounds {
             switch statement.meaning {
             case .fault(let fault):
                 var bounds = self
-                bounds.allowsSelfLoop = fault.share != nil
+                bounds.hasShare = fault.share != nil
                 try bounds.check(fault.fault)
                 try check(fault.start, "begins", advice: "let it begin earlier")
                 if let end = fault.end, end != timeLimit {
@@ -115,6 +115,9 @@ struct FaultBounds {
             }
         case .cut(let links), .loss(let links, _), .duplication(let links, _), .clog(let links, _):
             try check(links)
+            if links.destinations == .nodes(NodeSet()), !hasShare {
+                throw ValidationError("leaves no node on the other side: name fewer nodes.")
+            }
         case .kill(let target), .pause(let target):
             if case .nodes(let group) = target { try check(group) }
             try check(smallestNodeCount: target.smallestNodeCount, "affects no node")
@@ -135,7 +138,7 @@ struct FaultBounds {
         guard nodeCount > 1 else {
             throw ValidationError("needs links, and one node has none: raise '--node-count'.")
         }
-        if links.isSelfLoop, !allowsSelfLoop {
+        if links.isSelfLoop, !hasShare {
             throw ValidationError(
                 "names no link between two nodes: write '\(links.sources)|*' for "
                     + "those between \(links.sources) and the others.")

@@ -14,7 +14,7 @@ extension ProtocolField {
         case .text(let text): text
         case .nodes(let nodes):
             nodes.isEmpty ? "none" : nodes.map { names[$0] }.joined(separator: " ")
-        case .values(let values): "{\(values.map(\.description).joined(separator: " "))}"
+        case .values(let values): values.setNotation()
         }
     }
 

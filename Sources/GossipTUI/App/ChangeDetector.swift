@@ -116,7 +116,8 @@ struct ChangeDetector {
         if hasOtherBatches, isAboutValues { return .batching }
 
         guard old.overlay != snapshot.scenario.overlay,
-            let topologies = state.experiment.topologies.comparison(with: old.overlay, in: snapshot)
+            let topologies = state.exploration.topologies.comparison(
+                with: old.overlay, in: snapshot)
         else { return .settings }
         return .topology(topologies)
     }

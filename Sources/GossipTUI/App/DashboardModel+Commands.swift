@@ -1,23 +1,25 @@
 import Drawing
 import Engine
 import Formats
+import Text
 
 /// Applying commands to the clusters.
 extension DashboardModel {
-    /// Applies `commands`, and picks a value that shows their effect. Returns the action's notice,
-    /// with what else has happened. `drained` saves draining the clusters a second time.
-    mutating func apply(_ commands: [LiveCommand], drained: DrainedClusters? = nil) -> Notice? {
+    /// Applies `commands`, and picks a value that shows their effect. Returns the `notice` of their
+    /// action, with what else has happened. `drained` saves draining the clusters a second time.
+    mutating func apply(_ commands: [LiveCommand], notice: Notice, drained: DrainedClusters? = nil)
+        -> Notice
+    {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
         var commands = commands
         var drained = drained
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
 
-        var notice = state.notice.text.map { Notice($0) }
         var isFork = false
-        if needsAntiEntropy(for: impact) {
-            notice = antiEntropyNotice(for: impact, after: notice?.text)
-            isFork = startAntiEntropy(for: &commands, in: impact.scenario)
+        let repair = deferredAntiEntropy(for: impact)
+        if let repair {
+            isFork = start(repair, for: &commands, impact)
             drained = nil
         }
 
@@ -29,9 +31,22 @@ extension DashboardModel {
 
         let previous = clusters.first.snapshot(columns: state.columns)
         for command in commands where clusters.apply(command) { isFork = true }
-        if let text = demonstrate(impact, after: previous) { notice = Notice(text) }
-        if let note = commands.isolationNote(in: previous.scenario) {
-            notice = .long([notice?.text, note].compactMap(\.self).joined(separator: "; "))
+
+        var notice = notice
+        notice.add(demonstrate(impact, after: previous))
+        if let repair {
+            // A second line would cover the row of views.
+            let isTight = notice.text.columns + repair.clause.columns + 3 > state.columns
+            notice.add(isTight ? DeferredAntiEntropy.fact : repair.clause)
+        }
+        if impact.cutsLinks {
+            updateState()
+            if state.run.cluster.snapshot.gossipBypassesCut {
+                notice.add("gossip goes around the cut")
+            }
+            notice.advice =
+                commands.isolationNote(in: previous.scenario)
+                ?? state.commands.adviceOnPartialCut(by: commands)
         }
 
         guard isFork else { return notice }
@@ -39,8 +54,8 @@ extension DashboardModel {
         updateState()
         let isCovered = state.run.cluster.latestChange.comparedSetting != nil
         let place = isCovered ? "behind the comparison" : "in the charts"
-        notice?.text +=
-            clusters.rivals.isEmpty ? "; the earlier run stays \(place)" : "; later events are gone"
+        notice.add(
+            clusters.rivals.isEmpty ? "the earlier run stays \(place)" : "later events are gone")
         return notice
     }
 
@@ -56,30 +71,19 @@ extension DashboardModel {
         return impact.changesBatches && !state.run.cluster.isPast && demonstratesCommands
     }
 
-    /// Returns true if commands with this `impact` need the anti-entropy that was deferred.
-    private func needsAntiEntropy(for impact: CommandImpact) -> Bool {
-        guard state.run.experiment.awaitsAntiEntropy(in: state.context) else { return false }
-        let changed = impact.scenario
-        return changed.withAntiEntropy != changed && changed.acceptsDeferredAntiEntropy
-            && (changed.needsAntiEntropy || impact.losesValues)
-    }
-
-    private func antiEntropyNotice(for impact: CommandImpact, after text: String?) -> Notice {
-        let key = state.keys.label(for: .cluster(.toggleCut))
-        let start = impact.cutsLinks ? "partitioned: \(key) heals; " : text.map { "\($0); " } ?? ""
-        let reason =
-            impact.scenario.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
-        return Notice("\(start)anti-entropy is now on, to \(reason)", for: .seconds(4))
+    /// Returns the anti-entropy that commands with this `impact` switch on; nil if they do not.
+    func deferredAntiEntropy(for impact: CommandImpact) -> DeferredAntiEntropy? {
+        guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
+        return DeferredAntiEntropy(for: impact.scenario, isNeeded: impact.losesValues)
     }
 
     /// Switches anti-entropy on with a recorded command. Returns true if that replaced the rest of
     /// the run.
-    private mutating func startAntiEntropy(for commands: inout [LiveCommand], in changed: Scenario)
-        -> Bool
-    {
-        let command = LiveCommand.change(
-            .broadcastProtocol(changed.withAntiEntropy.broadcastProtocol))
-        guard changed.broadcastProtocol != clusters.first.scenario.broadcastProtocol else {
+    private mutating func start(
+        _ repair: DeferredAntiEntropy, for commands: inout [LiveCommand], _ impact: CommandImpact
+    ) -> Bool {
+        let command = LiveCommand.change(.broadcastProtocol(repair.scenario.broadcastProtocol))
+        guard impact.scenario.broadcastProtocol != impact.previous.broadcastProtocol else {
             return clusters.apply(command)
         }
         commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }

@@ -8,7 +8,7 @@ import Formats
 /// `ChangeDetector` finds its value in the history.
 extension DashboardModel {
     /// Starts a value that shows the `impact` of commands that have just changed the first
-    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a notice if the
+    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause if the
     /// value's origin needs explaining.
     mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) -> String? {
         guard demonstratesCommands else { return nil }
@@ -26,7 +26,7 @@ extension DashboardModel {
             if !state.hasOutcome, !present.scenario.endsAtConvergence,
                 present.names == previous.names
             {
-                return worstOriginNotice
+                return worstOriginClause
             }
         } else if present.blockedLinks != previous.blockedLinks {
             let isCut = impact.cutsLinks
@@ -58,12 +58,12 @@ extension DashboardModel {
         return true
     }
 
-    private var worstOriginNotice: String? {
+    private var worstOriginClause: String? {
         guard let topologies = state.run.cluster.latestChange.topologies,
             topologies.isFromWorstOrigin, let origin = topologies.origin
         else { return nil }
-        return "topology \(state.run.cluster.snapshot.overlay.title): a value starts at "
-            + "\(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
+        return
+            "a value starts at \(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
     }
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
@@ -139,10 +139,7 @@ extension ClusterSnapshot {
         let nodes = ends.map(\.index).filter { sides[$0] == largest && nodeStates[$0] == .running }
 
         // With one-way links, a node may reach few others even on its own side.
-        var search = BreadthFirstSearch(
-            neighbors.indices.map { index in
-                neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
-            })
+        var search = BreadthFirstSearch(openNeighbors)
         let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(
             NodeID.init)
         let reaches: [Int] = candidates.map { origin in

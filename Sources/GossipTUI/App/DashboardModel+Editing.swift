@@ -31,7 +31,7 @@ extension DashboardModel {
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
         if scenario.workload.isPaced { _ = clusters.drain() }
-        announce(apply([.broadcast(at: node)]))
+        _ = apply([.broadcast(at: node)], notice: Notice(""))
     }
 
     /// Writes the topology to `path`, or to a new file if it is nil.

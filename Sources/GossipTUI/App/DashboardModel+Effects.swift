@@ -31,15 +31,16 @@ extension DashboardModel {
             pacing.readingEnd = nil
         }
 
-        guard var effect = state.perform(action, at: clock.now) else {
-            return pacing.plan(for: state)
-        }
+        let result = state.perform(action, at: clock.now)
+        guard var effect = result.effect else { return pacing.plan(for: state) }
+
+        var notice = result.response
         var drained: DrainedClusters?
         if case .commands(let commands) = effect,
-            let restart = newRun(for: commands, drained: &drained)
+            let scenario = newRun(for: commands, notice: &notice, drained: &drained)
         {
-            effect = restart.effect
-            announce(restart.notice)
+            effect = .restart(scenario)
+            announce(notice)
         }
 
         if !playPuzzle(effect, from: previous) {
@@ -47,7 +48,7 @@ extension DashboardModel {
             let isUndoable =
                 action == .pareto(.run) ? !wasCombination : effect.canBeUndone(in: previous.cluster)
             if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
-            announce(execute(effect, from: previous, drained: drained))
+            announce(execute(effect, from: previous, notice: notice, drained: drained))
         }
 
         // The next key may depend on this change.
@@ -57,9 +58,9 @@ extension DashboardModel {
     }
 
     /// Performs `effect`; `previous` is the run before its action. Returns the notice that
-    /// replaces the action's own, if there is more to say.
+    /// replaces the action's own `notice`, if there is more to say.
     private mutating func execute(
-        _ effect: Effect, from previous: RunState, drained: DrainedClusters? = nil
+        _ effect: Effect, from previous: RunState, notice: Notice, drained: DrainedClusters? = nil
     ) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
@@ -71,11 +72,12 @@ extension DashboardModel {
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
-        case .commands(let commands): return apply(commands, drained: drained)
+        case .commands(let commands): return apply(commands, notice: notice, drained: drained)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.closedChange = change
         case .restart(let scenario): restart(as: scenario, after: previous)
+        case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
         case .start(let scenes): clusters = Clusters(scenes)
         case .replay(let files): if !replay(with: files) { state.notice.clear() }
         case .endRace: clusters.endRace()
@@ -127,7 +129,8 @@ extension DashboardModel {
         if state.run.mode.traits.isUserRun { return Notice("there is no previous run") }
 
         let previous = state.run
-        return state.perform(.run(.play), at: clock.now).flatMap { execute($0, from: previous) }
+        let result = state.perform(.run(.play), at: clock.now)
+        return result.effect.flatMap { execute($0, from: previous, notice: result.response) }
     }
 
     /// Returns to the user's own run from a lesson or the minimal run.

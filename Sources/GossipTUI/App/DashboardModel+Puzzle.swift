@@ -72,9 +72,8 @@ extension DashboardModel {
             let move = try byLink(command)
             return .move { try $0.attempt($1, applying: .message(move)) }
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
-            .start, .replay,
-            .endRace,
-            .openLesson, .showMinimalRun, .popRun, .export, .saveTopology:
+            .open, .start, .replay, .endRace, .openLesson, .showMinimalRun, .popRun, .export,
+            .saveTopology:
             return nil
         }
     }

@@ -7,11 +7,12 @@ import Engine
 /// wait, by a recorded command, until the values in flight have arrived. If that is not possible,
 /// or if the run has one result, the new topology gets a new run. In such a run, so do new batches.
 extension DashboardModel {
-    /// Returns the new run that must replace `commands`; nil if they can be applied to the
-    /// present run. Sets `drained` if it had to drain the clusters to find that out.
-    mutating func newRun(for commands: [LiveCommand], drained: inout DrainedClusters?) -> (
-        effect: Effect, notice: Notice
-    )? {
+    /// Returns the scenario of the new run that must replace `commands`, and says so in `notice`;
+    /// nil if they can be applied to the present run. Sets `drained` if it had to drain the
+    /// clusters to find that out.
+    mutating func newRun(
+        for commands: [LiveCommand], notice: inout Notice, drained: inout DrainedClusters?
+    ) -> Scenario? {
         let impact = CommandImpact(of: commands, on: clusters.first.scenario)
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return nil }
@@ -21,22 +22,20 @@ extension DashboardModel {
         }
         guard needsVerdict || needsStart(for: impact, &drained) else { return nil }
 
-        let scenario = impact.scenario
-        let subject =
-            impact.changesTopology
-            ? "topology \(scenario.overlay.title)" : state.notice.text ?? "batches"
+        let repair = deferredAntiEntropy(for: impact)
+        let scenario = repair?.scenario ?? impact.scenario
         var purpose = needsVerdict ? ", for its own verdict" : ""
         if impact.changesTopology, !scenario.broadcastProtocol.usesTopology {
             purpose = ", but the nodes do not use its links"
         }
-        let notice =
-            "\(subject): a new run\(purpose); "
-            + "\(state.keys.label(for: .run(.back))) goes back"
+        notice.add("a new run\(purpose)")
+        notice.add(repair?.clause)
+        notice.add("\(state.keys.label(for: .run(.back))) goes back")
 
         let playback = state.run.clock.playback
         state.run = state.run.next(scenario, isVariation: true)
         if playback == .paused && !clusters.isOver { state.run.clock.playback = .paused }
-        return (.restart(scenario), Notice(notice))
+        return scenario
     }
 
     /// True if the run ends in a verdict, which belongs to one setting. A new run would end the

@@ -4,22 +4,23 @@ import Lessons
 
 /// Passing each action to the parts that it concerns.
 extension DashboardState {
-    /// Applies `action`, and shows its notice in place of the last. Returns the work for the model.
-    mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> Effect? {
+    /// Applies `action`, and shows its notice in place of the last. The model performs its effect.
+    mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> ActionResult {
         // A redraw changes only the terminal, which the main loop owns.
-        if action == .display(.redraw) { return nil }
+        if action == .display(.redraw) { return .done }
 
         let result = apply(action)
-        if let text = result.notice { notice.show(Notice(text), at: now) } else { notice.clear() }
-        return result.effect
+        // A command that the notice suggests stays in sight while the user types it.
+        if input.popup.commandLine != nil, result == .done {
+            notice.keepOnlyAdvice()
+        } else {
+            notice.show(result.response, at: now)
+        }
+        return result
     }
 
     /// Applies `action`. The mode gets it first, and then, unless it is refused, the view.
     mutating func apply(_ action: Action) -> ActionResult {
-        if !input.popup.isOpen {
-            input.popup = action == .cluster(.toggleCut) ? .awaitingPartitionDigit : .closed
-        }
-
         if let result = run.mode.behavior.respond(to: action, in: &self) { return result }
         if let reason = context.refusal(of: action) { return .notice(reason) }
         if let own = run.views.current.definition.respond(to: action, in: &self) { return own }
@@ -105,9 +106,9 @@ extension DashboardState {
 
     mutating func changeCluster(_ action: ClusterAction) -> ActionResult {
         switch action {
-        case .nextTopology: return commands.switchTopology(by: 1, in: run.experiment)
-        case .previousTopology: return commands.switchTopology(by: -1, in: run.experiment)
-        case .cycleBatchInterval: return commands.cycleBatchInterval(in: &run.experiment)
+        case .nextTopology: return commands.switchTopology(by: 1, in: run.exploration)
+        case .previousTopology: return commands.switchTopology(by: -1, in: run.exploration)
+        case .cycleBatchInterval: return commands.cycleBatchInterval(in: &run.exploration)
         case .toggleCut: return commands.toggleCut()
         case .openPartitionMenu:
             input.popup = .partitionMenu

@@ -20,7 +20,7 @@ extension DashboardState {
             columns: max(columns, demonstrationDepth), including: run.selection.followedValue)
         updateMode(from: clusters)
         if clusters.rivals.isEmpty {
-            run.experiment.topologies.update(from: clusters.first.history)
+            run.exploration.topologies.update(from: clusters.first.history)
         }
         var change = ChangeDetector(of: clusters.first, for: run).change
         clusters.first.measure(&change.comparison, in: run.cluster.snapshot, while: shouldContinue)

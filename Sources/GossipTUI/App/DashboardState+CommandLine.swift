@@ -26,10 +26,14 @@ extension DashboardState {
             return try execute(line)
         } catch {
             input.reject(line)
-            // The dashboard's command line does not need the dashes before options.
-            let words = "\(error)".replacing("\n", with: " ")
-            return .notice(words.replacing(/(^|[ '])--(?=[a-z])/) { $0.output.1 })
+            return CommandCorrection(of: line, in: context).refusal(after: error, trying: accepts)
         }
+    }
+
+    /// Returns true if the command `line` would do something. Throws the error that it would show.
+    private func accepts(_ line: String) throws -> Bool {
+        var trial = self
+        return try trial.execute(line).effect != nil || trial != self
     }
 
     private mutating func execute(_ line: String) throws -> ActionResult {
@@ -44,8 +48,8 @@ extension DashboardState {
             }
         }
 
-        if run.experiment.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"] {
-            run.experiment.defersAntiEntropy = false
+        if run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"] {
+            run.exploration.defersAntiEntropy = false
             return .notice("anti-entropy stays off, also after a fault")
         }
         if let result = try replay(setting: words) { return result }
@@ -57,19 +61,33 @@ extension DashboardState {
         }
 
         let snapshot = run.cluster.snapshot
-        let base = run.experiment.scenario(for: words, in: context)
-        let nodes = run.cluster.realNodes.map { _ in NodeResolver(base, realNodes: snapshot.names) }
-        guard let action = try TypedCommand.action(in: line, over: base, nodes: nodes) else {
+        let scenario = snapshot.scenario
+        let nodes = run.cluster.realNodes.map { _ in
+            NodeResolver(scenario, realNodes: snapshot.names)
+        }
+        let repair = run.exploration.antiEntropy(tunedBy: words, in: context)
+        guard
+            let action = try TypedCommand.action(
+                in: line, over: scenario, nodes: nodes, base: repair?.scenario)
+        else {
             return .done
         }
 
+        var result = try apply(action, typed: line)
+        if repair != nil { result.add(DeferredAntiEntropy.fact) }
+        return result
+    }
+
+    /// Applies the `action` that `line` stands for.
+    private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
+        let snapshot = run.cluster.snapshot
         if case .cluster(.commands(let typed)) = action {
             var changed = snapshot.scenario
             for case .change(let change) in typed { change.apply(to: &changed) }
             let notes =
                 snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
             let result = commands.request(typed, notice: line + notes)
-            if result.effect != nil { run.experiment.noteCommand(words) }
+            if result.effect != nil { run.exploration.noteCommand(Command.words(of: line)) }
             return result
         }
 

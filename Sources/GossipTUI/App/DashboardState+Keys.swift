@@ -21,15 +21,14 @@ extension DashboardState {
     }
 
     private func boundAction(for key: Key) -> Action? {
-        let usual = KeyMap.action(for: key, in: keys.watching)
+        let usual = KeyMap.action(for: key, in: notice.offeredKeys + keys.watching)
         let isSearching = input.popup.helpBrowser?.search != nil
 
         return switch (input.popup, key) {
         case (.commandLine(let line), _): line.action(for: key)
         case (_, .paste) where !isSearching: .input(.refusePaste)
         case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
-        case (.closed, _), (.awaitingPartitionDigit, _):
-            run.mode.behavior.action(for: key, in: self)
+        case (.closed, _): run.mode.behavior.action(for: key, in: self)
         // Only Ctrl-C ends the program while something is open.
         case _ where usual == .quit && !isSearching: key == .control("c") ? .quit : .close
         case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? usual : nil)
@@ -40,12 +39,8 @@ extension DashboardState {
 
     /// Returns the action of `key` on the main screen; nil if there is none.
     func usualAction(for key: Key) -> Action? {
-        if input.popup == .awaitingPartitionDigit,
-            let cut = KeyMap.action(for: key, in: keys.partitionMenu), cut != .close
-        {
-            return cut
-        }
-        return run.views.current.definition.action(for: key, in: self)
+        KeyMap.action(for: key, in: notice.offeredKeys)
+            ?? run.views.current.definition.action(for: key, in: self)
             ?? KeyMap.action(for: key, in: keys.watching)
     }
 
@@ -66,7 +61,7 @@ extension DashboardState {
         }
 
         var next = self
-        guard let effect = next.perform(action, at: .now) else {
+        guard let effect = next.perform(action, at: .now).effect else {
             self = next
             return false
         }

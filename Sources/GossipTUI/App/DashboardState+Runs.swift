@@ -18,6 +18,9 @@ extension DashboardState {
             run.mode = .intro(IntroMode())
             return .perform(.start([Intro.scene]))
         case .play: return play()
+        case .reset:
+            let notice = "back to the opening cluster; \(keys.label(for: .run(.back))) undoes this"
+            return .perform(open(preferences.opening), notice: notice)
         case .wave: return startWave()
         case .back: return .perform(.popRun())
         // Each mode shrinks, or says why it cannot.
@@ -27,19 +30,22 @@ extension DashboardState {
 
     // MARK: The playground
 
-    /// Starts the first cluster.
-    mutating func play() -> ActionResult {
-        run = run.next(.playground)
-        run.selection.node = NodeID(Scenario.playground.nodeCount / 2)
-        run.clock.speed = .opening
+    private mutating func open(_ cluster: OpeningCluster) -> Effect {
+        run = run.next(cluster.scenario)
+        run.selection.node = NodeID(cluster.scenario.nodeCount / 2)
+        run.clock.speed = cluster.speed
         run.views.current = .map
-        run.experiment.defersAntiEntropy = true
+        run.exploration.defersAntiEntropy = cluster.defersAntiEntropy
+        return .open(cluster.scenario)
+    }
 
+    /// Starts the default cluster.
+    mutating func play() -> ActionResult {
         let notice =
             "Your turn: \(keys.label(for: TourStep.heap.action)) \(TourStep.heap.words), "
             + "\(keys.label(for: .cluster(.toggleCut))) partitions, "
             + "\(keys.label(for: .lesson(.chapter(nil)))) is a lesson."
-        return .perform(.restart(.playground.withoutAntiEntropy), notice: notice)
+        return .perform(open(OpeningCluster()), notice: notice)
     }
 
     private mutating func startWave() -> ActionResult {
@@ -63,28 +69,30 @@ extension DashboardState {
     mutating func restart(as typed: Scenario, typed line: String) -> ActionResult {
         run = run.next(typed, isVariation: true)
         let words = Command.words(of: line)
-        run.experiment.noteCommand(words)
+        run.exploration.noteCommand(words)
         // A preset runs in real time, as it does when the program starts with it.
         if preferences.hasAutomaticSpeed, words.contains("preset") { run.clock.speed = .real }
 
-        let getsRepair =
-            run.experiment.defersAntiEntropy && typed.needsAntiEntropy
-            && typed.acceptsDeferredAntiEntropy
-        let scenario = getsRepair ? typed.withAntiEntropy : typed
-        let notice =
-            "new run: \(line)" + changedFanouts(in: scenario)
-            + run.cluster.snapshot.topologyWarning(in: scenario)
-        return .perform(.restart(scenario), notice: notice)
+        let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
+        let scenario = repair?.scenario ?? typed
+        let reductions = words.contains("preset") ? "" : reducedFanouts(in: scenario)
+        var result = ActionResult.perform(
+            .restart(scenario),
+            notice: "new run: \(line)" + reductions
+                + run.cluster.snapshot.topologyWarning(in: scenario))
+        result.add(repair?.clause)
+        return result
     }
 
-    /// Returns a note about the fan-outs that are reduced in a smaller cluster; empty if there are
-    /// none.
-    private func changedFanouts(in scenario: Scenario) -> String {
-        guard scenario.nodeCount < run.cluster.snapshot.scenario.nodeCount else { return "" }
+    /// Returns a note about the present fan-outs that are too large for the cluster of `scenario`,
+    /// which has the largest possible instead; empty if there are none.
+    private func reducedFanouts(in scenario: Scenario) -> String {
+        let highest = max(1, scenario.nodeCount - 1)
         return ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named).map { setting in
-            let value = setting.value(scenario)
-            return value == setting.value(run.cluster.snapshot.scenario) || value == .absent
-                ? "" : "; \(setting.name) is reduced to \(value.text)"
+            guard case .integer(let old) = setting.value(run.cluster.snapshot.scenario),
+                case .integer(let new) = setting.value(scenario), old > highest, new == highest
+            else { return "" }
+            return "; \(setting.name) is reduced to \(new)"
         }.joined()
     }
 

@@ -103,7 +103,8 @@ struct GossipTUI: ParsableCommand {
         if isWritten { return }
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.announce(Notice(warning)) }
-            $0.state.run.experiment.defersAntiEntropy = defersAntiEntropy
+            $0.state.run.exploration.defersAntiEntropy = defersAntiEntropy
+            $0.noteOpening()
             if hasIntro { $0.begin(with: .run(.intro), speed: .real) }
         }
     }
@@ -135,6 +136,7 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) {
             $0.state.run.clock.playback = isExported ? .paused : .playing
             $0.state.run.clock.sessionEnd = isExported ? nil : session.end?.instant
+            $0.noteOpening()
             $0.hint(session.notes)
         }
     }

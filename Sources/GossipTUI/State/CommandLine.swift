@@ -49,6 +49,12 @@ struct CommandLine: Hashable {
             isSelected = false
             if case .character = key { set("") }
             if case .paste = key { set("") }
+            // The error for an unknown word promises a list after Tab.
+            if key == .control("i"), candidates.isEmpty,
+                TypedCommand.named(text.prefix { $0 != " " }) == nil
+            {
+                set("")
+            }
         }
         switch key {
         // Completion may have added a blank already.

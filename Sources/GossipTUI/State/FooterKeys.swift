@@ -11,12 +11,6 @@ struct FooterKeys {
     /// The actions that every footer begins with.
     static let first: [Action] = [.quit, .help(.toggle), .run(.back), .run(.shrink)]
 
-    /// The actions that the footer of the map keeps on a narrow screen.
-    static let ofMap: [Action] = [
-        .time(.togglePause), .cluster(.nextTopology), .cluster(.toggleCut),
-        .cluster(.cycleBatchInterval),
-    ]
-
     /// The experiments with a cluster.
     static let experiments: [Action] = [
         .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.broadcast(at: nil)),

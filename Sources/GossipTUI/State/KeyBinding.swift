@@ -3,11 +3,11 @@ struct KeyBinding: Hashable {
     /// The section of the help.
     enum Group: String, CaseIterable, Hashable {
         case essential = "Start here"
+        case time = "Time"
         case views = "Views"
+        case partition = "Partitions"
         case cluster = "Cluster"
         case topology = "Editing"
-        case time = "Time"
-        case partition = "Partitions"
         case screen = "Screen"
     }
 

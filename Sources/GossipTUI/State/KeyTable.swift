@@ -107,7 +107,8 @@ enum KeyTable {
             .run(.newSeed)),
         .init("shortest-run", ["S"], "shrink to a minimal run", .time, .run(.shrink)),
         .init("take-back", ["u"], "back to the previous run", .time, .run(.back)),
-        .init("menu", [.enter], "menu of all settings", footer: "menu", .essential, .menu(.open)),
+        .init(
+            "menu", [.enter], "menu of all settings", footer: "settings", .essential, .menu(.open)),
         .init(
             "command-line", [":"], "command line, Tab completes", footer: "command", .essential,
             .input(.type(""))),

@@ -64,7 +64,7 @@ struct TypedCommand: Sendable {
         let form = shortForms[verb.name]
         let examples = [verb.examples, form?.example].compactMap(\.self).joined(separator: ", or ")
         return TypedCommand(
-            name: verb.name, choices: verb.choices, example: verb.choices.isEmpty ? examples : nil
+            name: verb.name, choices: verb.choices, example: examples
         ) {
             if $0.words.isEmpty { return form?.alone }
             return verb.name == "delay"
@@ -98,6 +98,7 @@ struct TypedCommand: Sendable {
         },
         command("play", .time(.pause(false))),
         command("again", .run(.again)),
+        command("reset", .run(.reset)),
         command("shortest", .run(.shrink)),
         command("step", .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
             .time(.step(try StepUnit(text: $0)))
@@ -224,14 +225,17 @@ struct TypedCommand: Sendable {
 
 /// Parsing.
 extension TypedCommand {
+    /// The error of a line that sets only what is set already.
+    struct NoChange: Error, CustomStringConvertible {
+        let words: [String]
+
+        var description: String {
+            "nothing to change: \(words.joined(separator: " ")) is set already"
+        }
+    }
+
     /// Other names that are accepted after `:`. Completion and the help offer only the main names.
     private static let synonyms = ["symbols": "glyphs", "colours": "theme", "q": "quit"]
-
-    /// The lines that users may mean by words that are no commands.
-    private static let guesses = [
-        "batch": "batch-interval", "batches": "batch-interval", "load": "rate",
-        "challenge": "preset maelstrom-grid",
-    ]
 
     /// Returns the command with this name or synonym; nil if there is none.
     static func named(_ word: some StringProtocol) -> TypedCommand? {
@@ -241,11 +245,11 @@ extension TypedCommand {
     }
 
     /// Parses `line` for a run of `scenario`. Returns nil for an empty line. Real nodes have their
-    /// own names, which `nodes` resolves.
+    /// own names, which `nodes` resolves. Settings apply to `base` if it is given.
     ///
-    /// Throws a `ValidationError` that says what is expected.
+    /// Throws a `ValidationError` that says what is expected, or `NoChange`.
     static func action(
-        in line: String, over scenario: Scenario, nodes: NodeResolver? = nil
+        in line: String, over scenario: Scenario, nodes: NodeResolver? = nil, base: Scenario? = nil
     ) throws -> Action? {
         let words = Command.words(of: line)
         guard let name = words.first else { return nil }
@@ -254,9 +258,6 @@ extension TypedCommand {
             line: line, words: Array(words.dropFirst()), scenario: scenario, nodes: nodes)
         if let action = try command?.action(arguments) { return action }
         do {
-            if let guess = guesses[name] {
-                throw ValidationError("there is no command '\(name)': did you mean '\(guess)'?")
-            }
             guard command != nil else {
                 throw ValidationError(
                     "there is no command '\(name)'"
@@ -265,7 +266,7 @@ extension TypedCommand {
                             or: ": press : and Tab for a list"))
             }
             let effect = try CommandEffect(of: line, in: scenario, nodes: nodes)
-            return try action(with: effect, over: scenario, typed: words)
+            return try action(with: effect, over: scenario, base: base ?? scenario, typed: words)
         } catch {
             // Only now, because 'at' and '@' may be parts of names.
             guard let time = (try? TimedText(line))?.time else { throw error }
@@ -275,7 +276,7 @@ extension TypedCommand {
 
     /// Returns the action that has `effect`: in the running cluster if possible, or by a new run.
     private static func action(
-        with effect: CommandEffect, over scenario: Scenario, typed words: [String]
+        with effect: CommandEffect, over scenario: Scenario, base: Scenario, typed words: [String]
     ) throws -> Action {
         let changed: Scenario
         switch effect {
@@ -286,12 +287,9 @@ extension TypedCommand {
             default: .cluster(.commands(commands))
             }
         case .edit(let edited): changed = edited
-        case .settings(let arguments): changed = try scenario.changed(by: arguments)
+        case .settings(let arguments): changed = try base.changed(by: arguments)
         }
-        guard changed != scenario else {
-            throw ValidationError(
-                "nothing to change: \(words.joined(separator: " ")) is set already")
-        }
+        guard changed != scenario else { throw NoChange(words: words) }
         // Recorded commands never name a protocol file, so a run keeps the file that it began with.
         guard changed.protocolFile == scenario.protocolFile,
             let changes = changed.liveChanges(from: scenario)
@@ -306,13 +304,14 @@ extension TypedCommand {
 extension TypedCommand {
     /// The commands that an empty line offers, with their meanings.
     static let common: KeyValuePairs<String, String> = [
-        "topology": "the links: grid, heap, or a file", "node-count": "the size of the cluster",
+        "partition": "cut nodes off, such as n3,n4", "cut": "cut a link, such as n1|n2",
+        "heal": "make all links work again", "reset": "back to the opening cluster",
+        "latency": "the delay of a link", "topology": "the links: grid, heap, or a file",
+        "node-count": "the size of the cluster", "loss": "the share of messages that are lost",
+        "kill": "crash a node", "gossip-mode": "anti-entropy: push, or none",
         "batch-interval": "collect values, and send them together",
-        "latency": "the delay of a link",
-        "loss": "the share of messages that are lost", "partition": "split the network",
-        "heal": "make all links work again",
-        "kill": "crash a node", "race": "compare with another cluster", "seek": "go to a time",
         "rate": "the clients' requests per second",
+        "race": "compare with another cluster", "seek": "go to a time",
         "preset": "a scenario; maelstrom-grid has the challenge's load",
     ]
     static let commonWords = common.map(\.key)

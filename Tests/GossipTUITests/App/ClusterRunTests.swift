@@ -166,6 +166,5 @@ extension ClusterRun {
         state.run.views.current = .map
         let projected = render(state).text
         #expect(projected.contains("only values that reached"))
-        #expect(!projected.contains("values reach every node within"))
     }
 }

@@ -27,7 +27,7 @@ extension DashboardState {
     }
 
     /// Applies `action` and shows its notice, whose time never runs out without a model.
-    mutating func perform(_ action: Action) -> Effect? { perform(action, at: .now) }
+    mutating func perform(_ action: Action) -> Effect? { perform(action, at: .now).effect }
 
     /// Enters `line` at the command line.
     mutating func type(_ line: String) -> Effect? {

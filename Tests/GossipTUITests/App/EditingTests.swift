@@ -51,13 +51,13 @@ struct EditingTests {
         var player = self.player()
         drag(0, 24, &player)
         #expect(render(player.state).text.contains("grid + 1 link"))
-        let longest = player.state.run.experiment.topologies.rows.last?.profile.hops?.longest
+        let longest = player.state.run.exploration.topologies.rows.last?.profile.hops?.longest
         #expect(longest?.origin == NodeID(4) && longest?.farthest == NodeID(20))
         drag(4, 20, &player)
         #expect(render(player.state).text.contains("grid + 2 links against grid + 1 link"))
         player.play(for: 500)
         #expect(render(player.state).text.contains("grid + 2 links beats grid + 1 link"))
-        #expect(player.state.run.experiment.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
+        #expect(player.state.run.exploration.topologies.rows.map(\.profile.diameter) == [8, 8, 4])
     }
 
     @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {
@@ -115,8 +115,8 @@ struct EditingTests {
         #expect(
             player.state.run.selection.node == NodeID(25)
                 && player.state.run.cluster.latestChange.demonstration?.origin == origin)
-        #expect(player.state.run.experiment.topologies.rows.first?.profile.linkCount == 40)
-        #expect(player.state.run.experiment.topologies.rows.last?.profile.linkCount == 41)
+        #expect(player.state.run.exploration.topologies.rows.first?.profile.linkCount == 40)
+        #expect(player.state.run.exploration.topologies.rows.last?.profile.linkCount == 41)
         player.type("select n3")
         player.press("X")
         #expect(player.state.run.cluster.snapshot.names[NodeID(3)] == "n4")

@@ -10,7 +10,7 @@ import Testing
 struct LatestChangeTests {
     private static func player(columns: Int = 80, rows: Int = 24) -> Player {
         var player = Player(Scenario.playground.withoutAntiEntropy, columns: columns, rows: rows)
-        player.state.run.experiment.defersAntiEntropy = true
+        player.state.run.exploration.defersAntiEntropy = true
         player.play(to: .zero + .seconds(1))
         return player
     }

@@ -18,7 +18,7 @@ extension Player {
         let scenario = try options.given.typed(true).interactiveScenario(base: .playground)
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
-        state.run.experiment.defersAntiEntropy = defers
+        state.run.exploration.defersAntiEntropy = defers
     }
 
     /// Opens the dashboard at the end of a `--do` line.

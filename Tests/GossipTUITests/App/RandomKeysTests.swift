@@ -26,7 +26,7 @@ struct RandomKeysTests {
         var outcomes: Set<String> {
             let common: Set = [
                 "topologies", "batches", "partition", "healing", "held up", "omitted",
-                "waits for a value",
+                "waits for a value", "caption",
             ]
             return common.union(self == .challenge ? ["new run"] : ["agreed", "late"])
         }
@@ -48,7 +48,7 @@ struct RandomKeysTests {
         var random = RandomStream(seed: seed, purpose: .faults)
         let size = [(80, 24), (120, 40), (160, 50)][Int(seed % 3)]
         var player = Player(load.scenario.seeded(seed), columns: size.0, rows: size.1)
-        player.state.run.experiment.defersAntiEntropy = load != .challenge
+        player.state.run.exploration.defersAntiEntropy = load != .challenge
         player.state.preferences.latencyMeasure = .delivery
         player.play(to: .zero + .milliseconds(Int64(1 + random.integer(below: 2_000))))
         let frames = ScreenLayout(player.state).slots.map(\.frame)
@@ -247,13 +247,16 @@ private struct Audit {
     }
 
     /// Checks that the value on the map does not exceed the maximum of its period.
-    private func checkCaption(of part: ReplayedRun.Part, maximum: Double?) {
+    private mutating func checkCaption(of part: ReplayedRun.Part, maximum: Double?) {
         guard let maximum,
             part.paths.contains(where: {
                 $0.arrivals == player.state.run.cluster.details.arrivals?.arrivals
             })
         else { return }
-        #expect(number(/have value \d+ after (\d+) ms/, in: canvas.text) ?? 0 <= maximum, note)
+        let text = canvas.text.replacing(",", with: "")
+        guard let time = number(/have value \d+ after (\d+) ms/, in: text) else { return }
+        outcomes.append("caption")
+        #expect(time <= maximum, note)
     }
 
     // MARK: Answers

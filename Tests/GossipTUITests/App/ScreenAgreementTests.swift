@@ -86,7 +86,7 @@ struct ScreenAgreementTests {
         var scenario = Scenario.playground.withoutAntiEntropy
         scenario.nodeCount = 500
         var player = Player(scenario)
-        player.state.run.experiment.defersAntiEntropy = true
+        player.state.run.exploration.defersAntiEntropy = true
         for (key, tenths) in [("t", 50), ("p", 30), ("p", 120), ("i", 20)] as [(Key, Int)] {
             player.press(key)
             player.wait(tenths)
@@ -140,7 +140,7 @@ struct ScreenAgreementTests {
         player.type("cut n0-n9|*")
         #expect(
             player.state.notice.text?.hasSuffix(
-                "each of 10 nodes; for two sides, write 'cut n0-n9|n10-n24'") == true)
+                "each of 10 nodes; for two sides, write 'partition n0-n9'") == true)
     }
 
     @Test func `A round that a cut interrupts is not scored`() throws {

@@ -24,8 +24,8 @@ import Testing
         let next = run.next(small)
         #expect(next.selection == Selection(node: NodeID(4), isMarked: true))
         #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
-        #expect(next.cluster.latestChange == LatestChange() && next.experiment != run.experiment)
-        #expect(run.next(small, isVariation: true).experiment == run.experiment)
+        #expect(next.cluster.latestChange == LatestChange() && next.exploration != run.exploration)
+        #expect(run.next(small, isVariation: true).exploration == run.exploration)
     }
 
     @Test func `Undo restores the whole run`() {
@@ -50,11 +50,14 @@ import Testing
         var shown = ShownNotice()
         shown.show(.long("first"), at: start)
         shown.show(Notice("second"), at: start + .seconds(1))
-        #expect([3, 4, 5].map { shown.expire(at: start + .seconds($0)) } == [false, true, false])
+        shown.expire(at: start + .seconds(3))
+        #expect(shown.text == "second")
+        shown.expire(at: start + .seconds(4))
+        #expect(shown.text == nil)
 
         shown.show(Notice("third"), at: start)
         shown.show(Notice("until a key", for: nil), at: start)
-        _ = shown.expire(at: start + .seconds(100))
+        shown.expire(at: start + .seconds(100))
         #expect(shown.text == "until a key")
     }
 

@@ -66,7 +66,7 @@ struct TopologyComparisonTests {
         guard let comparison = player.state.run.cluster.latestChange.topologies,
             let origin = comparison.origin
         else {
-            let rows = player.state.run.experiment.topologies.rows
+            let rows = player.state.run.exploration.topologies.rows
             return #expect(old == new || rows.contains { $0.profile.diameter == nil })
         }
         let time = try #require(Self.finish(&player))
@@ -102,7 +102,7 @@ struct TopologyComparisonTests {
         var player = Self.player()
         player.press("t")
         #expect(
-            player.state.notice.text == "topology heap: a value starts at n0, grid's worst origin")
+            player.state.notice.text == "topology heap; a value starts at n0, grid's worst origin")
         #expect(player.model.pacing.readingStop == nil)
         _ = Self.finish(&player)
         let (stop, value) = (try #require(player.model.pacing.readingStop), player.value)

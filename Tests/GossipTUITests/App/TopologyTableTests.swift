@@ -19,7 +19,7 @@ struct TopologyTableTests {
 
     private func text(of player: Player, columns: Int, rows: Int) -> String {
         var canvas = Canvas(columns: columns, rows: rows)
-        TopologiesPane(player.state.run.experiment.topologies, of: player.state.run.cluster).draw(
+        TopologiesPane(player.state.run.exploration.topologies, of: player.state.run.cluster).draw(
             on: &canvas, in: canvas.bounds)
         return canvas.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
@@ -73,7 +73,7 @@ struct TopologyTableTests {
     func `Rows follow the settings, and survive a seek, a restart and its undoing`() {
         var player = player(pressing: ["t"])
         let times = { (player: Player) in
-            player.state.run.experiment.topologies.rows.map {
+            player.state.run.exploration.topologies.rows.map {
                 $0.profile.worstLatency?.inMilliseconds
             }
         }
@@ -85,18 +85,20 @@ struct TopologyTableTests {
         player.type("node-count 16")
         #expect(times(player) == [180, 120])
         player.press("u")
-        #expect(times(player) == [240, 150] && player.state.run.experiment.topologies.current == 1)
+        #expect(
+            times(player) == [240, 150] && player.state.run.exploration.topologies.current == 1)
         player.type("seek 0")
-        #expect(times(player) == [800, 500] && player.state.run.experiment.topologies.current == 0)
+        #expect(
+            times(player) == [800, 500] && player.state.run.exploration.topologies.current == 0)
     }
 
     @Test func `A replayed session has the same rows`() {
         let player = player(pressing: ["t", "t", "T"])
         let replay = Player(ClusterRun(player.clusters.first.session))
         #expect(
-            replay.state.run.experiment.topologies.rows
-                == player.state.run.experiment.topologies.rows)
-        #expect(replay.state.run.experiment.topologies.current == 1)
+            replay.state.run.exploration.topologies.rows
+                == player.state.run.exploration.topologies.rows)
+        #expect(replay.state.run.exploration.topologies.current == 1)
         #expect(
             replay.state.run.cluster.latestChange.topologies?.sides.map(\.overlay) == [
                 .heap, .ring,
@@ -114,6 +116,6 @@ struct TopologyTableTests {
         var player = Player()
         player.state.run.mode = .intro(IntroMode())
         player.press("t")
-        #expect(player.state.run.experiment.topologies.rows.map(\.overlay) == [.grid, .heap])
+        #expect(player.state.run.exploration.topologies.rows.map(\.overlay) == [.grid, .heap])
     }
 }

@@ -11,7 +11,7 @@ struct TourTests {
     private func newcomer(columns: Int = 120, rows: Int = 40, seed: UInt64 = 42) -> Player {
         var player = Player(
             Scenario.playground.withoutAntiEntropy.seeded(seed), columns: columns, rows: rows)
-        player.state.run.experiment.defersAntiEntropy = true
+        player.state.run.exploration.defersAntiEntropy = true
         player.state.preferences.hasAutomaticSpeed = true
         return player
     }

@@ -27,6 +27,26 @@ struct CutWallTests {
         }
     }
 
+    @Test(arguments: [(44, 17), (72, 33), (96, 37), (134, 44), (134, 47), (134, 53), (180, 60)])
+    func `The line through a heap is whole, and crosses only cut links`(columns: Int, rows: Int)
+        throws
+    {
+        let pane = ClusterPane(snapshot: halved(.heap), glyphs: .braille)
+        let bounds = Rect(columns: columns, rows: rows)
+        let plan = pane.linkPlan(for: pane.restingLayout(in: bounds), columns: columns, rows: rows)
+        let wall = try #require(CutWall(between: pane.snapshot.sides, in: plan))
+
+        // In the narrowest heap, the links of n10 and n11 touch, so the line passes behind one.
+        for (cell, sides) in wall.cells where columns > 44 {
+            for heading in [Direction.up, .down, .left, .right] where sides & heading.bit != 0 {
+                #expect(wall.cells[cell.moved(heading)] != nil)
+            }
+        }
+        for link in plan.links where !wall.separates(link.source, link.destination) {
+            #expect(link.route.steps.allSatisfy { wall.cells[$0.cell] == nil })
+        }
+    }
+
     @Test(
         "The line separates the sides of every topology", .needsOptimizedEngine,
         arguments: Overlay.all)

@@ -73,7 +73,7 @@ import Text
 
     @Test func `Only GossipSub has its settings in the menu, and no fault adds anti-entropy`() {
         var player = Player(Scenario.playground.withoutAntiEntropy)
-        player.state.run.experiment.defersAntiEntropy = true
+        player.state.run.exploration.defersAntiEntropy = true
         let hasSettings = { (player: Player) in
             player.state.menu.rows.contains { $0.name == "d-lazy" }
         }
@@ -85,7 +85,7 @@ import Text
         player.type("dissemination flood")
         #expect(
             !hasSettings(player)
-                && player.state.run.experiment.awaitsAntiEntropy(in: player.state.context))
+                && player.state.run.exploration.awaitsAntiEntropy(in: player.state.context))
     }
 
     @Test func `Another topology keeps the interval between values`() throws {

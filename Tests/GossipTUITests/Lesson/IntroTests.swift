@@ -64,7 +64,7 @@ import Testing
         for key in [Key.enter, .escape, " ", "t", "L", .up, .mouse(mouse)] {
             var state = opening
             #expect(state.action(for: key) == .run(.play))
-            #expect(state.perform(.run(.play)) == .restart(.playground.withoutAntiEntropy))
+            #expect(state.perform(.run(.play)) == .open(.playground.withoutAntiEntropy))
             #expect(!state.isIntro && state.run.clock.speed == .opening)
             #expect(state.notice.text?.contains("t turns the grid into a heap") == true)
         }

@@ -11,16 +11,16 @@ import Text
 
     @Test func `A payload shows as many values as fit`() {
         let batch = Message.Payload.batch(Self.values(1_236..<1_239))
-        #expect(InFlightPane.payload(batch, columns: 16) == "{1236 1237 1238}")
-        #expect(InFlightPane.payload(batch, columns: 15) == "{1236 1237 …}")
-        #expect(InFlightPane.payload(batch, columns: 12) == "{1236 …}")
-        #expect(InFlightPane.payload(batch, columns: 7) == "{…}")
+        #expect(InFlightPane.payload(batch, columns: 12) == "{1236-1238}")
+        #expect(InFlightPane.payload(batch, columns: 7) == "{1236-…")
         #expect(InFlightPane.payload(.batch([]), columns: 7) == "{}")
         #expect(InFlightPane.payload(.one(ValueID(7)), columns: 7) == "{7}")
         let all = Message.Payload.all(ValueSet(Self.values(0..<1_812)))
-        #expect(InFlightPane.payload(all, columns: 10) == "all 1,812")
+        #expect(InFlightPane.payload(all, columns: 10) == "all …")
+        #expect(InFlightPane.payload(all, columns: 12) == "all {0-1811}")
         let held = Message.Payload.digest(ValueSet(Self.values(0..<1_812)))
-        #expect(InFlightPane.payload(held, columns: 12) == "digest 1,812")
+        #expect(InFlightPane.payload(held, columns: 12) == "digest …")
+        #expect(InFlightPane.payload(held, columns: 15) == "digest {0-1811}")
     }
 
     @Test func `A payload never exceeds its columns`() {
@@ -36,9 +36,9 @@ import Text
         let lines = canvas.text.split(separator: "\n").map(String.init)
         #expect(lines[0] == "• n0→n5    {1240}             ▰▰▰▰▰▰▰▰▰▱    2 ms")
         #expect(lines[1].hasPrefix("◦ n1→n6    {1236 1238}"))
-        #expect(lines[2].hasPrefix("◆ n2→n7    all 812"))
+        #expect(lines[2].hasPrefix("◆ n2→n7    all {0-811}"))
         #expect(lines[3].hasPrefix("◦ n3→n8    {}"))
-        #expect(lines[4].hasPrefix("■ n4→n9    {1200 1201 1202 …} ▰"))
+        #expect(lines[4].hasPrefix("■ n4→n9    {1200-1229}        ▰"))
         #expect(canvas[0, 1].style == .redundant && canvas[0, 2].style == .repair)
     }
 
@@ -116,9 +116,10 @@ import Text
 
     @Test func `What a node lacks is named as far as there is room`() {
         // The last 10 of the newest 90 values are at fewer and fewer nodes: 20, 18 … 2 of 25.
-        #expect(lines(pane(24))[0].hasPrefix("running  has 1,230 of 1,240 values, lacks {1230 "))
+        #expect(
+            lines(pane(24))[0].hasPrefix("running  has 1,230 of 1,240 values, lacks {1230-1239}"))
         #expect(lines(pane(24), columns: 40)[0] == "running  has 1,230 of 1,240 values")
-        #expect(lines(pane(19))[0].contains("lacks {1231 "))
+        #expect(lines(pane(19))[0].contains("lacks {1231-1239}"))
     }
 
     @Test func `A node that does not work says so in a word`() {

@@ -39,8 +39,15 @@ import Testing
 
         var other = Scene.busy()
         other.scenario.workload.rate = 50
+        other.statistics.deliveries = other.statistics.propagation
         let headline = pane(other).headline
         #expect(headline.heading == "max time to the last node" && headline.number == "800")
+
+        // A node that was down gets a value that had counted as complete.
+        other.statistics.deliveries.record(.milliseconds(957))
+        #expect(
+            pane(other).headline.heading == "max time to a node"
+                && pane(other).headline.number == "957")
     }
 
     @Test func `The latest result stays while the next value spreads, and no clock runs`() {

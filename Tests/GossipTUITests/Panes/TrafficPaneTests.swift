@@ -23,9 +23,9 @@ import Testing
     @Test func `The messages per operation are beside what the challenges allow`() {
         let lines = lines(Scene.busy(), columns: 60)
         #expect(lines[0] == "27.8 messages per operation  1,015 lost")
-        let cellCounts = "█▒✗▁│".map { glyph in lines[1].count { $0 == glyph } }
+        let cellCounts = "█▒·▁│".map { glyph in lines[1].count { $0 == glyph } }
         #expect(cellCounts == [22, 30, 2, 4, 2])
-        #expect(lines[2] == "█ 11.5 useful  ▒ 15.3 redundant  ✗ 1.0 undelivered")
+        #expect(lines[2] == "█ 11.5 useful  ▒ 15.3 redundant  · 1.0 undelivered")
         #expect(lines[3] == "│ 20 and 30 allowed")
         var other = Scene.busy()
         other.scenario.workload.rate = 10

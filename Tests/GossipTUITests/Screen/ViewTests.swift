@@ -46,7 +46,7 @@ import Text
     @Test func `The footer has the keys of the view, also under a notice`() {
         var state = state
         state.notice.show(Notice("a notice"), at: .now)
-        for entry in ["t topology", "p partition", "i batch", "Tab view", "space", "? help"] {
+        for entry in ["t topology", "p partition", "i batch", "Enter settings", "space", "? help"] {
             #expect(lines(state)[23].contains(entry))
         }
         #expect(lines(state)[22].hasPrefix(" a notice  ") && lines(state)[22].hasSuffix("live"))

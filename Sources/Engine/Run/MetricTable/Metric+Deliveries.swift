@@ -31,8 +31,8 @@ extension Metric {
 
     package static let settledDuplicates = Metric(
         "settled-duplicates", .decimal, "duplicates per node", of: .valueCosts,
-        "The redundant copies per node and value. While clients send one value at a time, it "
-            + "leaves out the newest.",
+        "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
+            + "the values that are still spreading, the clients' newest value, and their copies.",
         .statistics { run in
             let count =
                 run.valueCost?.redundantCount ?? Double(run.traffic.redundantCopies)

@@ -171,6 +171,8 @@ enum RunAction: Hashable {
     case intro
     /// Starts the playground's first cluster.
     case play
+    /// Starts the cluster with which the program opened.
+    case reset
     /// Opens the cluster of a thousand nodes.
     case wave
     /// Returns to the previous run.

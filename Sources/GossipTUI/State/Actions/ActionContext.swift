@@ -1,4 +1,5 @@
 import Engine
+import Formats
 
 /// The facts that decide whether an action is possible, and the keys that its notice may name.
 struct ActionContext {
@@ -36,6 +37,27 @@ struct ActionContext {
         keys.watching.map(\.action).filter { action in
             action.features.contains { !$0.isAlwaysInHelp && refusal(of: $0) != nil }
         }
+    }
+
+    /// Returns the keys that run the command `line`, such as `:heal`.
+    func typing(_ line: String) -> String { keys.label(for: .input(.type(""))) + line }
+
+    /// Returns the keys that cut `nodes` off, such as `:partition n3,n7`.
+    func typingPartition(of nodes: NodeSet) -> String {
+        let list =
+            nodes.count <= 2
+            ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
+        let snapshot = cluster.snapshot
+        let named =
+            cluster.realNodes == nil
+            ? snapshot.scenario.unambiguous(list) : snapshot.names.naming(list)
+        return typing("partition \(named)")
+    }
+
+    /// A partition of chosen nodes that works in this cluster.
+    var partitionExample: String {
+        let indices = cluster.snapshot.scenario.nodeCount > 4 ? [3, 4] : [0]
+        return typingPartition(of: NodeSet(indices.map(NodeID.init)))
     }
 
     /// Returns `effect` with its `notice`, or a refusal if the run is over.

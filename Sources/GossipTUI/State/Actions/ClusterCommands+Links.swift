@@ -53,12 +53,53 @@ extension ClusterCommands {
         return request(
             links.map { areCut ? .healLinks($0) : .strike(.cut($0)) },
             notice: areCut
-                ? "healed \(name)" : "cut \(name); do it again to heal, or type :heal for all links"
+                ? "healed \(name)" : "cut \(name); do it again to heal"
         )
     }
+
+    /// Returns advice if `commands` have cut single links, and the cluster is still in one piece.
+    /// It has the partition that the user may have meant.
+    func adviceOnPartialCut(by commands: [LiveCommand]) -> String? {
+        var cuts: [LinkGroup] = []
+        for case .strike(.cut(let links)) in commands { cuts.append(links) }
+        // Real nodes may not have got the commands yet.
+        guard let cut = cuts.first, cut.isMutual, snapshot.faults.contains(.cut(cut)),
+            !snapshot.sides.contains(1)
+        else { return nil }
+
+        let nodeCount = snapshot.scenario.nodeCount
+        let ends = cut.sources.nodes(nodeCount: nodeCount).union(
+            cut.destinations.nodes(nodeCount: nodeCount))
+        guard let side = snapshot.nodesBehindCutLinks ?? (cuts.count == 1 ? ends : nil),
+            side.count < nodeCount, case let line = context.typingPartition(of: side),
+            line.count <= Self.maxAdviceLength
+        else { return nil }
+        return "for a partition, type \(line)"
+    }
+
+    /// The length of the longest command that a user would copy from a notice.
+    private static let maxAdviceLength = 60
 }
 
 extension ClusterSnapshot {
+    /// Entry i holds the nodes to which node i has a link that is not cut.
+    var openNeighbors: [[NodeID]] {
+        neighbors.indices.map { index in
+            neighbors[index].filter { !blockedLinks.contains(from: NodeID(index), to: $0) }
+        }
+    }
+
+    /// The smaller part of a topology that cut links divide; nil if they do not divide it.
+    fileprivate var nodesBehindCutLinks: NodeSet? {
+        guard !ignoresLinks, !hasImplicitLinks else { return nil }
+        var search = BreadthFirstSearch(openNeighbors)
+        guard !search.run(from: NodeID(0)).isComplete else { return nil }
+
+        let wantsReached = 2 * search.reachedCount <= neighbors.count
+        return NodeSet(
+            neighbors.indices.map(NodeID.init).filter { search.hasReached($0) == wantsReached })
+    }
+
     /// Returns true if either node sends to the other.
     func hasLink(between one: NodeID, and other: NodeID) -> Bool {
         neighbors[one.index].contains(other) || neighbors[other.index].contains(one)

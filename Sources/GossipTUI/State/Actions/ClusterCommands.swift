@@ -16,7 +16,14 @@ struct ClusterCommands {
     func request(_ commands: [LiveCommand], notice: String) -> ActionResult {
         let effective = commands.filter { idleNode(of: $0) == nil }
         let reason = noOpReason(of: commands) ?? context.refusal(of: .cluster(.commands(effective)))
-        if let reason { return .notice(reason) }
+        if let reason {
+            // `restart` without nodes may have meant the run.
+            let mayMeanRun =
+                effective.isEmpty && commands.count > 1 && commands[0] == .restart(NodeID(0))
+            return ActionResult(
+                notice: reason,
+                advice: mayMeanRun ? "to restart the run, type \(context.typing("again"))" : nil)
+        }
         return context.whileRunning(.commands(effective), notice: notice)
     }
 
@@ -36,19 +43,30 @@ struct ClusterCommands {
     func toggleOutage(of node: NodeID, kills: Bool) -> ActionResult {
         let name = snapshot.names[node]
         let target = NodeTarget.nodes(.nodes(NodeSet([node])))
+        let words = crashWords
 
         switch (kills, snapshot.nodeStates[node.index]) {
-        case (true, .down):
-            return request([.restart(node)], notice: "\(name) restarts without any values")
-        case (true, _):
-            return request(
-                [.strike(.kill(target))], notice: "\(name) is killed and loses its values")
+        case (true, .down): return request([.restart(node)], notice: "\(name) \(words.restart)")
+        case (true, _): return request([.strike(.kill(target))], notice: "\(name) \(words.kill)")
         case (_, .running):
             return request(
                 [.strike(.pause(target))], notice: "\(name) is paused: its messages wait")
         case (_, .paused): return request([.resume(node)], notice: "\(name) resumes")
         case (_, .down): return .notice("\(name) is down: it cannot be paused")
         }
+    }
+
+    /// The effects of a crash and of a restart on a node's values.
+    private var crashWords: (kill: String, restart: String) {
+        // A real node may or may not store its values.
+        guard cluster.realNodes == nil else { return ("is killed", "restarts") }
+        guard snapshot.scenario.hasDurableNodes else {
+            return ("is killed and loses its values", "restarts without any values")
+        }
+        return (
+            "is killed, but its own clients' values stay stored",
+            "restarts with the stored values of its own clients"
+        )
     }
 
     // MARK: Partitions
@@ -60,24 +78,40 @@ struct ClusterCommands {
         return request([.partition(kind)], notice: kind.notice)
     }
 
-    /// Heals all partitions, or partitions the cluster in halves if there are none.
-    func toggleCut() -> ActionResult {
-        let healing = healCommands
-        guard !snapshot.blockedLinks.isEmpty, !healing.isEmpty || snapshot.isHealable else {
-            return cutInHalves()
-        }
-        return request(
-            healing.isEmpty ? [.heal] : healing,
-            notice: "healed: \(keys.label(for: .cluster(.toggleCut))) partitions again")
+    /// True if `toggleCut` would heal.
+    var toggleHeals: Bool {
+        !snapshot.blockedLinks.isEmpty && (snapshot.isHealable || !healCommands.isEmpty)
     }
 
-    /// Partitions the cluster in halves, replacing any other partition.
-    func cutInHalves() -> ActionResult {
+    /// Heals all partitions, or partitions the cluster in halves if there are none. The notice
+    /// offers the digits of the partition menu, which released manuals promise after this key.
+    func toggleCut() -> ActionResult {
+        let key = keys.label(for: .cluster(.toggleCut))
+        let healing = healCommands.isEmpty ? [.heal] : healCommands
+        let leavesFaults =
+            healing != [.heal] && snapshot.faults.count(where: \.isOfLinks) > healing.count
+        let rest = leavesFaults ? ", 0 heals the rest" : ""
+        var result =
+            toggleHeals
+            ? request(
+                healing,
+                notice: "healed: \(key) partitions again, 1-5 pick another partition\(rest)")
+            : cutInHalves(offering: "\(key) or 0 heals, 1-5 pick another partition")
+        guard result.effect != nil else { return result }
+
+        let offersHealing = !toggleHeals || leavesFaults
+        result.offeredKeys = keys.partitionMenu.filter {
+            $0.action != .close && ($0.action != .cluster(.heal) || offersHealing)
+        }
+        return result
+    }
+
+    /// Partitions the cluster in halves, replacing any other partition. The notice has the
+    /// `offer`, or else the key that heals.
+    func cutInHalves(offering offer: String? = nil) -> ActionResult {
         let (one, other) = snapshot.halves
         guard !other.isEmpty else { return .notice("a single node has no links to cut") }
-        let words =
-            "partitioned: \(keys.label(for: .cluster(.toggleCut))) heals, "
-            + "\(keys.label(for: .cluster(.openPartitionMenu))) for other partitions"
+        let words = "partitioned: " + (offer ?? "\(keys.label(for: .cluster(.toggleCut))) heals")
         let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
         if snapshot.faults.contains(.cut(links)) { return .notice(words) }
         return request(healCommands + [.strike(.cut(links))], notice: words)
@@ -100,8 +134,8 @@ struct ClusterCommands {
     // MARK: Settings
 
     /// Switches to the next or the previous topology that allows this many nodes.
-    func switchTopology(by offset: Int, in experiment: Experiment) -> ActionResult {
-        let next = snapshot.scenario.topology(offset: offset, own: experiment.topologies.own)
+    func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
+        let next = snapshot.scenario.topology(offset: offset, own: exploration.topologies.own)
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
         // A new run would only repeat the verdict or the result.
         if snapshot.isTopologyUnused, hasOutcome || cluster.isOver {
@@ -111,7 +145,7 @@ struct ClusterCommands {
         let commands: [LiveCommand] = [.change(.overlay(next))]
         // After the end of a run, the next topology gets a new run.
         if cluster.isOver, cluster.realNodes == nil, context.mode.traits.demonstratesCommands {
-            return .perform(.commands(commands))
+            return .perform(.commands(commands), notice: "topology \(next.title)")
         }
         return request(
             commands, notice: "topology \(next.title)\(remark)" + snapshot.renamingNote(for: next))
@@ -119,7 +153,7 @@ struct ClusterCommands {
 
     /// Cycles from immediate sending through longer and longer batches, beginning with the
     /// article's 50 ms. The shortest interval comes last.
-    func cycleBatchInterval(in experiment: inout Experiment) -> ActionResult {
+    func cycleBatchInterval(in exploration: inout Exploration) -> ActionResult {
         let settings = snapshot.scenario.protocolFile?.declarations?.settings ?? []
         if let own = settings.first(where: { $0.name == "batch_interval" }) {
             return .notice("the file has its own batches: change them with :set \(own.name)=0.1")
@@ -135,10 +169,10 @@ struct ClusterCommands {
         let isAtEnd = present == shortest && !next.traits.sending.alwaysBatches
         let interval = isAtEnd ? nil : ladder.first { $0 > present } ?? shortest
         if case .every(_, let sendsEmpty) = next.batching {
-            experiment.sendsEmptyBatches = sendsEmpty
+            exploration.sendsEmptyBatches = sendsEmpty
         }
         next.batching =
-            interval.map { .every($0, sendsEmpty: experiment.sendsEmptyBatches) } ?? .eager
+            interval.map { .every($0, sendsEmpty: exploration.sendsEmptyBatches) } ?? .eager
 
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
         let words =

@@ -25,6 +25,8 @@ enum Effect: Hashable {
     // MARK: Other runs
 
     indirect case restart(Scenario)
+    /// Starts a cluster as the program does, without a comparison with the present run.
+    indirect case open(Scenario)
     /// Starts one cluster, or several side by side.
     case start([Chapter.Scene])
     /// Repeats the run of each cluster with its protocol file from this list; nil for no change.
@@ -52,7 +54,7 @@ enum Effect: Hashable {
     func canBeUndone(in cluster: ClusterState) -> Bool {
         switch self {
         case .showMinimalRun: true
-        case .restart, .start, .replay, .openLesson: cluster.realNodes == nil
+        case .restart, .open, .start, .replay, .openLesson: cluster.realNodes == nil
         case .commands: cluster.realNodes == nil && cluster.isPast
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .endRace, .puzzle,

@@ -56,7 +56,8 @@ extension Action {
         case .time: []
         case .cluster(let action): action.features
         case .run(.newSeed), .run(.restart): [.liveNodes]
-        case .run(.toggleRace), .run(.race), .run(.intro), .run(.play), .run(.wave): [.simulator]
+        case .run(.toggleRace), .run(.race), .run(.intro), .run(.play), .run(.reset), .run(.wave):
+            [.simulator]
         case .run(.again), .run(.back), .run(.shrink): []
         case .lesson: [.simulator]
         case .pareto(.toggleSearch): [.protocolSettings, .panes]

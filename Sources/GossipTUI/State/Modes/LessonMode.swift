@@ -52,6 +52,7 @@ struct LessonMode: ModeBehavior, Hashable {
         where state.run.views.menuRow.steps.isEmpty
             && state.menu.inactiveReason(of: state.run.views.menuRow) == nil:
             return state.apply(.menu(.typeValue))
+        case .run(.reset) where shown.puzzle != nil: return .perform(.puzzle(.reset))
         case .run(.shrink) where shown.puzzle != nil: return leaveAndShrink(in: &state)
         case .run(.shrink):
             return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")

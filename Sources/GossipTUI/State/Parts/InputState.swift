@@ -54,14 +54,12 @@ struct InputState: Hashable {
 /// A part of the screen that takes the keys while it is open.
 enum Popup: Hashable {
     case closed
-    /// Nothing is open, but the partition key was just pressed, so a digit selects another kind.
-    case awaitingPartitionDigit
     case partitionMenu
     case menu
     case help(HelpBrowser)
     indirect case commandLine(CommandLine)
 
-    var isOpen: Bool { self != .closed && self != .awaitingPartitionDigit }
+    var isOpen: Bool { self != .closed }
     var helpBrowser: HelpBrowser? { if case .help(let browser) = self { browser } else { nil } }
     var commandLine: CommandLine? { if case .commandLine(let line) = self { line } else { nil } }
 }

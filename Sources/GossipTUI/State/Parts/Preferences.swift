@@ -16,6 +16,7 @@ struct Preferences: Hashable {
     @Indirect var challenge: BroadcastChallenge?
     /// True if the dashboard may choose the speed, because the user has not.
     var hasAutomaticSpeed = false
+    var opening = OpeningCluster()
     var latencyScale = LatencyScale.linear
     /// The measure of the histogram; nil until the user chooses one.
     var latencyMeasure: LatencyMeasure?

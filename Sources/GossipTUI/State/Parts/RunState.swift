@@ -3,24 +3,24 @@ import Engine
 /// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
 ///
 /// A new run builds each part afresh, so a field is reset unless its part's `next` carries it over.
-/// The exception is `experiment`, which a variation of the same cluster keeps whole.
+/// The exception is `exploration`, which a variation of the same cluster keeps whole.
 struct RunState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
     var cluster: ClusterState
     var clock: PlaybackClock
     var selection: Selection
     var views = ViewState()
-    var experiment = Experiment()
+    var exploration = Exploration()
 
     /// Returns the state for a new run of `scenario`, in the playground. A variation of the same
-    /// cluster continues the experiment.
+    /// cluster continues the exploration.
     func next(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false) -> RunState
     {
         RunState(
             cluster: cluster.next(rivals: rivals), clock: clock.next(for: cluster.realNodes),
             selection: selection.next(nodeCount: scenario.nodeCount),
             views: views.next(nodeCount: scenario.nodeCount),
-            experiment: isVariation ? experiment : experiment.next())
+            exploration: isVariation ? exploration : exploration.next())
     }
 
     // MARK: Facts that need several parts

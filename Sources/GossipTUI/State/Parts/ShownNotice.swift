@@ -5,9 +5,13 @@ struct ShownNotice: Hashable {
     private(set) var deadline: ContinuousClock.Instant?
 
     var text: String? { notice?.text }
+    var paragraphs: [String] { notice?.paragraphs ?? [] }
+    /// The keys that have another meaning while the notice is shown.
+    var offeredKeys: [KeyBinding] { notice?.offeredKeys ?? [] }
 
+    /// Replaces the notice. An empty `notice` clears it.
     mutating func show(_ notice: Notice, at now: ContinuousClock.Instant) {
-        self.notice = notice
+        self.notice = notice.text.isEmpty ? nil : notice
         restartTimer(at: now)
     }
 
@@ -17,25 +21,56 @@ struct ShownNotice: Hashable {
 
     mutating func clear() { self = ShownNotice() }
 
-    /// Clears a notice whose time is over, and returns true if there was one.
-    mutating func expire(at now: ContinuousClock.Instant) -> Bool {
-        guard let deadline, now >= deadline else { return false }
-        clear()
-        return true
+    /// Keeps the notice for as long as a `Notice.long`.
+    mutating func prolong(at now: ContinuousClock.Instant) {
+        notice?.leastDuration = Notice.longDuration
+        restartTimer(at: now)
+    }
+
+    /// Stops the timer of a notice that has advice, and clears any other notice.
+    mutating func keepOnlyAdvice() {
+        if notice?.advice != nil { deadline = nil } else { clear() }
+    }
+
+    /// Clears a notice whose time is over.
+    mutating func expire(at now: ContinuousClock.Instant) {
+        if let deadline, now >= deadline { clear() }
     }
 }
 
-/// A text for the user, with the time that it needs to be read.
+/// A text for the user. An action begins it, and its effect adds what else has happened.
 struct Notice: Hashable {
-    var text: String
-    /// Nil to stay until the next key.
-    let duration: Duration?
+    fileprivate static let longDuration = Duration.seconds(12)
+    private static let timePerCharacter = Duration.milliseconds(40)
 
+    private var facts: String
+    /// The last clause, with a command that the user may want to type; nil for none.
+    var advice: String?
+    fileprivate var leastDuration: Duration?
+    /// The keys that the text offers. They have this meaning only while it is shown.
+    var offeredKeys: [KeyBinding] = []
+
+    /// Creates a notice that stays for at least `duration`, or until the next key if that is nil.
     init(_ text: String, for duration: Duration? = .seconds(3)) {
-        self.text = text
-        self.duration = duration
+        facts = text
+        leastDuration = duration
     }
 
     static func medium(_ text: String) -> Notice { Notice(text, for: .seconds(6)) }
-    static func long(_ text: String) -> Notice { Notice(text, for: .seconds(12)) }
+    static func long(_ text: String) -> Notice { Notice(text, for: longDuration) }
+
+    /// The facts, and the advice if there is any.
+    var paragraphs: [String] { advice.map { ["\(facts);", $0] } ?? [facts] }
+    var text: String { paragraphs.joined(separator: " ") }
+
+    /// The time that it needs to be read; nil to stay until the next key.
+    var duration: Duration? {
+        let reading = advice == nil ? Self.timePerCharacter * facts.count : Self.longDuration
+        return leastDuration.map { max($0, min(reading, Self.longDuration)) }
+    }
+
+    /// Appends `clause` to the facts, unless it is nil.
+    mutating func add(_ clause: String?) {
+        if let clause { facts += facts.isEmpty ? clause : "; \(clause)" }
+    }
 }

@@ -14,7 +14,8 @@ extension ChangeSummary {
         let snapshot = shown.cluster.snapshot
         guard let since = change.sides?.since else { return }
         let duration = snapshot.now - since.period.start
-        titles = ["partitioned for \(duration.inSeconds.withOneDecimal) s"]
+        let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
+        titles = ["\(state) for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
             shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last

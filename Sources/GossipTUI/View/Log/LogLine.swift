@@ -45,6 +45,8 @@ struct LogLine {
         case .sent(let message), .delivered(let message):
             StyledText(verb + " ", style)
                 + .metric(InFlightPane.text(of: message.content, columns: 24))
+        // The event does not say whether the node has stored values.
+        case .nodes(_, .restarted): StyledText("restarts", style)
         case .learned: StyledText(verb, style) + .label(" " + object)
         case _ where object.isEmpty: StyledText(verb, style)
         default: StyledText(verb + " ", style) + .metric(object)

@@ -6,8 +6,10 @@ import Text
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
-    /// True if the run ends in a verdict.
-    let hasOutcome: Bool
+    /// The measure of the histogram below the headline.
+    let measure: LatencyMeasure
+    /// The room for the heading.
+    var columns = Int.max
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
@@ -38,26 +40,21 @@ struct MapHeadline {
 
         let time = snapshot.nominalDuration(of: path)
         let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
+        let heading = "time to the last node, value \(path.value)"
+        let route = "\(path.lastHopCount.grouped("hop")) from \(snapshot.label(of: path.origin))"
         var headline = ProtocolState.Headline(
-            "time to the last node, value \(path.value)", time.reading.number,
-            time.reading.unit + rounds, notes: [route(of: path, taking: time)])
+            heading.columns <= columns ? heading : "time to last node, value \(path.value)",
+            time.reading.number, time.reading.unit + rounds, notes: [route])
         headline.value = path.value
         return headline
     }
 
-    /// Returns `7 hops from n3`, and the longest time so far if that is longer than `time`.
-    private func route(of path: ValueArrivals, taking time: TimeSpan) -> String {
-        let hops = "\(path.lastHopCount.grouped("hop")) from \(snapshot.label(of: path.origin))"
-        guard let longest = longestTime, longest > time, !RaceCourse.areTied(longest, time) else {
-            return hops
+    /// Returns the maximum since the last change, as the histogram shows it.
+    private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
+        let isJudged = cluster.realNodes?.verdict != nil
+        return snapshot.statistics.latencies(measure).maximum.map {
+            isJudged ? $0 : snapshot.nominalTime($0)
         }
-        return "\(hops); max \(longest.readingText)"
-    }
-
-    /// The longest time to the last node since the last change. It is as measured where limits
-    /// apply, which count the jitter too.
-    private var longestTime: TimeSpan? {
-        snapshot.statistics.propagation.maximum.map { hasOutcome ? $0 : snapshot.nominalTime($0) }
     }
 
     /// The stable latencies that the challenges judge; nil for any other cluster or load.
@@ -87,11 +84,20 @@ struct MapHeadline {
             return ProtocolState.Headline(
                 heading, notes: ["Some values have not reached all nodes."])
         }
-        guard let time = longestTime?.reading else {
+        guard let longest = maximum(.lastNode) else {
             return ProtocolState.Headline(
                 heading, notes: ["Shown once a value has reached every node."])
         }
 
+        // A delivery can take longer than any complete value, as to a node that was down.
+        if measure == .delivery, let other = maximum(.delivery), other != longest {
+            let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
+            return ProtocolState.Headline(
+                "max time to a node", other.reading.number, other.reading.unit,
+                notes: ["the slowest of \(deliveries)"])
+        }
+
+        let time = longest.reading
         let values = statistics.propagation.count.grouped("value")
         let note =
             snapshot.missingValues.isEmpty

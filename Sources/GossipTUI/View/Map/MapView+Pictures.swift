@@ -96,8 +96,8 @@ extension MapView {
 
     static func headline(of state: DashboardState) -> MapHeadline {
         MapHeadline(
-            cluster: state.run.cluster, selection: state.run.selection, hasOutcome: state.hasOutcome
-        )
+            cluster: state.run.cluster, selection: state.run.selection,
+            measure: state.latencyMeasure)
     }
 
     /// Returns a spread for each cluster; empty while the screen shows maps.

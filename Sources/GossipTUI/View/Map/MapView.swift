@@ -10,10 +10,12 @@ enum MapView: DashboardView {
             let map = mainMap(of: state, in: layout)
             return spreads(of: state).first?.replacing(map) ?? map
         },
-        PaneSource(.statistics) { state, _ in
-            MetricsPane(
+        PaneSource(.statistics) { state, layout in
+            var headline = headline(of: state)
+            headline.columns = layout.frame(of: .statistics).map(PaneFrame.inside)?.columns ?? .max
+            return MetricsPane(
                 snapshot: state.run.cluster.snapshot,
-                headline: headline(of: state).content(suspicion: state.run.suspicionView?.rumor),
+                headline: headline.content(suspicion: state.run.suspicionView?.rumor),
                 glyphs: state.glyphs, measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
         PaneSource(.path) { state, _ in
@@ -44,14 +46,17 @@ enum MapView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions = state.run.selectedMessage == nil ? [] : FooterKeys.messageCommands
-        actions += FooterKeys.ofMap
+        actions += [.menu(.open), .cluster(.nextTopology), .cluster(.toggleCut)]
         if state.run.views.showsSpread { actions.append(.view(.toggleSpread)) }
         if state.run.cluster.hasMembership { actions += FooterKeys.faults }
-        actions += [.run(.toggleRace), .view(.next), .cluster(.broadcast(at: nil))]
-        if state.run.clock.playback == .paused { actions += FooterKeys.steps }
+        actions += [
+            .cluster(.cycleBatchInterval), .time(.togglePause), .view(.next), .input(.type("")),
+        ]
         if !state.run.cluster.snapshot.overlay.edits.isEmpty {
             actions.append(.output(.saveTopology(nil)))
         }
+        if state.run.clock.playback == .paused { actions += FooterKeys.steps }
+        actions += [.run(.toggleRace), .cluster(.broadcast(at: nil))]
         return FooterKeys(actions: actions)
     }
 }

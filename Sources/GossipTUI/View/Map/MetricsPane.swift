@@ -93,7 +93,8 @@ struct MetricsPane: Pane {
         guard let cost = snapshot.statistics.valueCost,
             let mean = snapshot.settled(.messagesPerValue)
         else { return (.label("messages per value: –"), []) }
-        let (useful, count) = (Int(cost.usefulCount.rounded()), Int(mean.rounded()))
+        let count = Int(mean.rounded())
+        let useful = min(count, Int(cost.usefulCount.rounded()))
         let total =
             StyledText.metric(mean.whole)
             + .label(count == 1 ? " message per value" : " messages per value")
@@ -104,12 +105,31 @@ struct MetricsPane: Pane {
                 total, ["a useful batch has \(size) new values", "\(size) new values per batch"]
             )
         }
-        // Only a message that arrives with a value can be redundant.
-        let traffic = snapshot.statistics.traffic
-        let hasLosses = traffic.cutCount + traffic.lostCount + traffic.downCount > 0
-        let kind = hasLosses || traffic.sentCopies < traffic.serverSendCount ? "other" : "redundant"
-        let rest = "\(max(0, count - useful).grouped) \(kind)"
+
         let starts = ["useful (first to arrive)", "useful (new)", "useful"]
-        return (total, starts.map { "\(useful.grouped) \($0), \(rest)" })
+        let lines = outcomeLists(ofOthers: count - useful).flatMap { others in
+            starts.map { "\(useful.grouped) \($0), \(others)" }
+        }
+        return (total, lines)
+    }
+
+    /// Returns lists of the outcomes of `count` messages that are not useful, longest first. They
+    /// have the proportions of the traffic pane, without its messages in flight.
+    private func outcomeLists(ofOthers count: Int) -> [String] {
+        guard count > 0 else { return ["0 \(MessageOutcome.redundant.rawValue)"] }
+        let traffic = snapshot.statistics.traffic
+        let outcomes = traffic.outcomes.occurring.filter { $0 != .useful }
+        let weights = outcomes.map {
+            $0 == .undelivered ? traffic.droppedCount : traffic.outcomes[$0]
+        }
+        let shortest = "\(count.grouped) other"
+        guard weights.contains(where: { $0 > 0 }), !snapshot.hasHiddenValues else {
+            return [shortest]
+        }
+
+        let parts = zip(outcomes, weights.apportioning(count)).filter { $0.1 > 0 }
+        let words = parts.map { "\($1.grouped) \($0 == .undelivered ? "lost" : $0.rawValue)" }
+        let brief = "\(words[0]), \((count - parts[0].1).grouped) other"
+        return [words.joined(separator: ", "), brief, shortest]
     }
 }

@@ -87,9 +87,10 @@ extension ScreenLayout {
     /// Returns the result, the value sets, and a latency pane with room for two histograms.
     private func usualPanes(height: Int) -> [(PaneKind, Int)] {
         let rows = height - 2
-        let values = rows < 15 ? 2 : max(4, rows / 5)
-        // Rows beyond those of a screen of 40 go first to large digits and the plot of origins.
-        let wanted = rows <= 33 ? min(9, rows / 3 + 1) : min(20, max(9, rows - 27))
+        let values = rows < 15 ? 2 : min(max(4, rows / 5), 8)
+        // Rows beyond those of a screen of 40 go first to the plot of origins, and then to the
+        // histogram.
+        let wanted = rows <= 33 ? min(9, rows / 3 + 1) : min(16, max(9, rows - 27))
         let top = max(3, min(wanted, rows - values - Self.legibleRows))
         return [(.statistics, top), (.values, values), (.latency, rows - top - values)]
     }

@@ -50,7 +50,7 @@ struct ArrowLook {
             style = role == .useful ? .useful : role == .repair ? .repair : .label
         case .delivered:
             self.init(record.wasUseful ? .useful : .plain, glyphs: glyphs)
-            if !record.wasUseful && !record.isRedundant { style = .plain }
+            if !record.wasUseful && record.outcome != .redundant { style = .plain }
             if record.wasUseful && record.content.purpose() == .repair { style = .repair }
         }
         guard record.duplicateCount > 0, style != .cut else { return }

@@ -1,3 +1,4 @@
+import Charts
 import Drawing
 import Engine
 import Text
@@ -7,7 +8,7 @@ import Text
 /// ```
 ///  • n1→n6   {1240}                ▰▰▰▰▰▰▰▱▱▱   31 ms
 ///  ╳ n6→n7   {1236 1238}           ▰▰▰▰▱▱▱▱▱▱     cut
-///  ◆ n12→n3  all 812               ▰▱▱▱▱▱▱▱▱▱   90 ms
+///  ◆ n12→n3  all {0-811}           ▰▱▱▱▱▱▱▱▱▱   90 ms
 ///  ‖ n9→n8   {1236}                           blocked
 /// ```
 struct InFlightPane: Pane {
@@ -84,30 +85,9 @@ struct InFlightPane: Pane {
         return "\(controlMessage.verb) \(list)".shortened(to: columns)
     }
 
-    /// Returns the carried values, as many as fit: `{1236 1238}`, `{1236 1238 …}`, `{}`, `all 812`,
-    /// or the size of a digest: `digest 812`.
+    /// Returns the carried values in at most `columns`.
     static func payload(_ payload: Message.Payload, columns: Int) -> String {
-        let text =
-            switch payload {
-            case .one(let value): "{\(value)}"
-            case .all(let values): "all \(values.count.grouped)"
-            case .digest(let values): "digest \(values.count.grouped)"
-            case .batch(let values), .difference(let values, _): list(values, columns: columns)
-            }
-        return text.shortened(to: columns)
-    }
-
-    private static func list(_ values: [ValueID], columns: Int) -> String {
-        var text = "{"
-        for (index, value) in values.enumerated() {
-            let next = (index > 0 ? " " : "") + value.description
-            let closing = index == values.count - 1 ? 1 : 3
-            if text.columns + next.columns + closing > columns {
-                return text + (index > 0 ? " …}" : "…}")
-            }
-            text += next
-        }
-        return text + "}"
+        payload.text(within: columns).shortened(to: columns)
     }
 
     private var count: String {

@@ -134,15 +134,17 @@ struct MessageDetails {
                 $0 == .redundant ? "\(receiver) has them all" : "\(receiver) lacks some"
             }
             let single = role.map { "\(receiver) \($0 == .redundant ? "has" : "lacks") it" }
-            return ["carries \(values.braced(within: columns))"]
+            return ["carries \(values.setNotation(within: columns))"]
                 + [values.count == 1 ? single : outlook].compactMap(\.self)
         }
         let new = record.newValues
         let isNew = Set(new)
         let known = values.filter { !isNew.contains($0) }
-        if new.isEmpty { return ["redundant: \(receiver) had \(known.braced(within: columns))"] }
-        return ["new to \(receiver): \(new.braced(within: columns))"]
-            + (known.isEmpty ? [] : ["it had \(known.braced(within: columns))"])
+        if record.outcome == .redundant {
+            return ["redundant: \(receiver) had \(known.setNotation(within: columns))"]
+        }
+        return ["new to \(receiver): \(new.setNotation(within: columns))"]
+            + (known.isEmpty ? [] : ["it had \(known.setNotation(within: columns))"])
     }
 
     private static func text(_ span: TimeSpan) -> String { "\(span.wholeMilliseconds) ms" }

@@ -7,7 +7,7 @@ import Text
 /// shows its mistakes and standard error.
 ///
 /// ```
-///  running  knows 58 of the newest 60, lacks {1238 1239}
+///  running  knows 58 of the newest 60, lacks {1238-1239}
 ///  sends to n7, n11, n13, n17
 ///
 ///  • n11→n12  {1240}             ▰▰▰▰▰▰▰▱▱▱   31 ms
@@ -130,7 +130,7 @@ struct NodePane: Pane {
         // Values that are still on their way are no fault.
         let style: Style = snapshot.outdatedNodes.contains(node) ? .missing : .label
         return start + .label(", lacks ")
-            + StyledText(InFlightPane.payload(.batch(lacked), columns: room), style)
+            + StyledText(lacked.setNotation(within: room), style)
     }
 
     /// Returns the whole mesh, and the other peers in one line; nil if the node has no mesh.

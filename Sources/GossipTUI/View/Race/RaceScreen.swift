@@ -107,10 +107,12 @@ struct RaceScreen {
     private func drawClusters(on canvas: inout Canvas, _ plan: RaceLayout) {
         let spreads = MapView.spreads(of: state, in: plan.pictures)
         for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
-        for (side, area) in plan.lanes.map(\.progress).enumerated() {
-            if spreads.isEmpty {
-                clusterPane(side).drawPicture(on: &canvas, in: plan.pictures[side])
+        if spreads.isEmpty {
+            for (map, area) in zip(maps(in: plan.pictures), plan.pictures) {
+                map.drawPicture(on: &canvas, in: area)
             }
+        }
+        for (side, area) in plan.lanes.map(\.progress).enumerated() {
             canvas.fill(area.inset(columns: -1), with: .blank)
             canvas.writeLine(progress(of: side, within: area.columns), in: area)
         }
@@ -119,9 +121,10 @@ struct RaceScreen {
     /// Writes each picture's legend, unless a frame with more room has one for the same symbols.
     private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
         let spreads = MapView.spreads(of: state, in: plan.pictures)
+        let maps = maps(in: plan.pictures)
         func legend(_ side: Int, within columns: Int) -> StyledText {
             spreads.isEmpty
-                ? clusterPane(side).legend(ofPictureIn: plan.pictures[side], within: columns)
+                ? maps[side].legend(ofPictureIn: plan.pictures[side], within: columns)
                 : spreads[side].0.legend(ofPictureIn: spreads[side].1, within: columns)
         }
         let areas: [Rect] = zip(plan.lanes, race.names).map { lane, name in
@@ -177,6 +180,11 @@ struct RaceScreen {
     }
 
     /// The picture of a cluster.
+    /// Returns the map of each cluster, for the areas of their `pictures`.
+    func maps(in pictures: [Rect]) -> [ClusterPane] {
+        ClusterPane.drawnAlike(pictures.indices.map(clusterPane), in: pictures)
+    }
+
     private func clusterPane(_ side: Int) -> ClusterPane {
         var pane = MapView.map(of: state, side: side)
         pane.selectedNode = state.run.selection.markedNode

@@ -5,7 +5,7 @@ import Text
 /// The last line: the keys of the current view and protocol, or the command line.
 ///
 /// ```
-///  t topology  p partition  i batch  b broadcast  r race  Tab view  ? help  q quit
+///  t topology  p partition  i batch  Enter settings  : command  Tab view  ? help  q quit
 /// ```
 struct Footer {
     let bindings: [KeyBinding]
@@ -50,7 +50,9 @@ struct Footer {
         let cursor = 2 + line.cursor - skipped
         canvas[cursor, row].style = .selected
         let candidates = line.candidates
-        let next = candidates.isEmpty ? line.example.map { [$0] } ?? [] : candidates
+        // A partition also takes nodes, which Tab does not complete.
+        let showsExample = candidates.isEmpty || line.text == "partition "
+        let next = (showsExample ? line.example.map { [$0] } ?? [] : []) + candidates
         let start = max(cursor, 1 + line.text.columns - skipped) + 3
         let space = max(0, width - start + 1)
         let parts = next.map(StyledText.faint)
@@ -85,9 +87,10 @@ struct Footer {
         }
     }
 
-    /// Writes lines upwards from `row`, at most half the screen.
+    /// Writes lines upwards from `row`, at most two thirds of the screen.
     private func write(_ lines: [StyledText], on canvas: inout Canvas, endingAt row: Int) {
-        let area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
+        let area = canvas.bounds.highest(row + 1).lowest(
+            min(lines.count, max(1, canvas.rows * 2 / 3)))
         canvas.fill(area, with: .blank)
         canvas.write(lines, in: area.droppingColumns(1))
     }
@@ -118,6 +121,7 @@ extension Footer {
         if state.run.clock.playback == .paused, keys.words[.time(.togglePause)] == nil {
             keys = keys.calling(.time(.togglePause), "resume")
         }
+        if state.commands.toggleHeals { keys = keys.calling(.cluster(.toggleCut), "heal") }
         self.init(
             bindings: keys.naming(state.context.activeBindings), priorities: keys.actions,
             commandLine: state.input.popup.commandLine)

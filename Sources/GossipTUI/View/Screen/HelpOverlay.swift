@@ -66,15 +66,23 @@ struct HelpOverlay {
         let blocks = sections.map { section in
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
-        var texts = Self.balanced(blocks, over: columnCount)
-        if columnCount == 2, blocks.count > 3, state.input.popup.helpBrowser?.search == nil {
-            // The first page of a small screen has the first two groups, and no rare keys.
-            let height = max(blocks[0].count, blocks[1].count) + 1
-            texts = zip(blocks, Self.balanced(Array(blocks[2...]), over: 2)).map { top, rest in
-                top + Array(repeating: .empty, count: height - top.count) + rest
-            }
-        }
+        let hasFirstPage = columnCount > 1 && state.input.popup.helpBrowser?.search == nil
+        let texts =
+            hasFirstPage
+            ? Self.withFirstPage(blocks, over: columnCount)
+            : Self.balanced(blocks, over: columnCount)
         return (texts, width, texts.map(\.count).max() ?? 0)
+    }
+
+    /// Distributes the blocks so that even a low screen begins with the main keys, and beside them
+    /// the two sections of `firstSteps`.
+    private static func withFirstPage(_ blocks: [[StyledText]], over count: Int) -> [[StyledText]] {
+        let tops = [blocks[0], blocks[1] + [.empty] + blocks[2], blocks[3]].prefix(count)
+        let height = tops.map(\.count).reduce(0, max) + 1
+        let rests = balanced(Array(blocks[(count + 1)...]), over: count)
+        return zip(tops, rests + [[]]).map { top, rest in
+            top + Array(repeating: .empty, count: height - top.count) + rest
+        }
     }
 
     private var keys: KeyMap { state.keys }
@@ -86,10 +94,11 @@ struct HelpOverlay {
         let bindings = (keys.watching + keys.partitionMenu).filter {
             !inapplicableActions.contains($0.action)
         }
-        let groups = KeyBinding.Group.allCases.map { group in
+        var groups = KeyBinding.Group.allCases.map { group in
             Section(
                 heading: group == .partition
                     ? "\(group.rawValue), after \(keys.label(for: .cluster(.openPartitionMenu)))"
+                        + " or \(keys.label(for: .cluster(.toggleCut)))"
                     : group.rawValue,
                 entries: bindings.filter { $0.group == group && !$0.keys.isEmpty }.map {
                     Entry(
@@ -97,6 +106,8 @@ struct HelpOverlay {
                         keywords: Self.keywords(for: $0))
                 })
         }
+        groups.insert(contentsOf: firstSteps, at: 1)
+
         let legend = Section(
             heading: "Symbols",
             entries: ClusterLegend(state.run.cluster, glyphs: state.glyphs).entries)

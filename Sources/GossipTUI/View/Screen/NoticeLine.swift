@@ -5,11 +5,15 @@ import Text
 /// needs; a long notice grows upwards, to at most half the screen.
 struct NoticeLine {
     let text: String
+    /// The parts of `text` that begin their own lines if it needs several; empty for none.
+    var paragraphs: [String] = []
 
     /// Draws the notice. `clearColumns` is the width that it can take in its last row without
     /// touching other text.
     func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: Int) {
-        let lines = text.wrapped(to: max(0, canvas.columns - 1), style: .notice)
+        let width = max(0, canvas.columns - 1)
+        let parts = text.columns > width && paragraphs.count > 1 ? paragraphs : [text]
+        let lines = parts.flatMap { $0.wrapped(to: width, style: .notice) }
         var area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
         if lines.count == 1, lines[0].columns + 3 <= clearColumns {
             area = area.leftmost(lines[0].columns + 3)

@@ -1,8 +1,7 @@
 import Drawing
 import Engine
 
-/// The outcome below the header, in every view: in large letters if there is room, and
-/// otherwise in one line.
+/// The outcome below the header, in every view: in one line, or for a projector in large letters.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
@@ -19,8 +18,7 @@ struct OutcomeBar {
     /// Returns the rows that the bar takes; 0 if the run has no outcome.
     static func rows(for state: DashboardState) -> Int {
         guard state.hasOutcome, state.rows >= 10 else { return 0 }
-        let hasSpareRows = LargeText.fits(state) && state.rows >= 50
-        return LargeText.isOn(in: state) || hasSpareRows ? largeRows : 1
+        return LargeText.isOn(in: state) ? largeRows : 1
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {

@@ -43,9 +43,12 @@ struct PartitionMenu {
         return StyledText.packing(entries, by: " ", within: columns)
     }
 
-    func draw(on canvas: inout Canvas) {
+    /// Draws the menu. Its title offers `command`, with which the user chooses the nodes.
+    func draw(on canvas: inout Canvas, command: String) {
         guard area.columns >= 6, area.rows >= 3 else { return }
-        canvas.drawFrame(area, title: "partitions")
+        let title = "partitions ── or type \(command)"
+        let fits = title.columns <= PaneFrame.titleColumns(in: area)
+        canvas.drawFrame(area, title: fits ? title : "partitions")
         canvas.write(lines, in: PaneFrame.inside(of: area))
     }
 

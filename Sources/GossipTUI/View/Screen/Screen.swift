@@ -77,7 +77,7 @@ struct Screen {
             clearColumns = timeline.lineColumns
         }
         if let notice {
-            NoticeLine(text: notice)
+            NoticeLine(text: notice, paragraphs: state.notice.paragraphs)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
         let isTyping = state.input.popup.commandLine != nil
@@ -114,7 +114,9 @@ struct Screen {
 
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
-        layout.viewBar?.draw(on: &canvas)
+        // On a narrow screen, the map's footer has no room for this key.
+        let needsKey = state.run.views.current == .map && (80..<100).contains(canvas.columns)
+        layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
         if let edge = layout.counterEdge {
             let showsCost = !layout.shows(.statistics) && !cluster.latestChange.comparesBatches
             TrafficCounter(snapshot: cluster.snapshot, showsCost: showsCost).draw(
@@ -162,14 +164,14 @@ struct Screen {
 
     private func drawPopup(on canvas: inout Canvas) {
         switch state.input.popup {
-        case .closed, .awaitingPartitionDigit, .commandLine: break
+        case .closed, .commandLine: break
         case .menu:
             ParameterMenuBox(state.menu, in: ScreenLayout(state).popupArea).draw(on: &canvas)
         case .help(let browser):
             HelpOverlay(state: state).draw(on: &canvas, skipping: browser.offset)
         case .partitionMenu:
             PartitionMenu(bindings: state.keys.partitionMenu, in: ScreenLayout(state).popupArea)
-                .draw(on: &canvas)
+                .draw(on: &canvas, command: state.context.partitionExample)
         }
     }
 

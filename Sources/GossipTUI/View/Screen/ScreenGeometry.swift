@@ -27,9 +27,10 @@ struct ScreenGeometry {
 
     /// The pictures of clusters on the screen, with the places of their nodes.
     var pictures: [(area: Rect, layout: ClusterLayout)] {
-        zip(pictureAreas, run.cluster.snapshots).map { area, cluster in
-            (area, ClusterLayout(cluster, columns: area.columns, rows: area.rows))
-        }
+        let areas = pictureAreas
+        guard case .race(let mode) = run.mode else { return areas.map { ($0, clusterLayout) } }
+        let maps = RaceScreen(state: state, race: mode.race).maps(in: areas)
+        return zip(areas, maps).map { ($0, $1.restingLayout(in: $0)) }
     }
 
     /// Returns the next node in a direction in the first picture; `node` itself if there is none.

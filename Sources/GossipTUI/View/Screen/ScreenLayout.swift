@@ -122,7 +122,7 @@ struct ScreenLayout: Hashable {
         content.hasUplinkBesideMap = state.run.hasUplinkBesideMap
         content.topologyRows =
             cluster.snapshot.ignoresTopology
-            ? 0 : TopologiesPane.rows(for: state.run.experiment.topologies)
+            ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
         content.hasComparison = cluster.latestChange.hasSummary
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
         switch state.run.mode {

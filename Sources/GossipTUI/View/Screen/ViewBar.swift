@@ -31,7 +31,13 @@ struct ViewBar {
     /// Returns the view at `point`; nil if there is none.
     func view(at point: Point) -> ViewKind? { entries.first { $0.area.contains(point) }?.view }
 
-    func draw(on canvas: inout Canvas) {
+    /// Draws the views, and after them the `key` for the next view unless that is nil.
+    func draw(on canvas: inout Canvas, key: String? = nil) {
+        if let key, let last = entries.last?.area {
+            let rest = edge.droppingColumns(last.endColumn)
+            let hint = StyledText.label(" ") + StyledText(key, .key)
+            if hint.columns < rest.columns { canvas.writeLine(hint, in: rest) }
+        }
         for (view, area) in entries {
             let name = name(of: view)
             let text = view == current ? StyledText("[\(name)]", .selected) : .label(" \(name) ")

@@ -28,7 +28,7 @@ enum StatisticsView: DashboardView {
             return VerdictPane(nodes: nodes, keys: state.keys)
         },
         PaneSource(.topologies) { state, _ in
-            TopologiesPane(state.run.experiment.topologies, of: state.run.cluster)
+            TopologiesPane(state.run.exploration.topologies, of: state.run.cluster)
         },
         PaneSource(.value) { state, _ in
             ValuePane(

@@ -65,7 +65,8 @@ extension MessageOutcome {
         case .redundant: .sign("▒", .lagging)
         case .empty: .sign("░", .label)
         case .control: .sign("▓", .label)
-        case .undelivered: .sign("✗", .label)
+        // These include the messages in flight, so they must not look lost.
+        case .undelivered: .sign("·", .label)
         }
     }
 }

@@ -6,9 +6,9 @@ import Text
 ///
 /// ```
 ///  27.8 messages per operation  1,015 lost
-///  ███████████████▒▒▒▒▒▒▒▒▒▒│▒▒▒▒▒▒▒▒▒✗▁▁▁│
+///  ███████████████▒▒▒▒▒▒▒▒▒▒│▒▒▒▒▒▒▒▒▒·▁▁▁│
 ///  █ 11.5 useful  ▒ 15.3 redundant
-///  ✗ 1.0 undelivered  │ 20 and 30 allowed
+///  · 1.0 undelivered  │ 20 and 30 allowed
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 struct TrafficPane: Pane {
@@ -75,12 +75,8 @@ struct TrafficPane: Pane {
     }
 
     private var lost: StyledText {
-        lostCount == 0 ? .empty : StyledText("\(lostCount.grouped) lost", .cut)
-    }
-
-    /// The number of messages dropped by cut links, by the network, or at nodes that are down.
-    private var lostCount: Int {
-        statistics.traffic.cutCount + statistics.traffic.lostCount + statistics.traffic.downCount
+        let count = statistics.traffic.droppedCount
+        return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
     }
 
     /// True unless the run has no values, so that every message would be a control message.
@@ -112,14 +108,8 @@ struct TrafficPane: Pane {
     }
 
     private var costs: [StyledText] {
-        var parts: [StyledText] = []
-        if let perValue = snapshot.settled(.messagesPerValue) {
-            parts.append(.metric(perValue.withOneDecimal) + .label(" per value"))
-        }
-        if snapshot[.duplicatesPerNode] != nil, !snapshot.hasHiddenValues {
-            parts.append(snapshot.duplicatesText)
-        }
-        return parts
+        guard let perValue = snapshot.settled(.messagesPerValue) else { return [] }
+        return [.metric(perValue.withOneDecimal) + .label(" messages per value")]
     }
 
     /// The bytes and values in messages.

@@ -18,8 +18,8 @@ package struct Judge: Sendable {
     /// The entry count at which old operations are next settled.
     private var nextSettling = 1_024
     /// The counts for each type of request, in the order of their first appearance.
-    private var counts: [(type: String, counts: OutcomeCounts)] = []
-    private var total = OutcomeCounts()
+    private var counts: [(type: String, counts: OperationCounts)] = []
+    private var total = OperationCounts()
 
     /// Creates the judge of a run at its start.
     package init(
@@ -70,7 +70,7 @@ package struct Judge: Sendable {
 
     private mutating func count(_ operation: HistoryOperation) {
         let index = counts.firstIndex { $0.type == operation.function } ?? counts.count
-        if index == counts.count { counts.append((operation.function, OutcomeCounts())) }
+        if index == counts.count { counts.append((operation.function, OperationCounts())) }
         counts[index].counts.add(operation.outcome)
         total.add(operation.outcome)
     }
@@ -100,7 +100,7 @@ package struct Judge: Sendable {
 }
 
 /// The number of operations with each outcome.
-package struct OutcomeCounts: Hashable, Sendable {
+package struct OperationCounts: Hashable, Sendable {
     package internal(set) var ok = 0
     package internal(set) var failed = 0
     package internal(set) var indeterminate = 0
@@ -133,9 +133,9 @@ package struct Verdict: Sendable {
     /// The findings of the workload's checker.
     package var findings: Findings
     /// The counts for each type of request.
-    package let counts: [(type: String, counts: OutcomeCounts)]
+    package let counts: [(type: String, counts: OperationCounts)]
     /// The counts of all types together.
-    package let total: OutcomeCounts
+    package let total: OperationCounts
     /// The share of operations that must succeed; nil if there is no requirement.
     package let availability: Double?
 

@@ -2,7 +2,7 @@ import Engine
 import Formats
 
 /// The user's choices that last through variations of a cluster, such as a new seed or topology.
-struct Experiment: Hashable {
+struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
     /// True if the first fault that loses values switches anti-entropy on; false once the user has
@@ -12,7 +12,7 @@ struct Experiment: Hashable {
     var sendsEmptyBatches = false
 
     /// Returns the part for a run of an unrelated cluster.
-    func next() -> Experiment { Experiment(sendsEmptyBatches: sendsEmptyBatches) }
+    func next() -> Exploration { Exploration(sendsEmptyBatches: sendsEmptyBatches) }
 
     /// Returns true if the next fault that loses values switches anti-entropy on.
     func awaitsAntiEntropy(in context: ActionContext) -> Bool {
@@ -21,19 +21,44 @@ struct Experiment: Hashable {
             && !scenario.broadcastProtocol.repairsLosses && scenario.acceptsDeferredAntiEntropy
     }
 
-    /// Returns the scenario to which the `words` of a command apply. Setting the interval or the
-    /// fan-out of deferred anti-entropy switches it on.
-    func scenario(for words: [String], in context: ActionContext) -> Scenario {
-        let scenario = context.cluster.snapshot.scenario
+    /// Returns the anti-entropy that the `words` of a command switch on by setting its interval or
+    /// its fan-out; nil if they do not.
+    func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
         let isTuning =
-            !words.contains("gossip-mode") && Setting.chooseAntiEntropy(words)
-            && words.first != "race"
-        return isTuning && awaitsAntiEntropy(in: context) ? scenario.withAntiEntropy : scenario
+            Setting.chooseAntiEntropy(words)
+            && !words.contains(where: ["gossip-mode", "preset", "race"].contains)
+        guard isTuning, awaitsAntiEntropy(in: context) else { return nil }
+        return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
     /// Ends the deferral if the `words` of a command make a choice about anti-entropy.
     mutating func noteCommand(_ words: [String]) {
         if Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+    }
+}
+
+/// The anti-entropy that the dashboard switches on by itself, with the words that announce it.
+struct DeferredAntiEntropy {
+    /// The `clause` without its reason.
+    static let fact = "anti-entropy is now on"
+
+    /// The scenario with anti-entropy.
+    @Indirect private(set) var scenario: Scenario
+
+    /// Nil if `plain` repairs losses already, or has no use for anti-entropy. `isNeeded` is true if
+    /// a command needs it, whatever the settings.
+    init?(for plain: Scenario, isNeeded: Bool = false) {
+        guard isNeeded || plain.needsAntiEntropy, plain.acceptsDeferredAntiEntropy,
+            !plain.broadcastProtocol.repairsLosses
+        else { return nil }
+        scenario = plain.withAntiEntropy
+    }
+
+    /// The clause for the notice.
+    var clause: String {
+        let reason =
+            scenario.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
+        return "\(Self.fact), to \(reason)"
     }
 }
 

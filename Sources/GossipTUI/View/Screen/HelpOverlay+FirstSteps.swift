@@ -1,0 +1,46 @@
+import Drawing
+import Engine
+
+extension HelpOverlay {
+    /// The two sections of the first page that are not rows of the key table.
+    var firstSteps: [Section] { [nodesAndMouse, exampleCommands] }
+
+    private var nodesAndMouse: Section {
+        let arrows = [Direction.left, .up, .down, .right].compactMap { direction in
+            state.keys.watching.first { $0.action == .selection(.move(direction)) }?.keys.first?
+                .label
+        }
+        let broadcasts = state.context.refusal(of: .broadcasts) == nil
+        return section(
+            "Nodes and the mouse",
+            [
+                (arrows.joined(), "select a node"),
+                (state.keys.label(for: .cluster(.killOrRestart)), "kill or restart it"),
+                ("click", broadcasts ? "select a node, broadcast there" : "select a node"),
+                ("drag", "across links: cut them"),
+                ("drag", "node to node: link, or cut"),
+            ])
+    }
+
+    private var exampleCommands: Section {
+        let context = state.context
+        var rows = [
+            (context.partitionExample, "cut nodes off"),
+            (context.typing("cut n1|n2"), "cut one link"),
+            (context.typing("heal"), "end all cuts"),
+            (context.typing("latency 200"), "change a setting"),
+        ]
+        if context.refusal(of: .cluster(.cycleBatchInterval)) == nil {
+            rows.append((context.typing("gossip-mode none"), "switch gossip off"))
+        }
+        if context.refusal(of: .run(.reset)) == nil {
+            rows.append((context.typing("reset"), "back to the opening cluster"))
+        }
+        return section("Commands to type", rows)
+    }
+
+    private func section(_ heading: String, _ rows: [(label: String, summary: String)]) -> Section {
+        Section(
+            heading: heading, entries: rows.map { Entry(label: StyledText($0, .key), summary: $1) })
+    }
+}

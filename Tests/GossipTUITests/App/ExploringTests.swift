@@ -1,0 +1,211 @@
+import Drawing
+import Engine
+import Formats
+import TestSupport
+import Testing
+
+@testable import GossipTUI
+
+extension Player {
+    fileprivate var notice: String { state.notice.text ?? "" }
+    fileprivate var snapshot: ClusterSnapshot { state.run.cluster.snapshot }
+    fileprivate var screen: String { render(state).text }
+
+    /// The command at the end of the notice, without its colon.
+    fileprivate var suggestion: String? {
+        notice.firstMatch(of: /\s:([a-z][^:]*)$/).map { String($0.1) }
+    }
+
+    /// The nodes that are not on the side of n0.
+    fileprivate var cutOffNodes: [Int] { snapshot.sides.indices.filter { snapshot.sides[$0] != 0 } }
+}
+
+/// Tasks of a user who has only the screen and the help.
+struct ExploringTests {
+    // MARK: Partitions
+
+    @Test(arguments: [
+        "isolate n3,n4", "isolate", "cut n3,n4", "cut n3 n4", "cut off 3 and 4", "partition 3 4",
+        "partiton n3, n4", "cut n3,n4|*",
+    ])
+    func `Each attempt to cut two nodes off leads to a line that does`(line: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
+        #expect(!player.notice.contains("partitioned"))
+        let suggestion = try #require(
+            player.suggestion ?? player.notice.firstMatch(of: /write '(.*)'/).map { String($0.1) })
+
+        player.type(suggestion)
+        #expect(player.cutOffNodes == [3, 4] && player.snapshot.isPartitioned, "\(suggestion)")
+    }
+
+    @Test func `A partition of chosen nodes is a cut, which p heals`() throws {
+        var player = try Player(options: "")
+        player.press("C")
+        #expect(player.screen.contains("or type :partition n3,n4"))
+        player.type("partition n3,n4")
+        #expect(player.snapshot.faults.map(\.description) == ["cut n3-n4|n0-n2,n5-n24"])
+        #expect(player.screen.contains("p heal "))
+        player.press("p")
+        #expect(player.snapshot.blockedLinks.isEmpty)
+    }
+
+    @Test(arguments: ["n0-n24", "*", "20%", "n25", "n3,n99", "minority"])
+    func `A partition needs two sides of existing nodes`(nodes: String) throws {
+        var player = try Player(options: "")
+        player.type("partition \(nodes)")
+        #expect(player.snapshot.faults.isEmpty && player.suggestion != nil, "\(player.notice)")
+    }
+
+    @Test func `Links that gossip goes around are no partition`() throws {
+        var player = try Player(options: "")
+        for (action, row) in [(Mouse.Gesture.press, 2), (.release, 33)] {
+            player.press(.mouse(Mouse(action: action, column: 44, row: row)))
+        }
+        #expect(player.notice.contains("gossip goes around the cut"))
+        let suggestion = try #require(player.suggestion)
+
+        player.state.notice.clear()
+        #expect(
+            player.screen.contains("gossip goes around") && !player.screen.contains("partitioned"))
+        player.type(suggestion)
+        #expect(player.cutOffNodes == (0..<25).filter { $0 % 5 > 2 })
+    }
+
+    @Test(arguments: ["n3>*", "*>n3,n9"])
+    func `A one-way cut is no partition`(links: String) throws {
+        var player = try Player(options: "")
+        player.type("cut \(links)")
+        #expect(player.screen.contains("cut one way for") && !player.screen.contains("partitioned"))
+    }
+
+    @Test func `Digits choose a partition exactly while the screen offers them`() throws {
+        var player = try Player(options: "", columns: 80, rows: 24)
+        var offerCount = 0
+        for keys: [Key] in [["p"], [], ["p"], ["C", "3"], ["p", "p"], ["b"], [.enter, "p"]] {
+            for key in keys { player.press(key) }
+            if keys.isEmpty { player.model.announce(Notice("something else")) }
+
+            let isOffered = player.screen.contains("1-5 pick another partition")
+            #expect((player.state.action(for: "2") != .view(.show(.node))) == isOffered)
+            #expect(
+                (player.state.action(for: "0") == .cluster(.heal))
+                    == player.screen.contains("0 heals"))
+            if isOffered { offerCount += 1 }
+        }
+        #expect(offerCount == 4)
+    }
+
+    // MARK: The way on
+
+    @Test(arguments: [(80, 24), (120, 24), (120, 40), (200, 60)])
+    func `The footer and the first page of the help lead on`(columns: Int, rows: Int) throws {
+        var player = try Player(options: "", columns: columns, rows: rows)
+        for key: Key in ["b", " ", "R"] {
+            player.press(key)
+            #expect(player.screen.contains("Enter settings") && player.screen.contains("Tab"))
+        }
+        player.press("?")
+        let screen = player.screen
+        for words in ["←↑↓→", "broadcast there", "drag", ":partition n3,n4", ":cut", ":reset"] {
+            #expect(screen.contains(words), "\(screen)")
+        }
+    }
+
+    @Test(arguments: [
+        ("gossip off", "gossip-mode none"), ("anti-entropy on", "gossip-mode push"),
+        ("kill 3 7", "kill n3,n7"), ("--latency=200", "latency 200"),
+        ("set latency to 200", "latency 200"),
+        ("loss 5", "loss 5%"), ("batch 100", "batch-interval 100"),
+        ("plumtree", "protocol plumtree"),
+        ("preset none", "reset"), ("select 3", "select n3"), ("topolgy rign", "topology ring"),
+        ("partition n0-n4|n5-n24", "cut n0-n4|n5-n24"), ("cut n7", "partition n7"),
+    ])
+    func `A refused command shows the line that was meant`(line: String, meant: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
+        #expect(player.suggestion == meant, "\(player.notice)")
+        for key: Key in [":", "x"] { player.press(key) }
+        #expect(player.screen.contains(":\(meant)"))
+    }
+
+    @Test func `Tab lists the commands after an unknown word`() throws {
+        var player = try Player(options: "", columns: 80, rows: 24)
+        player.type("xyzzy")
+        for key: Key in [":", .control("i")] { player.press(key) }
+        let screen = player.screen
+        #expect(TypedCommand.common.allSatisfy { screen.contains($0.value) })
+    }
+
+    @Test(arguments: ["", "--topology ring --node-count 9"])
+    func `Reset returns to the opening cluster, and can be undone`(options: String) throws {
+        var player = try Player(options: options)
+        player.model.noteOpening()
+        let opening = player.clusters.first.session
+        for line in ["node-count 16", "heap", "latency 20", "gossip-mode pull", "kill n1"] {
+            player.type(line)
+        }
+        let changed = player.snapshot.scenario
+
+        player.type("reset")
+        #expect(player.snapshot.scenario == opening.scenario && player.comparison == nil)
+        #expect(player.clusters.first.session.digest == opening.digest)
+        player.press("p")
+        #expect(player.notice.contains("anti-entropy is now on"))
+        player.press("u")
+        #expect(player.snapshot.scenario == changed)
+    }
+
+    // MARK: Notices
+
+    @Test(arguments: [
+        "loss 5%", "topology heap loss 5%", "node-count 16 loss 5%",
+        "node-count 16 gossip-fanout 8",
+        "gossip-interval 5s", "gossip-fanout 5 latency 50", "node-count 3 loss 5%", "node-count 16",
+        "heap",
+    ])
+    func `A notice announces anti-entropy exactly if it was switched on`(line: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
+        let isOn = player.snapshot.scenario.broadcastProtocol.antiEntropy != nil
+        #expect(isOn == (line.contains("loss") || line.contains("gossip")))
+        #expect(player.notice.ranges(of: "anti-entropy is now on").count == (isOn ? 1 : 0))
+        #expect(player.notice.contains(line) && !player.notice.contains("reduced"))
+    }
+
+    @Test func `A durable node shows its stored values as soon as it restarts`() throws {
+        var player = try Player(options: "--durable --rate 0 --gossip-mode none")
+        for line in ["broadcast n0", "broadcast n12"] { player.type(line) }
+        player.play(for: 1_500)
+        for _ in 0..<2 {
+            player.press("x")
+            #expect(player.notice.contains("stored"))
+        }
+        for _ in 0..<2 {
+            #expect(player.screen.contains("n12 has {0 2}"), "\(player.screen)")
+            #expect(player.snapshot.valueStates.values(missingAt: NodeID(12)) == [ValueID(1)])
+            player.play(for: 2_500)
+        }
+    }
+
+    // MARK: Pictures
+
+    @Test(arguments: [(80, 24), (120, 40), (200, 60)])
+    func `Both sides of a race show sets, or neither does`(columns: Int, rows: Int) throws {
+        var player = try Player(options: "", columns: columns, rows: rows)
+        player.type("race heap")
+        #expect(
+            player.screen.ranges(of: /\{0?\}/).count == (columns == 200 ? 50 : 0),
+            "\(player.screen)")
+    }
+
+    @Test(.needsOptimizedEngine)
+    func `A large window has one line for the verdict, and explains gossip once`() throws {
+        var player = try Player(options: "--preset blog-heap-batched", columns: 200, rows: 60)
+        for _ in 0..<40 {
+            player.play(for: 200)
+            #expect(try player.text(of: .cluster).ranges(of: /◆ [a-z]{4}/).count == 1)
+        }
+        #expect(ScreenLayout(player.state).outcome.rows == 1)
+    }
+}
