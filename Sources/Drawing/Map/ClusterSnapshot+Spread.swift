@@ -44,9 +44,9 @@ extension ClusterSnapshot {
         return blockedLinks.contains(from: other, to: NodeID(0)) ? nil : (1, 0)
     }
 
-    /// Returns the nodes that have a value or can still get it despite the current cuts.
+    /// Returns the live nodes that have a value or can still get it despite the current cuts.
     package func audience(of spread: ValueSpread) -> NodeSet {
-        let nodes = neighbors.indices.lazy.map(NodeID.init)
+        let nodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
         // A message that was under way at the cut may still arrive.
         let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
         let holders = spread.holders.union(receivers ?? NodeSet())
@@ -66,6 +66,7 @@ extension ClusterSnapshot {
         while let node = next.popLast() {
             for neighbor in neighbors[node.index]
             where !reached.contains(neighbor) && !blockedLinks.contains(from: node, to: neighbor) {
+                guard nodeStates[neighbor.index] != .down else { continue }
                 reached.insert(neighbor)
                 next.append(neighbor)
             }

@@ -126,7 +126,13 @@ extension DashboardModel {
             state.input.popup = .closed
             return Notice("back to your cluster")
         }
-        if state.run.mode.traits.isUserRun { return Notice("there is no previous run") }
+        if state.run.mode.traits.isUserRun {
+            var notice = Notice("there is no previous run")
+            if state.context.refusal(of: .run(.reset)) == nil {
+                notice.advice = "for the opening cluster, type \(state.context.typing("reset"))"
+            }
+            return notice
+        }
 
         let previous = state.run
         let result = state.perform(.run(.play), at: clock.now)

@@ -8,6 +8,7 @@ import Formats
 /// because each guess is tried on the present cluster before the user sees it.
 struct CommandCorrection {
     private let context: ActionContext
+    private let line: String
     /// The first word as it was typed.
     private let word: String
     /// The words without the punctuation of other command lines, such as `--latency=200`.
@@ -25,6 +26,7 @@ struct CommandCorrection {
         "link": ["connect"],
         "select": ["node"],
         "gossip-mode": ["gossip", "anti-entropy", "antientropy"],
+        "gossip-fanout": ["fanout", "fan-out"],
         "batch-interval": ["batch", "batches", "batching"],
         "node-count": ["size", "node"],
         "latency": ["lag", "delay"],
@@ -42,6 +44,7 @@ struct CommandCorrection {
 
     init(of line: String, in context: ActionContext) {
         self.context = context
+        self.line = line
         word = Command.words(of: line).first ?? ""
         let plain = String(line.drop { ":- ".contains($0) }).replacing("=", with: " ")
         let words = CommandWord.split(plain).map(\.text).filter {
@@ -63,10 +66,11 @@ struct CommandCorrection {
         }
         guard !(error is TypedCommand.NoChange), !namesFile else { return .notice(text) }
 
-        let reason = reason(in: text)
         for guess in guesses {
             do {
                 guard try accepts(guess) else { continue }
+                // The error's own advice might contradict the guess.
+                let reason = unknownWordReason ?? "'\(line)' does not work"
                 return ActionResult(notice: reason, advice: "try \(context.typing(guess))")
             } catch {
                 // The cluster already is as the user wants it. Any other error rules the guess out.
@@ -76,14 +80,19 @@ struct CommandCorrection {
 
         guard let example = examples.first(where: { (try? accepts($0)) == true })
         else { return .notice(text) }
-        return ActionResult(notice: reason, advice: "an example is \(context.typing(example))")
+        return ActionResult(
+            notice: unknownWordReason ?? reason(in: text),
+            advice: "an example is \(context.typing(example))")
+    }
+
+    private var unknownWordReason: String? {
+        TypedCommand.named(word) == nil ? "there is no command '\(word)'" : nil
     }
 
     /// Returns the `text` of an error without its general advice, which a tried line replaces.
     private func reason(in text: String) -> String {
-        guard TypedCommand.named(word) != nil else { return "there is no command '\(word)'" }
         let ending = CommandSyntax.named(word).map { CommandSyntax.ending(with: $0.example) }
-        let ownEnding = [ending, "."].compactMap(\.self).first(where: text.hasSuffix)
+        let ownEnding = [ending, ".", "?"].compactMap(\.self).first(where: text.hasSuffix)
         return String(text.dropLast(ownEnding?.count ?? 0))
     }
 

@@ -96,6 +96,13 @@ struct ExploringTests {
         #expect(offerCount == 4)
     }
 
+    @Test func `A node that is down cannot get a value`() throws {
+        var player = try Player(options: "")
+        for line in ["kill n7", "partition n3,n4"] { player.type(line) }
+        player.play(for: 150)
+        #expect(player.screen.contains("Only 22 of 24 can get"), "\(player.screen)")
+    }
+
     // MARK: The way on
 
     @Test(arguments: [(80, 24), (120, 24), (120, 40), (200, 60)])

@@ -1,6 +1,7 @@
 import Drawing
 import Engine
 import Formats
+import Text
 
 /// Adding, removing, cutting and healing single links.
 extension ClusterCommands {
@@ -74,7 +75,7 @@ extension ClusterCommands {
             side.count < nodeCount, case let line = context.typingPartition(of: side),
             line.count <= Self.maxAdviceLength
         else { return nil }
-        return "for a partition, type \(line)"
+        return "to cut \(side.count.grouped("node")) off from the rest, type \(line)"
     }
 
     /// The length of the longest command that a user would copy from a notice.

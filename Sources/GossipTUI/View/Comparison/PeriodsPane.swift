@@ -36,7 +36,7 @@ struct PeriodsPane: Pane {
         guard comparison.kind == .settings, let result = comparison.result,
             result.control.hasShortcut || result.live.hasShortcut
         else { return measure.title(within: columns) }
-        let note = ", gossip helped"
+        let note = result.live.hasShortcut ? ", gossip helped" : ", gossip helped grey"
         return measure.title(within: columns - note.columns) + note
     }
 

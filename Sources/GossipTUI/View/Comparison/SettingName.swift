@@ -97,6 +97,8 @@ struct SettingName: Hashable {
         case ("latency", _): return plain("\(value) per link", short: "\(value) links")
         case ("loss", _): return plain(scenario.network.loss > 0 ? "\(value) loss" : "no loss")
         case ("gossip-mode", _): return plain("\(value == "none" ? "no" : value) gossip")
+        case ("gossip-fanout", let count), ("dissemination-fanout", let count):
+            return plain("\(parameter.label) \(count.text)", short: "fan-out \(count.text)")
         case (_, .flag(let isSet)):
             let state = isSet ? "on" : "off"
             return plain("\(parameter.label) \(state)", short: state)

@@ -85,7 +85,9 @@ extension MapView {
             isRepaired: pane.arrivalMap?.isRepaired ?? false,
             hasTime: hasHeadline || (isFinished && !headline(of: state).isTime(of: value)))
         let lastArrival = pane.arrivals?.arrivals.last?.at ?? .distantFuture
-        caption.isFromEarlierSettings = isFollowed && lastArrival < snapshot.statistics.since
+        let isBesideEmptyHistogram = snapshot.statistics.deliveries.count == 0
+        caption.isFromEarlierSettings =
+            (isFollowed || isBesideEmptyHistogram) && lastArrival < snapshot.statistics.since
         caption.tellsFate = !traits.withholdsAnswer
         let isMoving = value.map { snapshot.valueStates.state(of: $0).isMoving } ?? false
         if !traits.isNarrated, !isMoving {

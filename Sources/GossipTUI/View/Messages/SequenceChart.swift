@@ -270,7 +270,9 @@ struct SequenceChart {
                 "\(max(.zero, $0.arrivesAt - snapshot.now).wholeMilliseconds) ms"
             }
             let isWaiting = record.waitingSince != nil || flight?.fate == .waits
-            words.append(isWaiting ? "blocked" : left.map { "in \($0)" } ?? "in flight")
+            let isDoomed = flight?.fate == .cut || flight?.fate == .lost
+            let outlook = isDoomed ? "will be lost" : left.map { "in \($0)" } ?? "in flight"
+            words.append(isWaiting ? "blocked" : outlook)
         } else if let slowLatency {
             words.append("\(slowLatency.wholeMilliseconds) ms")
         }
