@@ -98,6 +98,7 @@ import Testing
 
     private static let commandMeanings = [
         "save": "save the topology", "play": "resume the clock",
+        "reset": "back to the opening cluster",
         "again": "run again with the same seed", "shortest": "shrink to a minimal run",
         "step": "step forward", "back": "step back", "seek": "go to a time",
         "value": "follow a value",

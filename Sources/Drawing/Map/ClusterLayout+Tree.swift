@@ -52,7 +52,7 @@ extension ClusterLayout.Region {
     }
 
     /// The largest number of rows for the links between two layers of a tree with labels.
-    private static let tallestFork = 5
+    private static let tallestFork = 7
 
     /// The nodes of each layer, from the root down.
     private static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {

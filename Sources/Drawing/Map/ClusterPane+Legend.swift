@@ -61,12 +61,6 @@ extension ClusterPane {
         return marked.sorted { $0.columns > $1.columns } + lines
     }
 
-    /// Returns true if the `essentials` include the mark of anti-entropy.
-    private func batchesExplainGossip(in layout: ClusterLayout) -> Bool {
-        snapshot.scenario.broadcastProtocol.antiEntropy != nil && !layout.isTerritory
-            && batchLegends(in: layout).count > 1
-    }
-
     /// The explanations of the mark of anti-entropy, longest first.
     private var antiEntropyLegends: [StyledText] {
         [" gossip (anti-entropy)", " gossip"].map {
@@ -169,7 +163,8 @@ extension ClusterPane {
         in layout: ClusterLayout, after scales: [StyledText], within columns: Int
     ) -> StyledText {
         let essentials = essentials(in: layout)
-        let symbols = symbolsWithProtocol(in: layout)
+        let hasRepair = essentials.first?.spans.contains { $0.style == .repair } ?? false
+        let symbols = symbolsWithProtocol(in: layout, explainsRepair: !hasRepair)
         /// Returns the lines that leave room for the heading of the scale.
         func headed(_ lines: [StyledText]) -> [StyledText] {
             let room = columns - 2 - (scales.dropLast(2).last?.columns ?? 0)
@@ -198,13 +193,14 @@ extension ClusterPane {
     }
 
     /// Returns the `symbols` after those of the mesh and of marked nodes, which take priority.
-    private func symbolsWithProtocol(in layout: ClusterLayout) -> [StyledText] {
+    private func symbolsWithProtocol(in layout: ClusterLayout, explainsRepair: Bool) -> [StyledText]
+    {
         let usual = symbols(in: layout)
         let mesh = meshSymbols(in: layout)
         let marks = symbolLegend
         let signs = ClusterGlyphs(glyphs)
         let needsRepair =
-            arrivalMap?.repairedNodes.isEmpty == false && !batchesExplainGossip(in: layout)
+            arrivalMap?.repairedNodes.isEmpty == false && explainsRepair
         let name = needsRepair ? arrivalMap?.repairName : nil
         let repair = name.map { StyledText.sign(signs.repair, .repair) + .faint(" \($0)") }
         if crossing?.isByAntiEntropy == true, name != nil,

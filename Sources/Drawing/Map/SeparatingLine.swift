@@ -71,6 +71,8 @@ struct SeparatingLine {
         }
 
         func cost(_ column: Int, _ row: Int) -> Int {
+            // Outside the picture, the line cannot be seen.
+            guard (0..<columns).contains(column) else { return 0 }
             let here = cell(column, row)
             if plan.router.owners[here] >= 0 { return cornerCost }
             // Links that come and go must not move the line.

@@ -26,7 +26,14 @@ extension DashboardState {
             return try execute(line)
         } catch {
             input.reject(line)
-            return CommandCorrection(of: line, in: context).refusal(after: error, trying: accepts)
+            // A guess must neither read a file nor start a program.
+            let words = Command.words(of: line.replacing("=", with: " ")).dropFirst()
+            let namesFile = words.contains {
+                BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
+            }
+            return CommandCorrection(of: line, in: context).refusal(after: error) {
+                try !namesFile && accepts($0)
+            }
         }
     }
 

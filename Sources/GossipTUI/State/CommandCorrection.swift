@@ -1,5 +1,4 @@
 import Engine
-import Files
 import Formats
 
 /// The search for a line that works in place of a refused command.
@@ -60,11 +59,7 @@ struct CommandCorrection {
         let text = "\(error)".replacing("\n", with: " ").replacing(/(^|[ '])--(?=[a-z])/) {
             $0.output.1
         }
-        // A guess must neither read a file nor start a program.
-        let namesFile = arguments.contains {
-            BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
-        }
-        guard !(error is TypedCommand.NoChange), !namesFile else { return .notice(text) }
+        if error is TypedCommand.NoChange { return .notice(text) }
 
         for guess in guesses {
             do {

@@ -123,7 +123,7 @@ struct ScreenAgreementTests {
         let text = drawn(
             TrafficPane(snapshot: player.state.run.cluster.snapshot), columns: 80, rows: 5
         ).text
-        #expect(text.contains("█ 7.1 useful  ▒ 2.8 redundant  ░ 5.9 empty  ✗ 0.1 undelivered"))
+        #expect(text.contains("█ 7.1 useful  ▒ 2.8 redundant  ░ 5.9 empty  · 0.1 undelivered"))
     }
 
     @Test(.needsOptimizedEngine)

@@ -37,7 +37,10 @@ struct ViewAgreementTests {
         // The nodes of push-sum show their estimates.
         #expect(compared.contains("sets") == (name != "push-sum"))
         if name == "flood" {
-            #expect(compared.isSuperset(of: ["cost", "maximum", "headline", "no loss"]))
+            #expect(
+                compared.isSuperset(of: [
+                    "outcomes per value", "cost", "maximum", "headline", "no loss",
+                ]))
         }
     }
 
@@ -116,6 +119,18 @@ private struct Views {
     private func outcomes() throws -> [String] {
         let traffic = try text(of: .traffic, in: statistics)
         guard traffic.contains(" useful") else { return [] }
+        guard traffic.contains("per operation") || traffic.contains("duplicates") else {
+            // The bar is per value, as on the map, which rounds to whole messages.
+            let pane = try text(of: .statistics, in: map)
+            for word in MessageOutcome.allCases.map(\.rawValue) {
+                guard let own = try number(before: "\(word)(?! cop)", in: pane) else { continue }
+                #expect(
+                    try abs(own - (number(before: word, in: traffic) ?? 0)) < 1.5, "\(word) \(note)"
+                )
+            }
+            return ["outcomes per value"]
+        }
+
         let divisor =
             traffic.contains("per operation") ? snapshot.statistics.traffic.operationCount : 1
         for outcome in MessageOutcome.allCases {

@@ -79,6 +79,11 @@ import Text
         }
     }
 
+    /// The rows of the whole help at 80 columns.
+    private var helpRows: Int {
+        24 + HelpOverlay(state: Scene.state(Scene.busy(), columns: 80, rows: 24)).overflow()
+    }
+
     private func help(rows: Int, offset: Int = 0) -> String {
         var state = Scene.state(Scene.busy(), columns: 80, rows: rows)
         _ = state.perform(.help(.toggle))
@@ -89,10 +94,10 @@ import Text
     @Test(.needsOptimizedEngine)
     func `A help that does not fit says that it scrolls, and stops at its ends`() {
         #expect(help(rows: 15).contains("Esc closes, / searches, ↑ ↓ scroll"))
-        #expect(!help(rows: 120).contains("↑ ↓ scroll"))
+        #expect(!help(rows: helpRows).contains("↑ ↓ scroll"))
         #expect(help(rows: 15, offset: 3) != help(rows: 15, offset: 4))
-        #expect(help(rows: 15, offset: 130) == help(rows: 15, offset: 200))
-        #expect(help(rows: 120, offset: 5) == help(rows: 120))
+        #expect(help(rows: 15, offset: helpRows) == help(rows: 15, offset: 200))
+        #expect(help(rows: helpRows, offset: 5) == help(rows: helpRows))
         var state = Scene.state(Scene.busy(), columns: 80, rows: 15)
         _ = state.perform(.help(.toggle))
         #expect(state.action(for: .down) == .help(.scroll(1)))
@@ -103,7 +108,7 @@ import Text
 
     @Test(.needsOptimizedEngine)
     func `The help names every key and what it does at 80x24`() {
-        let pages = [0, 20, 40, 60, 80].map { help(rows: 24, offset: $0) }
+        let pages = stride(from: 0, to: helpRows, by: 20).map { help(rows: 24, offset: $0) }
         let lines = pages.flatMap { $0.split(separator: "\n").map(String.init) }
         // Some keys are for real nodes only.
         let idle = Scene.state(Scene.busy(), columns: 80, rows: 24).context.inapplicableActions

@@ -21,7 +21,8 @@ struct MapHeadline {
 
         var headline = valueHeadline ?? judgedHeadline ?? slowestHeadline
         if snapshot.scenario.detectsFailures {
-            headline.notes.insert("time to detection: no failure so far", at: 0)
+            let state = snapshot.disturbances.hasFaults ? "nothing detected" : "no failure so far"
+            headline.notes.insert("time to detection: \(state)", at: 0)
         }
         return headline
     }
@@ -35,7 +36,9 @@ struct MapHeadline {
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
         guard selection.followedValue != nil || !snapshot.scenario.workload.isConcurrent,
-            let path = cluster.details.finishedArrivals, path.arrivals.count >= snapshot.liveCount
+            let arrivals = cluster.details.finishedArrivals,
+            case let path = snapshot.deliveries(among: arrivals),
+            path.arrivals.count >= snapshot.liveCount
         else { return nil }
 
         let time = snapshot.nominalDuration(of: path)
@@ -45,6 +48,9 @@ struct MapHeadline {
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(path.value)",
             time.reading.number, time.reading.unit + rounds, notes: [route])
+        if path.arrivals.count < arrivals.arrivals.count {
+            headline.notes.append("Recoveries after a crash do not count.")
+        }
         headline.value = path.value
         return headline
     }
@@ -103,5 +109,19 @@ struct MapHeadline {
             snapshot.missingValues.isEmpty
             ? "the slowest of \(values)" : "of the \(values) that reached all"
         return ProtocolState.Headline("max \(heading)", time.number, time.unit, notes: [note])
+    }
+}
+
+extension ClusterSnapshot {
+    /// Returns the first arrival at each node, which is all that the histogram counts. A node gets
+    /// a value again only after a crash.
+    func deliveries(among path: ValueArrivals) -> ValueArrivals {
+        guard disturbances.hasFaults else { return path }
+        var reached = NodeSet()
+        let first = path.arrivals.filter { arrival in
+            defer { reached.insert(arrival.node) }
+            return !reached.contains(arrival.node)
+        }
+        return ValueArrivals(of: path.value, first)
     }
 }

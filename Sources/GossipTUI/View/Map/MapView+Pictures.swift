@@ -75,7 +75,13 @@ extension MapView {
         let isFollowed = state.run.selection.followedValue != nil
         let hidesTime = !isFollowed && state.latencyMeasure == .stable
         let isFinished = pane.focus.map { $0.holderCount >= snapshot.liveCount } ?? false
-        let time = isFinished && !hidesTime ? pane.arrivals.map(snapshot.nominalDuration) : nil
+        var time: TimeSpan?
+        // The time of a recovery after a crash could exceed the histogram's maximum.
+        if isFinished, !hidesTime, let path = pane.arrivals,
+            snapshot.deliveries(among: path).arrivals.last == path.arrivals.last
+        {
+            time = snapshot.nominalDuration(of: path)
+        }
         let value = pane.focus?.value
         let path = layout.shows(.path) ? state.run.cluster.details.path : nil
         let isExplained = path.map { $0.value == value && !$0.isChosen } ?? false

@@ -91,10 +91,9 @@ struct MetricsPane: Pane {
 
     private var valueCost: (total: StyledText, parts: [String]) {
         guard let cost = snapshot.statistics.valueCost,
-            let mean = snapshot.settled(.messagesPerValue)
+            let mean = snapshot.settled(.messagesPerValue), let counts = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
         let count = Int(mean.rounded())
-        let useful = min(count, Int(cost.usefulCount.rounded()))
         let total =
             StyledText.metric(mean.whole)
             + .label(count == 1 ? " message per value" : " messages per value")
@@ -107,29 +106,26 @@ struct MetricsPane: Pane {
         }
 
         let starts = ["useful (first to arrive)", "useful (new)", "useful"]
-        let lines = outcomeLists(ofOthers: count - useful).flatMap { others in
-            starts.map { "\(useful.grouped) \($0), \(others)" }
+        let lines = otherOutcomes(of: counts, among: count).flatMap { others in
+            starts.map { "\(counts[.useful].grouped) \($0), \(others)" }
         }
         return (total, lines)
     }
 
-    /// Returns lists of the outcomes of `count` messages that are not useful, longest first. They
-    /// have the proportions of the traffic pane, without its messages in flight.
-    private func outcomeLists(ofOthers count: Int) -> [String] {
-        guard count > 0 else { return ["0 \(MessageOutcome.redundant.rawValue)"] }
-        let traffic = snapshot.statistics.traffic
-        let outcomes = traffic.outcomes.occurring.filter { $0 != .useful }
-        let weights = outcomes.map {
-            $0 == .undelivered ? traffic.droppedCount : traffic.outcomes[$0]
+    /// Returns lists of those among `total` messages that are not useful, longest first.
+    private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
+        func words(_ outcome: MessageOutcome) -> String {
+            "\(counts[outcome].grouped) \(outcome.rawValue)"
         }
-        let shortest = "\(count.grouped) other"
-        guard weights.contains(where: { $0 > 0 }), !snapshot.hasHiddenValues else {
+        let rest = total - counts[.useful]
+        guard rest > 0 else { return [words(.redundant)] }
+
+        let shortest = "\(rest.grouped) other"
+        let others = counts.occurring.filter { $0 != .useful }
+        guard let first = others.first, counts.total == total, !snapshot.hasHiddenValues else {
             return [shortest]
         }
-
-        let parts = zip(outcomes, weights.apportioning(count)).filter { $0.1 > 0 }
-        let words = parts.map { "\($1.grouped) \($0 == .undelivered ? "lost" : $0.rawValue)" }
-        let brief = "\(words[0]), \((count - parts[0].1).grouped) other"
-        return [words.joined(separator: ", "), brief, shortest]
+        let brief = "\(words(first)), \((rest - counts[first]).grouped) other"
+        return [others.map(words).joined(separator: ", "), brief, shortest]
     }
 }

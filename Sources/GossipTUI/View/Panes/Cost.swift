@@ -36,6 +36,29 @@ struct Cost {
 }
 
 extension ClusterSnapshot {
+    /// Returns the messages per value by their outcomes, times `scale`; nil before a value has
+    /// spread. Those that were not useful are divided like the messages that have arrived or were
+    /// lost, so that the parts do not move with the messages in flight.
+    func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
+        guard let cost = statistics.valueCost else { return nil }
+        let total = Int((cost.messageCount * Double(scale)).rounded())
+        var counts = OutcomeCounts()
+        counts.add(min(total, Int((cost.usefulCount * Double(scale)).rounded())), to: .useful)
+
+        let traffic = statistics.traffic
+        let weight = { (outcome: MessageOutcome) -> Int in
+            min(traffic.outcomes[outcome], outcome == .undelivered ? traffic.droppedCount : .max)
+        }
+        let others = MessageOutcome.allCases.filter { $0 != .useful && weight($0) > 0 }
+        for (outcome, count) in zip(others, others.map(weight).apportioning(total - counts.total)) {
+            counts.add(count, to: outcome)
+        }
+        // If there are no such messages yet, the rest is in flight.
+        counts.add(
+            min(total - counts.total, traffic.outcomes[.undelivered] * scale), to: .undelivered)
+        return counts
+    }
+
     /// The redundant copies per node and value: `4.87 duplicates per node`.
     var duplicatesText: StyledText { duplicatesText(by: .settledDuplicates) }
 

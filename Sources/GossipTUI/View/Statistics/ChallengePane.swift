@@ -14,6 +14,14 @@ struct ChallengePane: Pane {
 
     let title = "challenge"
 
+    private struct CauseKey: Equatable {
+        let metric: Metric
+        let scenario: Scenario
+    }
+
+    /// A cause needs the graph's distances, which are too slow to find for each frame.
+    private static let causes = Cache<CauseKey, String>()
+
     func title(within columns: Int) -> String {
         guard challenges == BroadcastChallenge.withLimits else { return title }
         let descriptions = [
@@ -38,7 +46,8 @@ struct ChallengePane: Pane {
         let causes: [(challenge: String, text: String)] = zip(challenges, verdicts)
             .compactMap { challenge, verdict in
                 guard let excess = verdict.excesses.first else { return nil }
-                let cause = excess.cause(in: snapshot.scenario)
+                let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
+                let cause = Self.causes.value(for: key) { excess.cause(in: snapshot.scenario) }
                 guard excess.metric != .messagesPerOperation,
                     !snapshot.scenario.broadcastProtocol.rule.floods,
                     let most = snapshot.valueStates.groups.first(where: {

@@ -12,7 +12,7 @@ import Text
 struct TrafficBar {
     let counts: OutcomeCounts
     /// The divisor of the counts; nil to show numbers of messages.
-    var operationCount: Int?
+    var divisor: Int?
     /// The messages per operation to mark on the bar, ascending.
     var limits: [Double] = []
 
@@ -22,7 +22,7 @@ struct TrafficBar {
         return [bar(columns: min(60, columns))] + StyledText.packing(legend, within: columns)
     }
 
-    private func amount(_ count: Int) -> Double { Double(count) / Double(operationCount ?? 1) }
+    private func amount(_ count: Int) -> Double { Double(count) / Double(divisor ?? 1) }
 
     private func bar(columns: Int) -> StyledText {
         // Each mark has a column of its own, so that it cannot hide a small part.
@@ -53,7 +53,7 @@ struct TrafficBar {
     }
 
     private func number(_ count: Int) -> String {
-        operationCount == nil ? count.grouped : amount(count).withOneDecimal
+        divisor == nil ? count.grouped : amount(count).withOneDecimal
     }
 }
 

@@ -67,11 +67,26 @@ struct TrafficPane: Pane {
 
     private var cost: Cost? { Cost(snapshot) }
 
+    /// The messages per value, if they replace those per operation; otherwise nil. Where every
+    /// operation is a broadcast, the two would be different figures for the same thing.
+    private var valueCost: Double? {
+        let traffic = statistics.traffic
+        let hasOnlyBroadcasts =
+            !snapshot.scenario.workload.isConcurrent
+            && traffic.operationCount == traffic.broadcastCount
+        return hasOnlyBroadcasts ? snapshot.settled(.messagesPerValue) : nil
+    }
+
     /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
-        cost.map {
-            .joining([.metric($0.text) + .label(" messages per operation"), lost])
-        }
+        let figure =
+            valueCost.map(Self.perValue)
+            ?? cost.map { .metric($0.text) + .label(" messages per operation") }
+        return figure.map { .joining([$0, lost]) }
+    }
+
+    private static func perValue(_ count: Double) -> StyledText {
+        .metric(count.withOneDecimal) + .label(" messages per value")
     }
 
     private var lost: StyledText {
@@ -89,9 +104,14 @@ struct TrafficPane: Pane {
                 .wrapped(to: columns, style: .label)
         }
 
+        if !measuresDeliveries, valueCost != nil, let tenths = snapshot.outcomesPerValue(scale: 10)
+        {
+            return TrafficBar(counts: tenths, divisor: 10).lines(columns: columns)
+        }
+
         var bar = TrafficBar(counts: statistics.traffic.outcomes)
         if !measuresDeliveries {
-            bar.operationCount = statistics.traffic.operationCount
+            bar.divisor = statistics.traffic.operationCount
             if ChallengeLimits.areMeant(for: snapshot.scenario) {
                 bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
             }
@@ -108,8 +128,8 @@ struct TrafficPane: Pane {
     }
 
     private var costs: [StyledText] {
-        guard let perValue = snapshot.settled(.messagesPerValue) else { return [] }
-        return [.metric(perValue.withOneDecimal) + .label(" messages per value")]
+        guard valueCost == nil, let count = snapshot.settled(.messagesPerValue) else { return [] }
+        return [Self.perValue(count)]
     }
 
     /// The bytes and values in messages.
