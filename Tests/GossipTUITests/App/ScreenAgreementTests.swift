@@ -61,7 +61,7 @@ struct ScreenAgreementTests {
         let cost = try #require(player.state.run.cluster.snapshot.settled(.messagesPerValue))
         #expect(cost == player.clusters.first.report.traffic.messagesPerBroadcast)
         player.state.run.views.current = .statistics
-        #expect(try player.text(of: .traffic).contains("78.5 messages per operation"))
+        #expect(try player.text(of: .traffic).contains("78.5 messages per value"))
     }
 
     @Test(.needsOptimizedEngine)
