@@ -9,7 +9,7 @@ from programs import ROOT
 SCENES = {
     "grid": ["8 hops from n0", "All 25 nodes", "next: t"],
     "heap": ["heap beats grid", "All 25 nodes", "next: p cuts"],
-    "cut": ["2 parts", "15 of 15", "p heals", "┗━"],
+    "cut": ["2 parts", "15 of 15", "p heal", "┗━"],
     "agreement": ["all 25 agreed", "Repaired", "next: i"],
     "batches": ["batches save messages", "[8]"],
 }

@@ -14,10 +14,13 @@ extension ClusterSnapshot {
     package var isPartitioned: Bool {
         guard sides.contains(1) else { return false }
         // An open link between sides has a blocked way back, which only a one-way cut causes.
+        // All pairs of a large cut would take too long for a frame, so this takes a sample.
+        let sampleSize = 200
         return !faults.contains { fault in
             guard case .cut(let links) = fault, !links.isMutual else { return false }
-            let sources = links.sources.nodes(nodeCount: sides.count)
-            return links.destinations.nodes(nodeCount: sides.count).contains { node in
+            let sources = links.sources.nodes(nodeCount: sides.count).prefix(sampleSize)
+            let receivers = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
+            return receivers.contains { node in
                 sources.contains {
                     sides[$0.index] != sides[node.index]
                         && !blockedLinks.contains(from: node, to: $0)

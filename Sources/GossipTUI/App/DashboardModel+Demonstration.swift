@@ -62,8 +62,8 @@ extension DashboardModel {
         guard let topologies = state.run.cluster.latestChange.topologies,
             topologies.isFromWorstOrigin, let origin = topologies.origin
         else { return nil }
-        return
-            "a value starts at \(state.run.cluster.snapshot.names[origin]), \(topologies.worstOriginPhrase)"
+        let name = state.run.cluster.snapshot.names[origin]
+        return "a value starts at \(name), \(topologies.worstOriginPhrase)"
     }
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.

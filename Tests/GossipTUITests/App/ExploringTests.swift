@@ -70,6 +70,11 @@ struct ExploringTests {
             player.screen.contains("gossip goes around") && !player.screen.contains("partitioned"))
         player.type(suggestion)
         #expect(player.cutOffNodes == (0..<25).filter { $0 % 5 > 2 })
+
+        player.press("p")
+        #expect(player.notice.hasPrefix("partition healed: 0 heals the other links"))
+        player.press("0")
+        #expect(player.snapshot.blockedLinks.isEmpty)
     }
 
     @Test(arguments: ["n3>*", "*>n3,n9"])

@@ -90,13 +90,14 @@ struct ClusterCommands {
         let healing = healCommands.isEmpty ? [.heal] : healCommands
         let leavesFaults =
             healing != [.heal] && snapshot.faults.count(where: \.isOfLinks) > healing.count
-        let rest = leavesFaults ? ", 0 heals the rest" : ""
+        let healed =
+            leavesFaults
+            ? "partition healed: 0 heals the other links" : "healed: \(key) partitions again"
+        let others = "1-5 pick another partition"
         var result =
             toggleHeals
-            ? request(
-                healing,
-                notice: "healed: \(key) partitions again, 1-5 pick another partition\(rest)")
-            : cutInHalves(offering: "\(key) or 0 heals, 1-5 pick another partition")
+            ? request(healing, notice: "\(healed), \(others)")
+            : cutInHalves(offering: "\(key) or 0 heals, \(others)")
         guard result.effect != nil else { return result }
 
         let offersHealing = !toggleHeals || leavesFaults

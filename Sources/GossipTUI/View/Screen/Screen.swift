@@ -115,7 +115,7 @@ struct Screen {
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
         // On a narrow screen, the map's footer has no room for this key.
-        let needsKey = state.run.views.current == .map && (80..<100).contains(canvas.columns)
+        let needsKey = state.run.views.current == .map && (80..<89).contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
         if let edge = layout.counterEdge {
             let showsCost = !layout.shows(.statistics) && !cluster.latestChange.comparesBatches
