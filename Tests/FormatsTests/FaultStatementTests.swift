@@ -110,8 +110,11 @@ import Testing
         ("cut n3|* at 2s until 1s", ["begins at 2s", "must end later", "not at 1s"]),
         ("cut n3|* at 2s 4s", ["remove '4s' at the end"]),
         ("cut n3|* at 2s for 4s until 6s", ["remove 'until 6s' at the end"]),
-        ("partition at 2s", ["expected a kind (one, minority-third, majority, maj", "the end"]),
-        ("partition n3 at 2s", ["expected a kind", "found 'n3'"]),
+        (
+            "partition at 2s",
+            ["expected nodes or a kind (one, minority-third, majority, maj", "partition n3,n4"]
+        ),
+        ("partition n3 n4 at 2s", ["remove 'n4'", "partition n3,n4"]),
         ("loss *|* at 2s", ["expected a share above 0 and up to 1", "found '*'", "loss 0.3"]),
         ("loss 0 *|* at 2s", ["expected a share above 0", "found '0'"]),
         ("loss 1.01 *|* at 2s", ["expected a share", "found '1.01'"]),
