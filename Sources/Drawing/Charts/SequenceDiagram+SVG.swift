@@ -161,9 +161,12 @@ extension SequenceDiagram {
         case .inFlight: "flight"
         case .dropped, .timedOut: "lost"
         case .delivered:
-            record.number == nil
-                ? "client"
-                : record.wasUseful ? "useful" : record.outcome == .redundant ? "redundant" : "other"
+            switch record.outcome {
+            case nil: "client"
+            case .useful: "useful"
+            case .redundant: "redundant"
+            case .empty, .control, .undelivered: "other"
+            }
         }
     }
 
