@@ -7,6 +7,10 @@ swift_flags=(--package-path "$root")
 # Swift has two build systems, and another default from version 6.4 on. Empty for the default.
 [[ ! ${GOSSIP_BUILD_SYSTEM-} ]] || swift_flags+=(--build-system "$GOSSIP_BUILD_SYSTEM")
 
+# All scripts build with the tested versions of the libraries, which are the oldest that Package.swift
+# allows. A build with other versions would also make the next script compile everything again.
+export GOSSIP_OLDEST=1
+
 # The version whose warnings and format the checks enforce. Package.swift names the same version.
 tested_swift=6.3
 swift_download=https://www.swift.org/install
@@ -57,21 +61,4 @@ need_swift_testing() {
         say "Install a toolchain with Swift Testing from $swift_download"
     fi
     die "scripts/run works without it."
-}
-
-# restore_resolved_on_exit: undoes the script's changes to Package.resolved, also after a failure.
-# All builds share that file, whichever folder they have.
-restore_resolved_on_exit() {
-    local saved
-    # A script that another has started would save the changed file, and might restore it last.
-    [[ ${GOSSIP_RESTORED_FOLDER-} != "$root" ]] || return 0
-    export GOSSIP_RESTORED_FOLDER=$root
-
-    if [[ -e $root/Package.resolved ]]; then
-        saved=$(mktemp)
-        cp -p "$root/Package.resolved" "$saved"
-        on_exit "$(printf 'mv %q %q' "$saved" "$root/Package.resolved")"
-    else
-        on_exit "$(printf 'rm -f %q' "$root/Package.resolved")"
-    fi
 }

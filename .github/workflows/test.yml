@@ -71,3 +71,24 @@ jobs:
         env:
           GOSSIP_REQUIRE_TOOLS: 1
         run: scripts/test --all
+
+  # The scripts pin the oldest libraries, but a package that depends on ours gets the newest.
+  newest-libraries:
+    name: Newest libraries
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - name: Install ncurses and Python
+        run: apt-get update && apt-get install --yes libncurses-dev python3
+      - name: Select the newest versions that the manifest allows
+        run: swift package update
+      - name: Build all programs
+        run: swift build
+      - name: Test the engine, the node and the dashboard
+        env:
+          GOSSIP_TEST_TARGET: EngineTests MaelstromTests GossipTUITests SmokeTests
+        run: swift test
