@@ -155,6 +155,13 @@ def test_a_run_of_a_corrected_protocol_opens(line, status, has_notice):
     assert ("corrected after version 0.11.0, so details may differ" in ended.stderr) == has_notice
 
 
+@pytest.mark.parametrize("design, has_notice", [("default-node", True), ("acked-flood", False)])
+def test_of_version_0_12_only_the_default_node_was_corrected(design, has_notice):
+    ended = lab(f"run {design} --latency 550 --rate 0 --do 'version=0.12.0 broadcast n1@1 end@15'")
+    assert ended.returncode == 0, ended.stderr
+    assert ("corrected after version 0.12.0, so details may differ" in ended.stderr) == has_notice
+
+
 @pytest.mark.parametrize("differs", [False, True])
 def test_an_old_trace_keeps_its_retries_whether_or_not_it_can_be_repeated(differs):
     *events, end = (STORED / "0.9.0/trace-acked.ndjson").read_text().splitlines(keepends=True)

@@ -4,29 +4,30 @@ extension ReleaseNumber {
     /// Returns a notice if `run` may have other events today, because of a correction after this
     /// release; otherwise nil. Unlike a `LegacyModel`, the earlier behaviour cannot be selected.
     package func correction(of run: PlannedRun) -> String? {
-        guard self < ReleaseNumber(0, 12) else { return nil }
-
         let ending = "corrected after version \(self), so details may differ"
-        if run.hasCorrectedProtocol { return "the protocol was \(ending)" }
-        return run.hasCorrectedScript ? "the effect of '--do' was \(ending)" : nil
+        if run.stages.contains(where: hasOutdatedProtocol) { return "the protocol was \(ending)" }
+
+        let hasOutdatedScript = self < ReleaseNumber(0, 12) && run.hasCorrectedScript
+        return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
+    }
+
+    /// Returns true if a later release has corrected the cost of the protocol of `stage`.
+    private func hasOutdatedProtocol(in stage: Scenario) -> Bool {
+        let spreading = stage.broadcastProtocol
+
+        // These runs differ if the hub makes large repairs, or if replies are lost or late.
+        let budgetsRepairs = spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
+        if budgetsRepairs { return self < ReleaseNumber(0, 13) }
+
+        // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
+        // value while a retry is due.
+        let keepsSequenceNumbers = spreading.usesVectors && stage.hasDurableNodes
+        let retriesOnTimer = spreading.singleRetryInterval != nil
+        return (keepsSequenceNumbers || retriesOnTimer) && self < ReleaseNumber(0, 12)
     }
 }
 
 extension PlannedRun {
-    /// True for the designs whose cost version 0.12.0 has corrected. Earlier runs differ if the hub
-    /// makes large repairs or loses replies, if a durable node restarts more than once, or if
-    /// `acked-flood` gets a new value while a retry is due.
-    fileprivate var hasCorrectedProtocol: Bool {
-        stages.contains { stage in
-            let spreading = stage.broadcastProtocol
-            let budgetsRepairs =
-                spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
-            let keepsSequenceNumbers = spreading.usesVectors && stage.hasDurableNodes
-            let retriesOnTimer = spreading.singleRetryInterval != nil
-            return budgetsRepairs || keepsSequenceNumbers || retriesOnTimer
-        }
-    }
-
     /// True if the first seed of a series decided something that the script's text does not show:
     /// the node of the first value, or whether two edits of a random topology cancel each other.
     fileprivate var hasCorrectedScript: Bool {

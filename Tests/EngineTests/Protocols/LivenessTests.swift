@@ -89,6 +89,66 @@ struct LivenessTests {
         }
     }
 
+    /// Returns a cluster of default nodes under the load of challenge 3d, which ends after 20 s.
+    private func defaultCluster(_ change: (inout Scenario) -> Void) -> SimulatedCluster {
+        var scenario = NamedScenario.defaultNode.scenario
+        scenario.recovery = .seconds(10_000)
+        change(&scenario)
+        return SimulatedCluster(scenario, isMeasured: true)
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [0.1, 0.3], [10_000, 1_000_000])
+    func `Under loss, large values cause little idle traffic`(loss: Double, valueSize: Int) {
+        var cluster = defaultCluster {
+            $0.network.loss = loss
+            $0.workload.valueSize = valueSize
+        }
+        #expect(cluster.idleTraffic(from: 80, to: 180).bytes < 3_000)
+
+        let holdings = (0..<25).map { cluster.simulation.holdings.values(at: NodeID($0)) }
+        #expect(holdings[0].count > 500 && holdings.allSatisfy { $0 == holdings[0] })
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [550, 1_200, 4_000], [5, 25])
+    func `A peer that always replies gets no endless pushes`(latency: Int, nodeCount: Int) {
+        func idleMessages(latency: Int) -> Double {
+            var cluster = defaultCluster {
+                $0.nodeCount = nodeCount
+                $0.network.latency.meanMilliseconds = latency
+            }
+            return cluster.idleTraffic(from: 600, to: 900).messages
+        }
+        #expect(idleMessages(latency: latency) < idleMessages(latency: 100) + 0.01)
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [100, 1_200], [10, 5_000, 1_000_000])
+    func `A node that can only receive gets every value, even after a crash`(
+        latency: Int, valueSize: Int
+    ) {
+        let listener = NodeID(3)
+        var cluster = defaultCluster {
+            $0.nodeCount = 5
+            $0.network.latency.meanMilliseconds = latency
+            $0.workload.rate = 0
+            $0.workload.timeLimit = nil
+            $0.workload.valueSize = valueSize
+        }
+        // The others first get used to its replies. Afterwards, only their pushes reach it.
+        cluster.run(until: .zero + .seconds(60))
+        cluster.apply(.strike(.cut(.way(.some(3), .everyone))))
+        for _ in 0..<3 { cluster.apply(.broadcast(at: NodeID(0))) }
+        cluster.apply(.strike(.cut(.way(.some(0), .some(3)))))
+
+        cluster.run(until: .zero + .seconds(120))
+        #expect(cluster.simulation.holdings.values(at: listener).count == 3)
+
+        // Each peer pushes to it every 4 s on average, and repeats 1 kB.
+        cluster.apply(.strike(.kill(.nodes(.some(3)))))
+        cluster.apply(.restart(listener))
+        cluster.run(until: .zero + .seconds(180 + Int64(4 * 3 * valueSize / 1_000)))
+        #expect(cluster.simulation.holdings.values(at: listener).count == 3)
+    }
+
     @Test(.needsOptimizedEngine, arguments: claims)
     func `Connected survivors agree without new writes and without healing`(claim: Claim) {
         #expect(Self.seeds.compactMap(claim.failure) == [])

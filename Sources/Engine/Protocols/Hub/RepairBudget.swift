@@ -8,23 +8,35 @@
 /// reply, or with a vector that contains them. Pushes need no confirmation, so they carry each
 /// value once, and then only a small slice at a time.
 struct RepairBudget: Sendable {
+    /// The state of the reply to the latest comparison.
+    private enum ReplyState {
+        case received, awaited, overdue
+    }
+
     /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000
     /// The bytes of new values at which a push ends.
     private static let newBytesPerPush = 16_000
     /// The mean bytes of the values that a push repeats.
     private static let repeatedBytesPerPush = 1_000
+    /// The comparisons that a peer must miss in a row before it gets a new value that is larger
+    /// than a whole push. A single lost message should not cost a megabyte.
+    private static let missesBeforeLargeValue = 5
 
+    /// The number of rounds after which a comparison without a reply counts as missed.
+    private(set) var timeoutRounds = 1
     /// The number of the node's entries, in order of arrival, that a push need not treat as new.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
     /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
     private var finalAnswer: VersionVector?
-    private var awaitsReply = false
+    private var replyState = ReplyState.received
+    /// The number of comparisons that the peer has missed in a row.
+    private var missedCount = 0
     /// The index of the entry to repeat next; nil before the first.
     private var cursor: Int?
-    /// The bytes that pushes may still repeat; negative after a large value.
+    /// The bytes that pushes have saved up for the next repeated value; negative if they owe some.
     private var repeatCredit = 0
 
     // MARK: Answers
@@ -48,41 +60,57 @@ struct RepairBudget: Sendable {
         return missing
     }
 
-    /// Records a message to which the peer will reply if it can.
-    mutating func expectReply() { awaitsReply = true }
-
-    /// Renews the budget. A peer that resumes after a pause sends many replies at once, and only
-    /// the first counts.
-    mutating func recordReply() {
-        if awaitsReply { renew() }
-        awaitsReply = false
-    }
-
     private mutating func renew() {
         unconfirmedBytes = 0
         finalAnswer = nil
     }
 
+    // MARK: Replies
+
+    /// Records a message to which the peer will reply if it can.
+    mutating func expectReply() { replyState = .awaited }
+
+    /// Records a comparison that has timed out. `isLatest` is false if a later one is outstanding.
+    mutating func recordMiss(isLatest: Bool) {
+        missedCount += 1
+        if isLatest { replyState = .overdue }
+    }
+
+    /// Renews the budget. A peer that resumes after a pause sends many replies at once, and only
+    /// the first counts.
+    mutating func recordReply() {
+        // The time-out was spurious: the peer is slow, not silent. Doubling soon exceeds any round
+        // trip, whereas a measured time would make one long pause delay all later pushes.
+        if replyState == .overdue { timeoutRounds *= 2 }
+        if replyState != .received { renew() }
+        replyState = .received
+
+        // A peer that replies asks for what it lacks, so there is no large value to save up for.
+        missedCount = 0
+        repeatCredit = min(0, repeatCredit)
+    }
+
     // MARK: Pushes
+
+    /// Returns true if the next new value of `arrivals` is too large for a peer that may merely
+    /// have lost a message.
+    func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
+        guard missedCount < Self.missesBeforeLargeValue, offeredCount < arrivals.count else {
+            return false
+        }
+        return host.size(of: arrivals[offeredCount].value) > Self.newBytesPerPush
+    }
 
     /// Returns the `arrivals` for the next push. The repeated entries rotate, beginning at
     /// `firstIndex`.
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        var entries: [SequencedValue] = []
-
-        // The peer may have missed earlier pushes, or lost its values in a crash.
-        repeatCredit = min(0, repeatCredit) + Self.repeatedBytesPerPush
-        while repeatCredit > 0, entries.count < offeredCount {
-            let index = (cursor ?? firstIndex) % offeredCount
-            entries.append(arrivals[index])
-            repeatCredit -= host.size(of: arrivals[index].value)
-            cursor = index + 1
-        }
+        var entries = nextRepeats(of: arrivals, firstIndex: firstIndex, on: &host)
 
         var newBytes = 0
         while newBytes < Self.newBytesPerPush, offeredCount < arrivals.count {
+            if withholdsValue(of: arrivals, on: &host) { break }
             entries.append(arrivals[offeredCount])
             newBytes += host.size(of: arrivals[offeredCount].value)
             offeredCount += 1
@@ -90,5 +118,28 @@ struct RepairBudget: Sendable {
 
         // In this order, the sequence numbers have the shortest encoding.
         return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
+    }
+
+    /// Returns entries that were offered before. The peer may have missed earlier pushes, or lost
+    /// its values in a crash.
+    private mutating func nextRepeats(
+        of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
+    ) -> [SequencedValue] {
+        var entries: [SequencedValue] = []
+
+        repeatCredit += Self.repeatedBytesPerPush
+        while repeatCredit > 0, entries.count < offeredCount {
+            let index = (cursor ?? firstIndex) % offeredCount
+            let size = host.size(of: arrivals[index].value)
+            // A push may borrow only from the next push. A larger value waits until it is paid for.
+            guard size <= repeatCredit + Self.repeatedBytesPerPush else { return entries }
+
+            entries.append(arrivals[index])
+            repeatCredit -= size
+            cursor = index + 1
+        }
+
+        repeatCredit = min(0, repeatCredit)
+        return entries
     }
 }

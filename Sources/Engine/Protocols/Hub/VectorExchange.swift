@@ -8,16 +8,25 @@
 /// push, which needs no reply. But it may also be dead for ever, so pushes and answers pass through
 /// the peer's `RepairBudget`.
 struct VectorExchange: Sendable {
+    /// A vector that was sent to a peer, and awaits its reply.
+    private struct Comparison {
+        let peer: NodeID
+        /// The number of `arrivals` that the vector contains.
+        let entryCount: Int
+        /// The round at whose start it times out.
+        let deadline: Int
+    }
+
     private let id: NodeID
     private let nodeCount: Int
     /// The entries of the node's log, in the order in which it learned them.
     private var arrivals: [SequencedValue]
     private var budgets: [NodeID: RepairBudget] = [:]
-    /// The peers of the latest exchange that have not replied.
-    private var silentPeers: [NodeID] = []
-    /// The number of `arrivals` at the start of that exchange.
-    private var comparedCount = 0
-    /// The peers with an exhausted budget that were asked for a reply since then.
+    /// The number of rounds that have begun.
+    private var round = 0
+    /// The comparisons that have neither got a reply nor timed out, oldest first.
+    private var outstanding: [Comparison] = []
+    /// The peers with an exhausted budget that were asked for a reply in this round.
     private var probedPeers = NodeSet()
 
     init(id: NodeID, nodeCount: Int, log: OriginLog) {
@@ -33,14 +42,39 @@ struct VectorExchange: Sendable {
     /// Records an entry that is new in the log.
     mutating func record(_ entry: SequencedValue) { arrivals.append(entry) }
 
-    /// Ends the previous exchange, and starts one with `partners`.
+    /// Begins a round: pushes to the peers that have stayed silent, and starts an exchange with
+    /// `partners`.
     mutating func begin(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost) {
-        for peer in silentPeers { push(to: peer, on: &host) }
-
-        silentPeers = partners
-        comparedCount = arrivals.count
+        round += 1
         probedPeers = NodeSet()
-        for peer in partners { compare(log, with: peer, on: &host) }
+
+        var partners = partners
+        for peer in timeOutComparisons() {
+            push(to: peer, on: &host)
+            // Ask again now, because it may be long until this peer is drawn again.
+            if self[peer].withholdsValue(of: arrivals, on: &host), !partners.contains(peer) {
+                partners.append(peer)
+            }
+        }
+
+        for peer in partners {
+            let deadline = round + self[peer].timeoutRounds
+            outstanding.append(
+                Comparison(peer: peer, entryCount: arrivals.count, deadline: deadline))
+            compare(log, with: peer, on: &host)
+        }
+    }
+
+    /// Ends the comparisons whose deadline has come, and returns their peers.
+    private mutating func timeOutComparisons() -> [NodeID] {
+        let silentPeers = outstanding.filter { $0.deadline <= round }.map(\.peer)
+        outstanding.removeAll { [round] in $0.deadline <= round }
+
+        for peer in silentPeers {
+            let isLatest = !outstanding.contains { $0.peer == peer }
+            self[peer].recordMiss(isLatest: isLatest)
+        }
+        return silentPeers
     }
 
     /// Replies to a message, whose entries must be in `log` already.
@@ -55,9 +89,10 @@ struct VectorExchange: Sendable {
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
 
         case .tell(let received, let request):
-            if let index = silentPeers.firstIndex(of: peer) {
-                silentPeers.remove(at: index)
-                self[peer].offeredCount = comparedCount
+            // A reply does not say which comparison it answers. The oldest promises the least.
+            if let oldest = outstanding.first(where: { $0.peer == peer }) {
+                self[peer].offeredCount = oldest.entryCount
+                outstanding.removeAll { $0.peer == peer }
             }
 
             // Any message shows that the peer can send, but only a reply that it can receive.
@@ -73,7 +108,7 @@ struct VectorExchange: Sendable {
     /// Returns the entries with which to answer a request of `peer`: all that its vector lacks, or
     /// none if its budget is exhausted.
     ///
-    /// In that case the peer gets a comparison, at most once per exchange. If it can receive, as
+    /// In that case the peer gets a comparison, at most once per round. If it can receive, as
     /// after a restart, its reply renews the budget and repeats the request.
     mutating func entries(
         missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
