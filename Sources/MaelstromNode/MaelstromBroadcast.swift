@@ -21,7 +21,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         summaries: [
             "protocol": """
             A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \
-            flood with --topology, --batch-interval or any other option of a protocol)
+            flood with --topology, --batch-interval or --gossip-mode)
             """,
             "topology": """
             The links of a flood: grid, heap, tree4, a file, and more. The hub needs none. \
@@ -29,15 +29,15 @@ struct MaelstromBroadcast: DocumentedCommand {
             """,
             "batch-interval": """
             The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
-            --protocol, --topology or any other option of a protocol)
+            --protocol, --topology or --gossip-mode)
             """,
             "gossip-mode": """
             The anti-entropy mode, such as push or vectors. (default: vectors; none with \
-            --protocol, --topology or any other option of a protocol)
+            --protocol, --topology or --batch-interval)
             """,
             "challenge": """
-            Selects the plain flood with which the simulator runs a challenge. To pass the \
-            challenges, leave it out.
+            Not needed, because Maelstrom's options select the challenge. It only makes the \
+            grid a flood's default topology.
             """,
             "seed": "The seed of the node's random numbers. (default: random)",
         ],
@@ -59,13 +59,15 @@ struct MaelstromBroadcast: DocumentedCommand {
             sends them to the other nodes ten times a second, and anti-entropy takes them around \
             cuts and dead nodes. The article's designs are 'blog-heap' and 'blog-heap-batched'.
 
-            To change one option of a preset, name the preset too. Otherwise '--topology' or any \
-            option of a protocol selects the simulator's defaults: a flood without batches. A flood \
-            sends each value only once, so partitions and crashes need anti-entropy, such as \
-            '--gossip-mode push'. The node logs its protocol when it starts. Without \
-            '--topology' or '--preset', the node uses the neighbours that Maelstrom suggests, and \
-            all nodes until then. Without '--seed', the seed is random, but a random topology is \
-            the same for all nodes.
+            To change one option of a preset, name the preset too. Without a preset, options that \
+            a plain flood can run, such as '--topology' or '--batch-interval', select that flood. \
+            An option that it cannot run, such as '--gossip-interval', keeps the default node. A \
+            flood sends each value only once, so partitions and crashes need anti-entropy, such \
+            as '--gossip-mode push'. The node logs its protocol when it starts.
+
+            Without '--topology' or '--preset', the node uses the neighbours that Maelstrom \
+            suggests, and all nodes until then. Without '--seed', the seed is random, but a \
+            random topology is the same for all nodes.
 
             '--node-count' and the options for clients, the network and faults have no effect \
             here, because Maelstrom provides those.
@@ -90,65 +92,51 @@ struct MaelstromBroadcast: DocumentedCommand {
         guard CommandLine.arguments.count == 1 else { runAndExit() }
         // Without options there is nothing to parse. The parser would treble the time to the first
         // reply.
-        exit(after: { try serve(settings(of: standard), in: nil) })
+        exit(after: { try serve(NamedScenario.defaultNode.scenario, with: NodeOptions()) })
     }
 
-    /// The scenario whose protocol the node uses unless an option selects another.
-    private static var standard: Scenario { NamedScenario.defaultNode.scenario }
+    private var nodeOptions: NodeOptions { NodeOptions(given: options.given, dataFolder: dataDir) }
 
     mutating func validate() throws {
-        for word in words {
+        let challenges = words.filter(isChallenge)
+        for word in words where !challenges.contains(word) {
             let option = try BareWord.requireOption(for: word)
             guard option != "--scenario" else {
                 throw ValidationError(
                     "'\(word)' is not a graph, and a node cannot repeat a stored run: name a "
                         + "preset, a topology or a protocol.")
             }
-            try options.add(option, word)
+            try options.add(option, word, race: "gossip-lab race")
         }
         words = []
 
-        if options.given.contains("durable") {
-            throw ValidationError(
-                "'--durable' is for simulated nodes: a real one needs a folder for its values, "
-                    + "'--data-dir FOLDER'.")
-        }
-        _ = try scenario
+        if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
+        try nodeOptions.validate()
+    }
+
+    /// Returns true if `word` can only mean a challenge. `3d` is also a topology, unless the
+    /// command has another.
+    private func isChallenge(_ word: String) -> Bool {
+        guard BroadcastChallenge.named(word) != nil else { return false }
+        let hasOtherTopology =
+            options.given.contains("topology")
+            || words.contains { $0 != word && BareWord.option(for: $0) == "--topology" }
+        return hasOtherTopology || BareWord.option(for: word) == nil
     }
 
     func run() throws {
-        for setting in Setting.all
-        where options.given.contains(setting.name)
-            && ([.clients, .network, .faults].contains(setting.group)
-                || setting.name == "node-count")
-        {
-            StandardError.writeLine(
-                "maelstrom-broadcast: '--\(setting.name)' has no effect here: Maelstrom plays the clients and the network"
-            )
-        }
-        let scenario = try scenario
-        var warnings = options.given.ambiguities(in: [scenario])
-        if options.given.contains("topology"), let remark = scenario.unusedTopologyRemark {
-            warnings.append("warning: \(remark)")
-        }
-        for warning in warnings {
+        let scenario = try nodeOptions.scenario()
+        for warning in nodeOptions.warnings(in: scenario) {
             StandardError.writeLine("maelstrom-broadcast: \(warning)")
         }
-        try Self.serve(Self.settings(of: scenario, given: options.given.contains), in: try folder)
+        try Self.serve(scenario, with: nodeOptions)
     }
 
-    private var folder: DataFolder? {
-        get throws {
-            do throws(SystemFailure) {
-                return try dataDir.map(DataFolder.init)
-            } catch {
-                throw ValidationError("'--data-dir \(dataDir ?? "")' cannot be used: \(error).")
-            }
-        }
-    }
-
-    private static func serve(_ settings: NodeSettings, in folder: DataFolder?) throws {
-        var process = NodeProcess(settings: settings, folder: folder)
+    private static func serve(_ scenario: Scenario, with options: NodeOptions) throws {
+        let settings = options.settings(in: scenario)
+        var process = NodeProcess(
+            settings: settings, introduction: options.introduction(of: settings),
+            folder: try options.dataFolder.map(folder))
         do {
             try process.run()
         } catch let failure as ProtocolFailure {
@@ -156,35 +144,11 @@ struct MaelstromBroadcast: DocumentedCommand {
         }
     }
 
-    private var scenario: Scenario {
-        get throws {
-            let base = hasProtocolOptions && !impliesHub ? Scenario() : Self.standard
-            return try options.scenario(base: base, knowsNodeCount: false)
+    private static func folder(at path: String) throws -> DataFolder {
+        do {
+            return try DataFolder(path: path)
+        } catch {
+            throw ValidationError("'--data-dir \(path)' cannot be used: \(error).")
         }
-    }
-
-    /// True if the options ask for version vectors, which a flood lacks, and name no protocol.
-    private var impliesHub: Bool {
-        options.given.text(of: "gossip-mode") == AntiEntropyMode.vectorsName
-            && !["protocol", "dissemination", "preset"].contains(where: options.given.contains)
-    }
-
-    /// True if an option selects or changes the protocol or the topology.
-    private var hasProtocolOptions: Bool {
-        (Setting.all + [.fanout]).filter { options.given.contains($0.name) }.contains {
-            [.spreading, .repair].contains($0.group) || ["preset", "topology"].contains($0.name)
-        }
-    }
-
-    /// Returns the node's settings from a scenario. The topology and the seed count only if the
-    /// user chose them.
-    private static func settings(
-        of scenario: Scenario, given isGiven: (String) -> Bool = { _ in false }
-    ) -> NodeSettings {
-        var settings = NodeSettings(
-            broadcastProtocol: scenario.broadcastProtocol,
-            seed: isGiven("seed") ? scenario.seed : .random(in: .min ... .max))
-        if isGiven("topology") || isGiven("preset") { settings.overlay = scenario.overlay }
-        return settings
     }
 }

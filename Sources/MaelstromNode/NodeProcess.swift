@@ -14,10 +14,11 @@ struct NodeProcess {
     private var endOfBackoff = Instant.zero
 
     /// Creates a process whose node keeps the values of its clients in `folder`, or nowhere.
-    init(settings: NodeSettings, folder: DataFolder?) {
+    /// Its log begins with the lines of `introduction`.
+    init(settings: NodeSettings, introduction: [String], folder: DataFolder?) {
         service = BroadcastService(
             settings: settings, output: StandardStreams(), storage: folder)
-        introduction = settings.introduction
+        self.introduction = introduction
     }
 
     /// Serves requests until the end of the input.

@@ -24,6 +24,14 @@ extension GivenSettings {
         self.init(settings)
     }
 
+    /// The arguments that give these settings, with their values as they were typed.
+    package var arguments: [String] {
+        var arguments = Setting.options.compactMap { values[$0.name] }.flatMap(\.arguments)
+        arguments += SettingValue.texts(faults).arguments(of: Setting.fault.name)
+        arguments += SettingValue.texts(assignments).arguments(of: Setting.assignments.name)
+        return arguments
+    }
+
     /// Returns the scenario for a run that is watched or controlled with keys.
     ///
     /// A preset with a failure detector runs without its time limit, which would end every fault
@@ -40,6 +48,11 @@ extension GivenSettings {
 }
 
 extension GivenSetting {
+    /// Creates the setting `--preset`.
+    package init(preset: NamedScenario) {
+        self.init(name: Setting.preset.name, text: preset.name) { $0 = preset.scenario }
+    }
+
     /// Returns the settings in valid options of the form `--rate 5`, in order; nil for anything
     /// else.
     static func all(in arguments: [String]) -> [GivenSetting]? {

@@ -57,15 +57,15 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     /// Adds the option for which the user has typed a bare word, `value`. Throws a
-    /// `ValidationError` if it is there already.
-    package mutating func add(_ option: String, _ value: String) throws {
+    /// `ValidationError` if it is there already, which suggests the command `race`.
+    package mutating func add(_ option: String, _ value: String, race: String = "race") throws {
         let new = try Self.parse(reading: [option, value], isTyped: true).given
         if let other = new.values.keys.compactMap({ given.values[$0] }).first {
             let words = [other.text, value]
             let advice =
                 words.first(where: Setting.challenge.choices.contains)
                 .map { "for the challenge, write '--challenge \($0)'" }
-                ?? "leave one out, or compare them with 'race \(words.shellCommand)'"
+                ?? "leave one out, or compare them with '\(race) \(words.shellCommand)'"
             throw ValidationError(
                 "'\(other.text)' and '\(value)' both choose the "
                     + "\(Setting.usualName(of: other.name)): \(advice).")

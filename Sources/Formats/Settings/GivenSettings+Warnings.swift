@@ -22,6 +22,23 @@ extension GivenSettings {
         }
     }
 
+    /// Returns the settings that are refused because they have no use in `scenario`.
+    package func refusedSettings(in scenario: Scenario) -> [GivenSetting] {
+        var refused = Setting.all.compactMap { setting -> GivenSetting? in
+            guard let given = values[setting.name] else { return nil }
+            return setting.refusal(of: given, in: scenario) == nil ? nil : given
+        }
+        if let fanout = values[Setting.fanout.name],
+            (try? scenario.fanoutSetting(fanout.text)) == nil
+        {
+            refused.append(fanout)
+        }
+        if let mode = values["gossip-mode"], scenario.lacksOriginsForVectors {
+            refused.append(mode)
+        }
+        return refused
+    }
+
     private func warning(about given: GivenSetting, of setting: Setting, in scenario: Scenario)
         -> String?
     {
@@ -97,6 +114,12 @@ extension [GivenSettings] {
 }
 
 extension Scenario {
+    /// True if anti-entropy is to compare version vectors, but the messages name no origins.
+    var lacksOriginsForVectors: Bool {
+        broadcastProtocol.repairMode?.usesVectors == true
+            && !broadcastProtocol.traits.recovery.carriesOrigins
+    }
+
     /// Returns the reason why other settings override the one called `name`; nil if they do not.
     fileprivate func reasonToIgnore(_ name: String) -> String? {
         switch name {

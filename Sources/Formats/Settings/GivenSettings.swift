@@ -9,7 +9,7 @@ package struct GivenSettings: Sendable {
     /// The texts of the faults, which may name groups of the latency map.
     private(set) var faults: [String] = []
     /// The values of `--set`.
-    private var assignments: [String] = []
+    private(set) var assignments: [String] = []
 
     /// Creates the collection. If a setting is repeated, the last value wins, but all faults and
     /// assignments are kept.
@@ -68,6 +68,13 @@ package struct GivenSettings: Sendable {
         return sum
     }
 
+    /// Returns these settings without those called `names`.
+    package func removing(_ names: [String]) -> GivenSettings {
+        var rest = self
+        for name in names { rest.values[name] = nil }
+        return rest
+    }
+
     /// Returns the scenario that the settings describe: the preset, or else `base`, with the other
     /// settings applied to it.
     ///
@@ -80,8 +87,7 @@ package struct GivenSettings: Sendable {
         base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
     ) throws -> Scenario {
         if let fanout = values[Setting.fanout.name] {
-            var others = self
-            others.values[fanout.name] = nil
+            let others = removing([fanout.name])
             let plain = try others.scenario(
                 base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
             guard let setting = try plain.fanoutSetting(fanout.text) else {
@@ -118,8 +124,7 @@ package struct GivenSettings: Sendable {
         }
         for setting in Setting.all {
             guard let value = values[setting.name] else { continue }
-            if !value.isNeutral, !value.isStored, let advice = setting.inactivity(scenario)?.advice
-            {
+            if let advice = setting.refusal(of: value, in: scenario) {
                 if skipsInactive { continue }
                 let remedy = scenario.protocolFile?.advice(insteadOf: value) ?? advice
                 throw ValidationError("'\(value.option)' \(remedy)")
@@ -182,10 +187,7 @@ package struct GivenSettings: Sendable {
     }
 
     private func checkVectors(of scenario: Scenario, skipsInactive: Bool) throws {
-        let spreading = scenario.broadcastProtocol
-        guard spreading.repairMode?.usesVectors == true, !skipsInactive,
-            !spreading.traits.recovery.carriesOrigins
-        else { return }
+        guard scenario.lacksOriginsForVectors, !skipsInactive else { return }
         throw ValidationError(
             "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
                 + "'--protocol direct' or '--protocol hub', or take 'push-pull-digest'.")

@@ -140,6 +140,11 @@ package struct Setting: Sendable {
     /// is active.
     package func inactiveReason(in scenario: Scenario) -> String? { inactivity(scenario)?.reason }
 
+    /// Returns the advice with which `given` is refused in `scenario`; nil if it is accepted.
+    func refusal(of given: GivenSetting, in scenario: Scenario) -> String? {
+        given.isNeutral || given.isStored ? nil : inactivity(scenario)?.advice
+    }
+
     /// Returns the function that parses a value of the setting called `name`.
     package static func reader(of name: String) -> @Sendable (String) throws -> GivenSetting {
         declared(name).read
@@ -193,7 +198,7 @@ extension LiveChange {
 
 /// A setting with a value that the user gave.
 package struct GivenSetting: Sendable {
-    let name: String
+    package let name: String
     /// The value as the user wrote it.
     let text: String
     /// True if the value does nothing where the setting is inactive.
@@ -217,6 +222,11 @@ package struct GivenSetting: Sendable {
     var option: String {
         Setting.named(name)?.isFlag == true && text == "off"
             ? "--no-\(name)" : "--\(spelling ?? name)"
+    }
+
+    /// The option on a command line, with its value if it takes one.
+    package var arguments: [String] {
+        Setting.named(name)?.isFlag == true ? [option] : [option, text]
     }
 }
 

@@ -1,0 +1,155 @@
+"""The protocol that the node's options select, and its advice, followed literally."""
+
+import functools
+import re
+import shlex
+import subprocess
+
+import pytest
+
+from programs import LABORATORY, NODE, PATIENCE
+
+DEFAULT = "hub, batches every 100 ms, compare vectors with 1 peer every 1 s"
+VALUES = {
+    "<duration>": "700ms", "<n>": "2", "<k>": "2", "<number>": "0.2", "<bytes>": "100",
+    "--gossip-mode": "none", "--gossip-clock": "poisson", "--batch-clock": "poisson",
+    "--gossip-peers": "neighbors", "--lifeguard": "none", "--d-high": "9", "--mcache-len": "9"}
+
+
+def log(line):
+    """Returns what the node says about a command line."""
+    ended = subprocess.run(
+        [NODE, *shlex.split(line)], input="", capture_output=True, text=True, timeout=PATIENCE,
+        check=False)
+    assert ended.returncode == (2 if ended.stderr.startswith("Error") else 0), ended.stderr
+    return ended.stderr
+
+
+def suggestions(line):
+    return [options.strip() for options in re.findall("Try: maelstrom-broadcast(.*)", log(line))]
+
+
+def help_between(start, end):
+    text = subprocess.check_output([NODE, "--help-all"], text=True)
+    return text[text.index(start):text.index(end, text.index(start))]
+
+
+def protocol_options():
+    """Returns each option of the built-in protocols, with a value."""
+    text = help_between("  --graft-after", "CLIENTS:") + help_between("  --round-int", "REPEATING")
+    found = re.findall(r"^  (--[\w-]+)(?:,| (<.*?>))", text, re.MULTILINE)
+    return [f"{name} {VALUES.get(name) or VALUES[kind]}" if kind else name for name, kind in found]
+
+
+def designs():
+    """Returns the names of all presets and protocols."""
+    text = help_between("  --preset", "  --durable") + help_between("PROTOCOL:", "  --set")
+    return re.findall(r"^      ([\w-]+): ", text, re.MULTILINE)
+
+
+@functools.cache
+def survives_partition(line):
+    """Cuts a cluster in two for longer than any cache lasts, until the writes end."""
+    size = "25" if "ethereum" in line else "5"
+    ended = subprocess.run(
+        [LABORATORY, "test", "-w", "broadcast", "--node-count", size, "--time-limit", "45",
+         "--rate", "1", "--fault", "partition n0,n1 at 1s", "--seed", "1", "--bin", NODE,
+         "--", "--seed", "1", *shlex.split(line)],
+        capture_output=True, text=True, timeout=PATIENCE, check=False)
+    if "does not let programs be traced" in ended.stdout:
+        pytest.skip("without virtual time, these runs would take hours")
+    assert ended.stdout.startswith(("VALID", "INVALID")), ended.stdout + ended.stderr
+    return ended.stdout.startswith("VALID")
+
+
+def follow_advice(lines):
+    """Checks each command that the node suggests for `lines`, and returns their number."""
+    count = 0
+    for line in lines:
+        for message in log(line).splitlines():
+            is_complaint = message.startswith("Error") or "warning" in message
+            assert not is_complaint or "Try: maelstrom-broadcast" in message, line
+        for suggested in suggestions(line):
+            assert not re.search("Error|nothing repairs", log(suggested)), (line, suggested)
+            assert survives_partition(suggested), (line, suggested)
+            count += 1
+    return count
+
+
+@pytest.mark.parametrize("line, protocol", [
+    ("--challenge 3c", DEFAULT),
+    ("--challenge 3e --seed 1", DEFAULT),
+    ("--challenge 3c --gossip-mode vectors", DEFAULT),
+    ("--gossip-interval 1s", DEFAULT),
+    ("--no-durable", DEFAULT),
+    ("--gossip-fanout 1 --gossip-clock periodic --gossip-relay", DEFAULT),
+    ("--batch-interval 100ms --gossip-interval 1s", DEFAULT),
+    ("--challenge 3d --fanout 2", DEFAULT.replace("1 peer", "2 peers")),
+    ("--gossip-interval 2s", DEFAULT.replace("1 s", "2 s")),
+    # These ran a flood in released versions.
+    ("--batch-interval 100ms", "flood, batches every 100 ms, no anti-entropy, over Maelstrom's"),
+    ("--challenge 3e --batch-interval 1s", "flood, batches every 1 s, no anti-entropy, over grid"),
+    ("--challenge 3d heap", "flood, no anti-entropy, over heap"),
+    ("--gossip-mode push --gossip-interval 1s", "flood, push to 5 peers every 1 s"),
+    ("--no-send-empty-batches", "flood, no anti-entropy"),
+    ("3d", "flood, no anti-entropy, over grid3d")])
+def test_options_select_a_protocol(line, protocol):
+    assert f"maelstrom-broadcast: running {protocol}" in log(line)
+
+
+@pytest.mark.parametrize("line", [
+    "--send-empty-batches", "--no-gossip-relay", "--rate 5", "--probe-interval 2s memberlist"])
+def test_the_node_names_an_option_that_it_ignores(line):
+    assert f"'{line.split()[0]}' has no effect" in log(line)
+
+
+@pytest.mark.parametrize("line, suggested", [
+    ("3c", ""),
+    ("blog-heap 3e", "blog-heap"),
+    ("--batch-interval 100ms", "default-node --batch-interval 100ms"),
+    ("--batch-interval=1s --data-dir 'a b'", "default-node --batch-interval 1s --data-dir 'a b'"),
+    ("heap --gossip-interval 2s", "--topology heap --gossip-mode push --gossip-interval 2s"),
+    ("hub --graft-after 1s --seed 7", "--protocol hub --seed 7")])
+def test_a_suggestion_keeps_what_the_user_has_chosen(line, suggested):
+    assert suggestions(line) == [suggested]
+
+
+@pytest.mark.parametrize("line", ["flood", "gossipsub", "memberlist-wan flood"])
+def test_the_partition_defeats_a_node_without_enough_repair(line):
+    assert not survives_partition(line)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("design", ["", "heap", "hub"])
+def test_the_advice_on_any_option_survives_a_partition(design):
+    assert follow_advice(f"{design} {option}" for option in protocol_options()) > 30
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("options", ["", "ring", "3c", "--gossip-mode none"])
+def test_the_advice_on_any_preset_or_protocol_survives_a_partition(options):
+    assert follow_advice(f"{design} {options}" for design in designs()) > 5
+
+
+@pytest.mark.parametrize("line", [
+    "3a", "3b", "3c", "3d", "3e", "heap 3d", "3d --topology ring", "--challenge 3c heap",
+    "--retry-interval 1s --gossip-interval 1s", "--graft-after 1s --d 3",
+    "--gossip-mode none --gossip-fanout 2", "--nemesis-interval 5",
+    "flood --gossip-mode vectors", "memberlist --gossip-mode vectors",
+    "heap --gossip-mode vectors"])
+def test_the_advice_on_other_mistakes_survives_a_partition(line):
+    assert follow_advice([line]) > 0
+
+
+@pytest.mark.parametrize("mistake, rest", [
+    ("heep", ""), ("--heap", ""), ("--batch", "50ms"), ("--acks", ""), ("--gossip", ""),
+    ("--topology hub", ""), ("--protocol heap", ""), ("--gossip-intervall", "1s"), ("5", "")])
+def test_a_corrected_spelling_survives_a_partition_or_gets_the_advice_for_that(mistake, rest):
+    spelling = re.search("[Dd]id you mean '(.*?)'", log(f"{mistake} {rest}"))[1]
+    line = f"{spelling} {rest}"
+    assert follow_advice([line]) > 0 or survives_partition(line)
+
+
+def test_the_advice_on_durable_nodes_survives_a_partition(folder):
+    option = re.search("'(--data-dir FOLDER)'", log("--durable"))[1]
+    assert survives_partition(option.replace("FOLDER", f"{folder}/values"))
