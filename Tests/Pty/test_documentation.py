@@ -105,6 +105,27 @@ def test_a_command_succeeds_and_prints_what_the_page_shows(copy, command):
     assert ended.stdout == SHOWN.get(command, ended.stdout)
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("page", ["README.md", "docs/guides/maelstrom.md"])
+def test_the_way_to_maelstrom_needs_no_program_on_the_path(copy, folder, page):
+    for name in ("gossip-tui", "gossip-lab", "maelstrom-broadcast"):
+        os.remove(f"bin/{name}")
+    write_program(".build/programs/quick/maelstrom-broadcast", f'exec {NODE} "$@"')
+    pathlib.Path(".build/programs/quick/maelstrom-broadcast.built").touch()
+    # The laboratory takes Maelstrom's options, and stands in for it.
+    write_program("elsewhere/maelstrom", f'exec {LABORATORY} "$@"')
+    write_program("scripts/install", f"mkdir -p ~/.local/bin; ln -s {LABORATORY} ~/.local/bin")
+
+    text = (ROOT / page).read_text(encoding="utf-8").replace("\\\n", " ")
+    script = "\n".join(
+        f"(cd elsewhere; {seeded(line)})" if " test " in line else line
+        for line in re.findall(r"^\$ (.*)", text, re.MULTILINE))
+    said = subprocess.check_output(
+        ["bash", "-euc", script], env=os.environ | {"HOME": str(folder)}, text=True,
+        timeout=PATIENCE)
+    assert len(re.findall("^VALID", said, re.MULTILINE)) == script.count(" test ") > 0
+
+
 @pytest.mark.parametrize("command", filter(opens_a_screen, COMMANDS))
 def test_a_command_opens_the_dashboard(copy, start_in_terminal, command):
     session = start_in_terminal(*shlex.split(seeded(command)))
