@@ -149,6 +149,26 @@ struct LivenessTests {
         #expect(cluster.simulation.holdings.values(at: listener).count == 3)
     }
 
+    @Test(.needsOptimizedEngine)
+    func `A large value is soon repeated to a silent node that has lost it`() {
+        var cluster = defaultCluster {
+            $0.workload.rate = 0
+            $0.workload.timeLimit = nil
+            $0.workload.valueSize = 1_000_000
+        }
+        cluster.apply(.broadcast(at: NodeID(1)))
+        cluster.run(until: .zero + .seconds(300))
+
+        cluster.apply(.strike(.cut(.way(.some(3), .everyone))))
+        cluster.apply(.strike(.kill(.nodes(.some(3)))))
+        cluster.apply(.restart(NodeID(3)))
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).isEmpty)
+
+        // Eight comparisons with one peer take 192 s on average.
+        cluster.run(until: .zero + .seconds(500))
+        #expect(cluster.simulation.holdings.values(at: NodeID(3)).count == 1)
+    }
+
     @Test(.needsOptimizedEngine, arguments: claims)
     func `Connected survivors agree without new writes and without healing`(claim: Claim) {
         #expect(Self.seeds.compactMap(claim.failure) == [])

@@ -7,6 +7,9 @@
 /// A peer gets all that it asks for until too many bytes are unconfirmed. It confirms them with a
 /// reply, or with a vector that contains them. Pushes need no confirmation, so they carry each
 /// value once, and then only a small slice at a time.
+///
+/// A value that is larger than a whole push cannot be sliced. It goes only to a peer that has been
+/// silent for long, because a single lost message should not cost a megabyte.
 struct RepairBudget: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState {
@@ -19,9 +22,9 @@ struct RepairBudget: Sendable {
     private static let newBytesPerPush = 16_000
     /// The mean bytes of the values that a push repeats.
     private static let repeatedBytesPerPush = 1_000
-    /// The comparisons that a peer must miss in a row before it gets a new value that is larger
-    /// than a whole push. A single lost message should not cost a megabyte.
-    private static let missesBeforeLargeValue = 5
+    /// The comparisons that a peer must miss in a row before it gets a large value. With 10 % loss,
+    /// fewer than two in a million series of that length fail by chance.
+    private static let missesBeforeLargeValue = 8
 
     /// The number of rounds after which a comparison without a reply counts as missed.
     private(set) var timeoutRounds = 1
@@ -32,11 +35,11 @@ struct RepairBudget: Sendable {
     /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
     private var finalAnswer: VersionVector?
     private var replyState = ReplyState.received
-    /// The number of comparisons that the peer has missed in a row.
+    /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
     /// The index of the entry to repeat next; nil before the first.
     private var cursor: Int?
-    /// The bytes that pushes have saved up for the next repeated value; negative if they owe some.
+    /// The bytes that pushes may still repeat; negative after a large value.
     private var repeatCredit = 0
 
     // MARK: Answers
@@ -46,6 +49,8 @@ struct RepairBudget: Sendable {
     mutating func nextAnswer(
         to vector: VersionVector, from log: OriginLog, on host: inout some NodeHost
     ) -> [SequencedValue]? {
+        missedCount = 0
+
         if let finalAnswer {
             // Mere progress is not enough, because a third node may be pushing to the peer.
             guard finalAnswer.subtracting(vector).isEmpty else { return nil }
@@ -84,21 +89,18 @@ struct RepairBudget: Sendable {
         if replyState == .overdue { timeoutRounds *= 2 }
         if replyState != .received { renew() }
         replyState = .received
-
-        // A peer that replies asks for what it lacks, so there is no large value to save up for.
         missedCount = 0
-        repeatCredit = min(0, repeatCredit)
     }
 
     // MARK: Pushes
 
-    /// Returns true if the next new value of `arrivals` is too large for a peer that may merely
-    /// have lost a message.
+    /// Returns true if the next new value of `arrivals` waits for more missed comparisons.
     func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
-        guard missedCount < Self.missesBeforeLargeValue, offeredCount < arrivals.count else {
-            return false
-        }
-        return host.size(of: arrivals[offeredCount].value) > Self.newBytesPerPush
+        offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
+    }
+
+    private func mayPush(_ bytes: Int) -> Bool {
+        bytes <= Self.newBytesPerPush || missedCount >= Self.missesBeforeLargeValue
     }
 
     /// Returns the `arrivals` for the next push. The repeated entries rotate, beginning at
@@ -106,40 +108,31 @@ struct RepairBudget: Sendable {
     mutating func nextPush(
         of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
     ) -> [SequencedValue] {
-        var entries = nextRepeats(of: arrivals, firstIndex: firstIndex, on: &host)
+        var entries: [SequencedValue] = []
+
+        // The peer may have missed earlier pushes, or lost its values in a crash.
+        repeatCredit = min(0, repeatCredit) + Self.repeatedBytesPerPush
+        while repeatCredit > 0, entries.count < offeredCount {
+            let index = (cursor ?? firstIndex) % offeredCount
+            let bytes = host.size(of: arrivals[index].value)
+            guard mayPush(bytes) else { break }
+
+            entries.append(arrivals[index])
+            repeatCredit -= bytes
+            cursor = index + 1
+        }
 
         var newBytes = 0
         while newBytes < Self.newBytesPerPush, offeredCount < arrivals.count {
-            if withholdsValue(of: arrivals, on: &host) { break }
+            let bytes = host.size(of: arrivals[offeredCount].value)
+            guard mayPush(bytes) else { break }
+
             entries.append(arrivals[offeredCount])
-            newBytes += host.size(of: arrivals[offeredCount].value)
+            newBytes += bytes
             offeredCount += 1
         }
 
         // In this order, the sequence numbers have the shortest encoding.
         return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
-    }
-
-    /// Returns entries that were offered before. The peer may have missed earlier pushes, or lost
-    /// its values in a crash.
-    private mutating func nextRepeats(
-        of arrivals: [SequencedValue], firstIndex: Int, on host: inout some NodeHost
-    ) -> [SequencedValue] {
-        var entries: [SequencedValue] = []
-
-        repeatCredit += Self.repeatedBytesPerPush
-        while repeatCredit > 0, entries.count < offeredCount {
-            let index = (cursor ?? firstIndex) % offeredCount
-            let size = host.size(of: arrivals[index].value)
-            // A push may borrow only from the next push. A larger value waits until it is paid for.
-            guard size <= repeatCredit + Self.repeatedBytesPerPush else { return entries }
-
-            entries.append(arrivals[index])
-            repeatCredit -= size
-            cursor = index + 1
-        }
-
-        repeatCredit = min(0, repeatCredit)
-        return entries
     }
 }
