@@ -21,7 +21,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         summaries: [
             "protocol": """
             A built-in protocol, such as hub or acked-flood, or a Python file. (default: hub; \
-            flood with --topology, --batch-interval or --gossip-mode)
+            flood with --topology, --batch-interval or --gossip-mode push)
             """,
             "topology": """
             The links of a flood: grid, heap, tree4, a file, and more. The hub needs none. \
@@ -29,7 +29,7 @@ struct MaelstromBroadcast: DocumentedCommand {
             """,
             "batch-interval": """
             The batch interval; 0ms sends values at once. (default: 100ms; 0ms with \
-            --protocol, --topology or --gossip-mode)
+            --protocol, --topology or --gossip-mode push)
             """,
             "gossip-mode": """
             The anti-entropy mode, such as push or vectors. (default: vectors; none with \
@@ -110,8 +110,8 @@ struct MaelstromBroadcast: DocumentedCommand {
         }
         words = []
 
-        if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
         try nodeOptions.validate()
+        if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
     /// Returns true if `word` can only mean a challenge. `3d` is also a topology, unless the

@@ -22,7 +22,7 @@ extension NodeOptions {
     /// The error for an option that the protocol lacks; nil if something else is wrong.
     private var unusedOptionError: ValidationError? {
         // A protocol file has its own advice, and each trial would start Python.
-        guard !given.contains("protocol"), let scenario = try? scenario(skipsInactive: true) else {
+        guard !namesProtocolFile, let scenario = try? scenario(skipsInactive: true) else {
             return nil
         }
         let refused = given.refusedSettings(in: scenario)
@@ -53,7 +53,7 @@ extension NodeOptions {
     }
 
     /// Returns the options that are accepted, but change nothing in a real node.
-    private func ignoredOptions(in scenario: Scenario) -> [(option: String, reason: String)] {
+    func ignoredOptions(in scenario: Scenario) -> [(option: String, reason: String)] {
         let simulated = Setting.all.filter {
             [.clients, .network, .faults].contains($0.group) || $0.name == "node-count"
         }
@@ -80,15 +80,15 @@ extension NodeOptions {
 
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
-        let others = removing(["topology"])
+        lazy var advice = Self.suggestion(removing(["topology"]).faultTolerant)
 
         if given.challenge == nil, BroadcastChallenge.named(name) != nil {
             return "'\(name)' is the topology \(scenario.overlay.name): for the challenge, leave "
-                + "it out." + Self.suggestion(others.faultTolerant)
+                + "it out." + advice
         }
         guard scenario.unusedTopologyRemark != nil else { return nil }
         return "warning: the topology has no effect on \(scenario.protocolName), which chooses "
-            + "its own peers." + Self.suggestion(followingTopology ?? others.faultTolerant)
+            + "its own peers, unlike a flood." + advice
     }
 
     /// Returns the first lines of the node's log: what it runs, and a warning if that loses values.

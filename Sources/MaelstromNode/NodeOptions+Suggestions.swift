@@ -10,13 +10,21 @@ extension NodeOptions {
     /// The interval of suggested repairs. Maelstrom makes its final reads 10 s after it has healed
     /// the network, and gossip needs several rounds.
     private static let repairInterval = "1s"
-    /// The longest default interval that a suggestion keeps: the article's, but not memberlist's.
+    /// The longest interval that a suggestion keeps: the article's, but not memberlist's.
     private static let longestRepairInterval = TimeSpan.seconds(5)
+    /// The settings that can delay a repair.
+    private static let timers = [
+        "gossip-interval", "retry-interval", "batch-interval", "round-interval",
+    ]
 
     /// These options, with what they need to survive a partition; nil if the node would refuse
     /// them.
     var faultTolerant: NodeOptions? {
         guard let scenario = try? scenario(skipsInactive: true) else { return nil }
+        if given.contains("topology"), scenario.unusedTopologyRemark != nil {
+            // Gossip with neighbours would use it, but may need too many rounds.
+            return removing(["topology"]).faultTolerant
+        }
 
         var candidates = [try? addingRepair(to: scenario)]
         if scenario.broadcastProtocol.survivesPartitions == false, !namesDesign {
@@ -27,16 +35,18 @@ extension NodeOptions {
     }
 
     private func addingRepair(to scenario: Scenario) throws -> NodeOptions {
-        var options = self
-        if let interval = scenario.broadcastProtocol.antiEntropy?.interval,
-            interval > Self.longestRepairInterval
-        {
-            let shorter = scenario.usualSpelling(of: ["--gossip-interval", Self.repairInterval])
-            options = try options.defaulting(shorter)
-        }
-
         let lacksRepair = scenario.broadcastProtocol.survivesPartitions == false
-        return lacksRepair ? try options.addingAntiEntropy() : options
+        var options = lacksRepair ? try addingAntiEntropy() : self
+
+        let repairing = try options.scenario()
+        for setting in Setting.all where Self.timers.contains(setting.name) {
+            guard case .duration(let interval) = setting.value(repairing),
+                interval > Self.longestRepairInterval
+            else { continue }
+            let shorter = repairing.usualSpelling(of: ["--\(setting.name)", Self.repairInterval])
+            options = try options.setting(shorter)
+        }
+        return options
     }
 
     private func addingAntiEntropy() throws -> NodeOptions {
@@ -55,17 +65,16 @@ extension NodeOptions {
                 design, try? design.addingAntiEntropy(),
                 try? design.setting(["--batch-interval", "50ms"]),
             ]
-            if let options = candidates.compactMap({ $0?.faultTolerant }).first { return options }
+            let working = candidates.compactMap { $0?.faultTolerant }
+            if let options = working.first(where: { $0.uses(refused) }) { return options }
         }
         return removing(refused.map(\.name)).faultTolerant
     }
 
-    /// Options with which values follow the links of the topology; nil if there are none.
-    var followingTopology: NodeOptions? {
-        // The simulator's default protocol sends to all neighbours.
-        let changes = [["--gossip-peers", "neighbors"], ["--protocol", Scenario().protocolName]]
-        return changes.compactMap { try? setting($0).faultTolerant }.first { options in
-            (try? options.scenario())?.unusedTopologyRemark == nil
-        }
+    /// Returns true if the node runs, and ignores none of `settings`.
+    private func uses(_ settings: [GivenSetting]) -> Bool {
+        guard let scenario = try? scenario() else { return false }
+        let words = settings.flatMap(\.arguments)
+        return !ignoredOptions(in: scenario).contains { words.contains($0.option) }
     }
 }

@@ -45,7 +45,9 @@ struct NodeOptions {
     // MARK: The choice of the protocol
 
     /// True if the options name a built-in protocol or a file.
-    var namesProtocol: Bool { given.contains("dissemination") || given.contains("protocol") }
+    var namesProtocol: Bool { given.contains("dissemination") || namesProtocolFile }
+
+    var namesProtocolFile: Bool { given.contains(Setting.protocolFile.name) }
 
     /// True if the options name a preset, a protocol or a topology.
     var namesDesign: Bool { given.presetName != nil || namesProtocol || given.contains("topology") }

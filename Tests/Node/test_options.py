@@ -48,21 +48,22 @@ def designs():
 
 
 @functools.cache
-def survives_partition(line):
+def survives_partition(line, node_count=5):
     """Cuts a cluster in two for longer than any cache lasts, until the writes end."""
-    size = "25" if "ethereum" in line else "5"
+    # Its topology gives each node 20 neighbours.
+    size = "25" if "ethereum" in line else str(node_count)
     ended = subprocess.run(
-        [LABORATORY, "test", "-w", "broadcast", "--node-count", size, "--time-limit", "45",
-         "--rate", "1", "--fault", "partition n0,n1 at 1s", "--seed", "1", "--bin", NODE,
+        [LABORATORY, "test", "-w", "broadcast", "--node-count", size, "--time-limit", "15",
+         "--rate", "2", "--fault", "partition n0,n1 at 1s", "--seed", "1", "--bin", NODE,
          "--", "--seed", "1", *shlex.split(line)],
         capture_output=True, text=True, timeout=PATIENCE, check=False)
     if "does not let programs be traced" in ended.stdout:
         pytest.skip("without virtual time, these runs would take hours")
     assert ended.stdout.startswith(("VALID", "INVALID")), ended.stdout + ended.stderr
-    return ended.stdout.startswith("VALID")
+    return ended.stdout.startswith("VALID") and "final reads lack" not in ended.stdout
 
 
-def follow_advice(lines):
+def follow_advice(lines, node_count=5):
     """Checks each command that the node suggests for `lines`, and returns their number."""
     count = 0
     for line in lines:
@@ -70,8 +71,8 @@ def follow_advice(lines):
             is_complaint = message.startswith("Error") or "warning" in message
             assert not is_complaint or "Try: maelstrom-broadcast" in message, line
         for suggested in suggestions(line):
-            assert not re.search("Error|nothing repairs", log(suggested)), (line, suggested)
-            assert survives_partition(suggested), (line, suggested)
+            assert not re.search("Error|warning", log(suggested)), (line, suggested)
+            assert survives_partition(suggested, node_count), (line, suggested)
             count += 1
     return count
 
@@ -105,6 +106,7 @@ def test_the_node_names_an_option_that_it_ignores(line):
 
 @pytest.mark.parametrize("line, suggested", [
     ("3c", ""),
+    ("--probe-interval 2s", ""),
     ("blog-heap 3e", "blog-heap"),
     ("--batch-interval 100ms", "default-node --batch-interval 100ms"),
     ("--batch-interval=1s --data-dir 'a b'", "default-node --batch-interval 1s --data-dir 'a b'"),
@@ -136,9 +138,11 @@ def test_the_advice_on_any_preset_or_protocol_survives_a_partition(options):
     "--retry-interval 1s --gossip-interval 1s", "--graft-after 1s --d 3",
     "--gossip-mode none --gossip-fanout 2", "--nemesis-interval 5",
     "flood --gossip-mode vectors", "memberlist --gossip-mode vectors",
-    "heap --gossip-mode vectors"])
+    "heap --gossip-mode vectors", "tree4 push --gossip-interval 1s", "line none",
+    "--retry-interval 30s", "heap --gossip-interval 30s", "3c --retry-interval 1s",
+    "--batch-interval 20s --retry-interval 200ms"])
 def test_the_advice_on_other_mistakes_survives_a_partition(line):
-    assert follow_advice([line]) > 0
+    assert follow_advice([line], node_count=25) > 0
 
 
 @pytest.mark.parametrize("mistake, rest", [

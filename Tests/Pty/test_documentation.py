@@ -118,7 +118,7 @@ def test_the_way_to_maelstrom_needs_no_program_on_the_path(copy, folder, page):
 
     text = (ROOT / page).read_text(encoding="utf-8").replace("\\\n", " ")
     script = "\n".join(
-        f"(cd elsewhere; {seeded(line)})" if " test " in line else line
+        f"(cd elsewhere; {seeded(line)} --seed 5)" if " test " in line else line
         for line in re.findall(r"^\$ (.*)", text, re.MULTILINE))
     said = subprocess.check_output(
         ["bash", "-euc", script], env=os.environ | {"HOME": str(folder)}, text=True,
