@@ -80,6 +80,7 @@ def follow_advice(lines, node_count=5):
 @pytest.mark.parametrize("line, protocol", [
     ("--challenge 3c", DEFAULT),
     ("--challenge 3e --seed 1", DEFAULT),
+    ("--challenge 3d --node-count 5000", DEFAULT),
     ("--challenge 3c --gossip-mode vectors", DEFAULT),
     ("--gossip-interval 1s", DEFAULT),
     ("--no-durable", DEFAULT),

@@ -149,7 +149,7 @@ package struct GivenSettings: Sendable {
         try checkVectors(of: scenario, skipsInactive: skipsInactive)
         try applyFaults(to: &scenario, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
         if knowsNodeCount { try clampFanouts(of: &scenario) }
-        try checkSize(of: scenario)
+        try checkSize(of: scenario, knowsNodeCount: knowsNodeCount)
         return scenario
     }
 
@@ -241,7 +241,7 @@ package struct GivenSettings: Sendable {
                     : "1400 bytes, or of 10 MiB with '--tcp', as in Mimir and Loki."))
     }
 
-    private func checkSize(of scenario: Scenario) throws {
+    private func checkSize(of scenario: Scenario, knowsNodeCount: Bool) throws {
         let (overlay, nodeCount) = (scenario.overlay, scenario.nodeCount)
         guard nodeCount >= overlay.nodeCounts.lowerBound else {
             throw ValidationError(
@@ -255,7 +255,7 @@ package struct GivenSettings: Sendable {
                 "'--topology \(overlay.name)' has too many links: '--node-count' is at "
                     + "most \(overlay.nodeCounts.upperBound), not \(nodeCount).")
         }
-        try checkVectorSize(of: scenario)
+        if knowsNodeCount { try checkVectorSize(of: scenario) }
         try checkValueSize(of: scenario)
         if scenario.endsAtConvergence { return }
         let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
