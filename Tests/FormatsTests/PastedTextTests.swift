@@ -12,11 +12,10 @@ import Testing
             "2026/12/31 14:00:00 map[n0:[n1 n2] n1:[n0] n2:[n0]]",
             "2026/12/31 14:00:00 0 1\n2026/12/31 14:00:01 1 2\n2026/12/31 14:00:02 2 0",
             "2026/12/31 14:00:00 n0 -> n1\n2026/12/31 14:00:00 n1 -> n2",
-            #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
             #"Received {"n0":["n1"],"n1":["n0","n2"],"n2":["n1"]}"#,
-            "(0, 1), (1, 2), (2, 0)", "a-b, b-c", "a->b c->d", "a b; b c; c a", "a,b;b,c;c,a",
-            "a -> b; b -> c; c -> a", "Graph with 4 nodes and 4 edges", "0 1 1 2 2 0",
-            "topology: map[n0:[n1] n1:[n0 n2] n2:[n1]]", "0-1, 0-2", "a b; a c; a d",
+            "(0, 1), (1, 2), (2, 0)", "a->b c->d", "a b; b c; c a", "a,b;b,c;c,a",
+            "a -> b; b -> c; c -> a", "0 1 1 2 2 0",
+            "topology: map[n0:[n1] n1:[n0 n2] n2:[n1]]", "a b; a c; a d",
             "(0, 1), (0, 2), (0, 3)",
         ])
     func refusal(text: String) throws {
@@ -24,6 +23,39 @@ import Testing
         #expect(error.line == 1)
         #expect(error.problem.contains("the line is '\(text.prefix(8))"))
         #expect(error.problem.contains("'a b'") || error.problem.contains("'a -> b'"))
+    }
+
+    @Test(
+        "a line that may be one link is read, with a warning",
+        arguments: [
+            "dc-1,dc-2,link-1", "eu-west,west-us", "a-b, b-c", "0-1, 0-2", "12:34:56 gateway",
+            "a b {'path': [[1, 2], [3, 4]]}", "Graph with 4 nodes and 4 edges",
+            #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
+        ])
+    func doubt(text: String) throws {
+        let file = try TopologyGraph.read(text, called: nil)
+        #expect(file.graph.nodeCount == 2 && file.metadata.warnings.count == 1)
+    }
+
+    @Test("a part of a hardware address is no time")
+    func devices() throws {
+        let text =
+            "source,target\nGateway_12:34:56,Sensor_ab:cd:01\nSensor_ab:cd:01,Sensor_0f:3c:9a"
+        let file = try TopologyGraph.read(text, called: nil)
+        #expect(file.graph.nodeCount == 3 && file.metadata.warnings.isEmpty)
+    }
+
+    @Test(
+        "the row names of R are refused, or get a warning if they have no quotes",
+        arguments: [" ", "\t", ","])
+    func rowNames(separator: String) throws {
+        let text = "'from' 'to'\n'1' 2 1\n'2' 3 1\n'3' 4 1".replacing(" ", with: separator)
+        #expect(throws: GraphFileError.self) {
+            try TopologyGraph(parsing: text.replacing("'", with: "\""))
+        }
+
+        let file = try TopologyGraph.read(text.replacing("'", with: ""), called: nil)
+        #expect(file.metadata.warnings.contains { "\($0)".contains("only numbers the rows") })
     }
 
     @Test("such a line is also found among links")

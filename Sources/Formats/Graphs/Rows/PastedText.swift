@@ -3,8 +3,9 @@ import Text
 /// The checks that tell a file of rows from other text, such as a log or the output of a program.
 ///
 /// Almost any line can be split into two fields, and would then be a link: `EdgeView([(0, 1), …`
-/// between the nodes `EdgeView([(0` and `1)`. These checks refuse the traces of such a split. They
-/// do not apply if the user names the format.
+/// between the nodes `EdgeView([(0` and `1)`. These checks refuse the traces of such a split. Text
+/// that could also be a valid graph only gets a warning. They do not apply if the user names the
+/// format.
 struct PastedText {
     private static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
@@ -34,29 +35,41 @@ struct PastedText {
             line: line)
     }
 
-    /// Throws unless the text can be trusted to have the nodes with these `names`. `linkRows` are
-    /// its rows if it was read as an edge list, and otherwise empty.
-    func check(_ names: [String], linkRows: [TableRow]) throws(GraphFileError) {
-        try check(names: names)
-        try checkHasNoIndex(linkRows)
-        guard names.count <= 2 else { return }
-
-        for name in names { try checkWrapsNoList(name) }
-        try Self.check(singleLinkIn: linkRows)
+    /// Throws if the text cannot have the nodes with these `names`, and returns warnings if it may
+    /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
+    func check(_ names: [String], linkRows: [TableRow]) throws(GraphFileError) -> [GraphFileError] {
+        try checkBrackets(of: names)
+        var warnings = [try checkTimes(in: names), try checkHasNoIndex(linkRows)]
+        if names.count <= 2 {
+            for name in names { try checkWrapsNoList(name) }
+            warnings.append(try Self.check(singleLinkIn: linkRows))
+        }
+        return warnings.compactMap(\.self)
     }
 
-    /// Throws if the rows begin with their numbers, below a gap in the header, as from pandas.
-    private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) {
-        guard rows.count > 1, let header = rows.first, header.separator == nil else { return }
-        let areNumbered = rows.dropFirst().enumerated().allSatisfy { number, row in
-            row[0] == "\(number)" && row.fields.count == header.fields.count + 1
-        }
-        guard areNumbered else { return }
+    /// Throws if the rows begin with their numbers in the way of pandas or R, whose header lacks
+    /// that column. Other such rows get a warning, because a weight may have no heading either.
+    private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError? {
+        guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber,
+            rows.dropFirst().allSatisfy({ $0.fields.count == header.fields.count + 1 })
+        else { return nil }
 
+        let numbers = rows.dropFirst().compactMap { Int($0[0]) }
+        guard Set(numbers).count == rows.count - 1 else { return nil }
+        let areConsecutive = [0, 1].contains { numbers.elementsEqual($0..<$0 + numbers.count) }
+
+        // pandas leaves a gap above the numbers. R quotes them, unlike any other number.
         let texts = lines.dropFirst(header.line - 1).prefix(2)
-        if texts.map({ $0.hasPrefix(" ") }) == [true, false] {
+        let hasGap = header.separator == nil && texts.map { $0.hasPrefix(" ") } == [true, false]
+        let areQuoted = texts.last?.starts(with: /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/) == true
+        if (hasGap && areConsecutive && numbers[0] == 0) || areQuoted {
             throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
         }
+
+        guard areConsecutive else { return nil }
+        return GraphFileError(
+            "the first column is read as nodes: delete it if it only numbers the rows",
+            line: rows[1].line)
     }
 
     // MARK: Names
@@ -70,23 +83,35 @@ struct PastedText {
         throw Self.refusal("there is text before \(name.excerpt)", line: line.number)
     }
 
-    /// Throws if the name of a node ends inside brackets, or has the time of a log's entry.
-    private func check(names: [String]) throws(GraphFileError) {
+    /// Throws if the name of a node ends inside brackets.
+    private func checkBrackets(of names: [String]) throws(GraphFileError) {
         if let name = names.first(where: { Self.depth(after: $0) > 0 }),
             let line = unquotedLine(with: name), Self.closesBracket(of: name, in: line.text)
         {
             throw Self.refusal(
                 "\(name.excerpt) ends inside brackets, so it is no node", line: line.number)
         }
+    }
 
+    /// Throws if a name is the time of a log's entry. Returns a warning if it only looks like one,
+    /// as a part of a hardware address can.
+    private func checkTimes(in names: [String]) throws(GraphFileError) -> GraphFileError? {
         // In a timetable, all nodes may be times.
         let sample = names.prefix(Self.sampleSize)
-        let time = /(?:^|[^\d:])\d\d:\d\d:\d\d(?![\d:])/
+        let time = /(?:^|[\s\[(=]|\dT)\d\d:\d\d:\d\d(?![\d:])/
         let timed = sample.filter { $0.contains(":") && $0.contains(time) }
-        if timed.count < sample.count, let name = timed.first, let line = unquotedLine(with: name) {
+        guard timed.count < sample.count, let name = timed.first,
+            let line = unquotedLine(with: name)
+        else { return nil }
+
+        let isLogEntry = line.text.starts(with: /\[?\d{4}[-\/]\d\d[-\/]\d\d \d\d:\d\d:[\d.,]+\]?\s/)
+        guard !isLogEntry else {
             throw Self.refusal(
                 "\(name.excerpt) has a time, as in a log, so it is no node", line: line.number)
         }
+        return GraphFileError(
+            "\(name.excerpt) is read as a node: delete the times if they come from a log",
+            line: line.number)
     }
 
     /// Returns the first line with `name`; nil if the name is in quotes there, and thus intended.
@@ -119,12 +144,15 @@ struct PastedText {
 
     // MARK: A single link
 
-    /// Throws unless each of `rows`, which have given only two nodes, is plainly one link.
+    /// Returns a warning unless each of `rows`, which have given only two nodes, is plainly one
+    /// link. Throws if the two names are pieces of a list.
     ///
     /// In a longer list, names recur and confirm the reading. Here nothing does, so every part of
     /// the line must be understood.
-    private static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError) {
-        guard !rows.isEmpty else { return }
+    private static func check(singleLinkIn rows: [TableRow]) throws(GraphFileError)
+        -> GraphFileError?
+    {
+        guard !rows.isEmpty else { return nil }
         let columns = EdgeListColumns(of: rows)
         let headingCount = columns.header?.fields.count ?? 0
 
@@ -134,26 +162,44 @@ struct PastedText {
             let hasArrow = fields.contains(where: EdgeListParser.arrows.keys.contains)
             guard fields.count > 1, !hasArrow else { continue }
 
-            if areLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields) {
+            guard !arePiecesOfList(fields) else {
                 throw refusal("there is more than one link here, or other text", line: row.line)
             }
+            if mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields) {
+                return GraphFileError(
+                    "this is read as one link, between \(fields[0].excerpt) and "
+                        + "\(fields[1].excerpt): for more, write one link per line, as in 'a b'",
+                    line: row.line)
+            }
         }
+        return nil
     }
 
-    /// Returns true if the two names are links themselves: `a->b c->d`, the path `a-b b-c`, or a
-    /// nested list.
-    private static func areLinks(_ first: String, _ second: String) -> Bool {
-        if [first, second].contains(where: hasNestedBrackets) { return true }
-        if first.contains("->"), second.contains("->") { return true }
+    /// Returns true for fields such as `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
+    private static func arePiecesOfList(_ fields: [String]) -> Bool {
+        let names = fields.prefix(2)
+        if names.allSatisfy({ $0.contains("->") }) { return true }
+        if names.count(where: hasNestedBrackets) == 1 { return true }
 
+        // Two pairs may be coordinates, but a third of the same form is no attribute.
+        let punctuation = Set(fields.map { $0.filter { !$0.isLetter && !$0.isNumber } })
+        return fields.count > 2 && punctuation.count == 1 && fields.allSatisfy(isPairOfNames)
+    }
+
+    /// Returns true if the two names look like links themselves, as in the path `a-b b-c`.
+    private static func mayBeLinks(_ first: String, _ second: String) -> Bool {
         let ends = [first, second].map(words)
         guard ends.allSatisfy({ $0.count == 2 && $0[0] != $0[1] }) else { return false }
-        // 'a-b' and 'n0-n1' join two names of one kind, whereas 'us-east' is one name.
-        let areAlike = ends.allSatisfy { pair in
-            pair.allSatisfy { $0.count == 1 && $0.first?.isLetter == true }
-                || pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
-        }
+        let areAlike = isPairOfNames(first) && isPairOfNames(second)
         return ends[0][1] == ends[1][0] || (areAlike && first.contains("-"))
+    }
+
+    /// Returns true for two names of one kind, such as `a-b` or `n0-n1`. `us-east` is one name.
+    private static func isPairOfNames(_ text: String) -> Bool {
+        let pair = words(in: text)
+        guard pair.count == 2, !text.contains("."), !text.contains(":") else { return false }
+        return pair.allSatisfy { $0.count == 1 && $0.first?.isLetter == true }
+            || pair[0].filter(\.isLetter) == pair[1].filter(\.isLetter)
     }
 
     private static func words(in text: String) -> [Substring] {

@@ -23,7 +23,10 @@ struct RowFileParser {
         let text = PastedText(parser.bytes)
         do {
             let found = try parser.read()
-            if format == nil { try text.check(parser.builder.names, linkRows: parser.linkRows) }
+            if format == nil {
+                let doubts = try text.check(parser.builder.names, linkRows: parser.linkRows)
+                parser.builder.warnings += doubts
+            }
             return (parser.builder, found)
         } catch {
             throw text.showingLine(of: error)
