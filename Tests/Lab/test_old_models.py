@@ -139,6 +139,7 @@ DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --
 
 @pytest.mark.parametrize("line, status, has_notice", [
     ("run --scenario session.json", 0, True),
+    ("run --scenario session.json --runs 2", 0, True),
     (f"run {DURABLE_PAIR} --do 'version=0.11.0 {RESTARTS}'", 0, True),
     (f"run {DURABLE_PAIR} --do '{RESTARTS}'", 0, False),
     (f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 3 --output sweep.ndjson", 0, True),
@@ -153,6 +154,12 @@ def test_a_run_of_a_corrected_protocol_opens(line, status, has_notice):
     ended = lab(line)
     assert ended.returncode == status, ended.stderr
     assert ("corrected after version 0.11.0, so details may differ" in ended.stderr) == has_notice
+
+
+def test_a_repeated_sweep_is_not_taken_for_an_edited_one():
+    lab(f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 2 --output new.ndjson")
+    error = run("report", "new.ndjson", STORED / "0.11.0/corrected/sweep.ndjson").stderr
+    assert "corrected after version 0.11.0" in error and "edited" not in error
 
 
 @pytest.mark.parametrize("design, has_notice", [("default-node", True), ("acked-flood", False)])

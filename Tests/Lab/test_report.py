@@ -181,3 +181,10 @@ def test_a_picture_takes_the_place_of_a_picture_only(summary):
     refusal("report", "runs.ndjson", "--svg", "notes.txt", says=["another kind"])
     refusal("report", "runs.ndjson", "--svg", "no/picture.svg", says=["--svg no/picture.svg"])
     output("report", "runs.ndjson", "--svg", "sweep.svg")
+
+
+def test_the_outcomes_come_from_the_stored_counts():
+    sweep = ["sweep", "--preset", "blog-heap,blog-heap-batched", "--runs", "2", "--time-limit", "2"]
+    question = ["--goal", "empty/op <= 1", "--x-axis", "useful/op"]
+    counted = output("report", "-", *question, input=output(*sweep))
+    assert counted == output("report", "-", *question, input=output(*sweep, *question))

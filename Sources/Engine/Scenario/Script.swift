@@ -25,12 +25,16 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
+    /// The time after which no command can undo a fault; nil if the run waits for its `end`, as a
+    /// session of the dashboard does.
+    package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
         self.text = text
         self.lines = lines
         self.steps = steps
         self.end = end
+        finalCommandTime = end == nil ? steps.last?.instant : nil
     }
 
     /// True if the seed chooses the nodes or links of a command.
@@ -60,6 +64,12 @@ extension Scenario {
             for case .change(let change) in commands { change.apply(to: &current) }
             return commands.map { (step.instant, $0) }
         }
+    }
+
+    /// True if the run may end sooner because nothing can undo the faults of its script.
+    package var hasFinalScriptedFaults: Bool {
+        guard judgesLiveNodes, let script, script.finalCommandTime != nil else { return false }
+        return script.steps.contains(where: \.command.isFault)
     }
 
     /// Returns the script for a variant of this run with the same seed. Its `text` stays that of

@@ -51,6 +51,14 @@ package enum ScriptCommand: Hashable, Sendable {
         }
     }
 
+    /// True if the command begins a fault.
+    var isFault: Bool {
+        switch self {
+        case .strike, .fixed(.strike), .fixed(.partition): true
+        default: false
+        }
+    }
+
     /// True if the command gives a node a new value.
     var isBroadcast: Bool {
         switch self {

@@ -31,6 +31,9 @@ extension Simulation {
                 $0.cause == .command && $0.fault.links.map(links.isSame) ?? false
             }
         case .restart(let node), .resume(let node):
+            // A bare `restart` comes here for every node, and the work below is O(nodes).
+            guard outages.isStopped(node) else { return }
+
             let isRestart = command == .restart(node)
             for index in faults.indices {
                 faults[index].release(node, isDown: isRestart, nodeCount: scenario.nodeCount)

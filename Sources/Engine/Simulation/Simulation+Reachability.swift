@@ -23,9 +23,14 @@ extension Simulation {
         return switch fault.cause {
         case .schedule(let number): [nil, limit].contains(scenario.faults[number].end)
         case .nemesis: false
-        // Another command may end it, up to the last round.
-        case .command: limit.map { (now + roundLength).sinceStart >= $0 } ?? false
+        case .command: areCommandsOver
         }
+    }
+
+    /// True if no further command can end a fault. A user may give one up to the last round.
+    private var areCommandsOver: Bool {
+        if let last = scenario.script?.finalCommandTime, now > last { return true }
+        return scenario.workload.timeLimit.map { (now + roundLength).sinceStart >= $0 } ?? false
     }
 
     /// Returns the nodes that the faults at time zero will crash, or pause for good.

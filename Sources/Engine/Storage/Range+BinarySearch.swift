@@ -2,7 +2,7 @@ extension Range<Int> {
     /// Returns the first index for which `isReached` is true, by binary search; `upperBound` if
     /// there is none. `isReached` must also be true for all later indices.
     @inline(__always)
-    func partitioningIndex(where isReached: (Int) -> Bool) -> Int {
+    package func partitioningIndex(where isReached: (Int) -> Bool) -> Int {
         var low = lowerBound
         var high = upperBound
         while low < high {

@@ -5,9 +5,14 @@ extension ReleaseNumber {
     /// release; otherwise nil. Unlike a `LegacyModel`, the earlier behaviour cannot be selected.
     package func correction(of run: PlannedRun) -> String? {
         let ending = "corrected after version \(self), so details may differ"
-        if run.stages.contains(where: hasOutdatedProtocol) { return "the protocol was \(ending)" }
+        let hasOutdatedSwitch = self < ReleaseNumber(0, 13) && run.switchesToPlumtree
+        if hasOutdatedSwitch || run.stages.contains(where: hasOutdatedProtocol) {
+            return "the protocol was \(ending)"
+        }
 
-        let hasOutdatedScript = self < ReleaseNumber(0, 12) && run.hasCorrectedScript
+        let hasOutdatedScript =
+            (self < ReleaseNumber(0, 12) && run.hasCorrectedScript)
+            || (self < ReleaseNumber(0, 13) && run.scenario.hasFinalScriptedFaults)
         return hasOutdatedScript ? "the effect of '--do' was \(ending)" : nil
     }
 
@@ -28,6 +33,14 @@ extension ReleaseNumber {
 }
 
 extension PlannedRun {
+    /// True if Plumtree may get the values that another protocol still has in flight.
+    fileprivate var switchesToPlumtree: Bool {
+        let isPlumtree = stages.map {
+            $0.broadcastProtocol.rule.name == DisseminationRule.plumtree().name
+        }
+        return isPlumtree.contains([false, true])
+    }
+
     /// True if the first seed of a series decided something that the script's text does not show:
     /// the node of the first value, or whether two edits of a random topology cancel each other.
     fileprivate var hasCorrectedScript: Bool {

@@ -28,6 +28,9 @@ extension Session {
         var script = (try? scripted())?.script ?? Script("", steps: steps, end: nil)
         script.end = end?.instant
         script.lastEventCount = end?.eventCount
+        if !hasFinalFaults || scenario.script != nil {
+            script.finalCommandTime = scenario.script?.finalCommandTime
+        }
 
         var replayed = scenario
         replayed.script = script

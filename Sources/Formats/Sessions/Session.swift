@@ -20,6 +20,8 @@ package struct Session: Equatable {
     package var typed: Script?
     /// True if the run was over at `end`, and nobody stopped it there.
     private(set) var isFinished = false
+    /// True if the stored run knew that its last command was the last, which a user's run does not.
+    package var hasFinalFaults = false
     /// The oldest model that a line got because it looks printed; nil if there is none.
     var assumedModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
@@ -85,6 +87,7 @@ package struct Session: Equatable {
     private var correctionRemark: String? {
         guard let otherVersion, let release = ReleaseNumber(otherVersion) else { return nil }
         return release.correction(of: planned)
+            ?? (try? scripted()).flatMap { release.correction(of: PlannedRun($0)) }
     }
 
     private var versionRemark: String? {
@@ -97,7 +100,11 @@ package struct Session: Equatable {
 
     /// The repeated run, at the end of the session.
     package var history: RunHistory {
-        RunHistory(scenario, repeating: entries, to: end ?? entries.last?.moment ?? .start)
+        let end = end ?? entries.last?.moment ?? .start
+        if hasFinalFaults, let scripted = try? scripted() {
+            return RunHistory(scripted, repeating: [], to: end)
+        }
+        return RunHistory(scenario, repeating: entries, to: end)
     }
 
     /// The commands as text, each for the scenario in force at its moment.
@@ -129,6 +136,7 @@ extension Session {
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
         return JSONValue.object(object).with("commands", .array(commands))
             .with("end", end.map(Self.json)).with("do", typed.map { .string($0.text) })
+            .with("final-faults", hasFinalFaults ? .some(true) : .none)
     }
 
     /// Returns the session with the moments and the digest that its run had in `report`.
@@ -151,6 +159,7 @@ extension Session {
         // The typed line is kept only if it says more than the entries.
         let derived = session.recordedScript(endingAt: report.isPartial ? end.instant : nil)
         if !report.isInterrupted, typed != derived { session.typed = typed }
+        session.hasFinalFaults = report.scenario.hasFinalScriptedFaults && !report.isPartial
         session.challenge = challenge
         return session
     }
@@ -225,6 +234,7 @@ extension Session {
         self.scenario = try self.scenario.asMeant(by: json, with: entries.map(\.liveCommand))
         isFinished = json.value(at: "partial") == nil && stored.workload.timeLimit != nil
         typed = typedScript(in: json, until: end.instant)
+        hasFinalFaults = json.value(at: "final-faults") == true
     }
 
     /// Returns the script in `json`; nil if it has none, or if that does not lead to the `entries`.

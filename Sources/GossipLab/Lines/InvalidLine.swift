@@ -13,6 +13,8 @@ struct InvalidLine: Error, Equatable {
         case conflicting(by: String)
         /// The same run has a different result elsewhere because another engine made it.
         case changed(since: String)
+        /// The same run has a different result elsewhere, and `notice` says what was corrected.
+        case corrected(since: String, notice: String)
         /// A sweep would continue the runs of another engine.
         case otherEngine(Origin)
         /// The file ends within the line.
@@ -39,6 +41,7 @@ struct InvalidLine: Error, Equatable {
         case .conflicting(let other): "it is the same run as \(other), with another result"
         case .changed(let other):
             "it is the same run as \(other), with the result of another engine"
+        case .corrected(let other, let notice): "it is the same run as \(other), but \(notice)"
         case .otherEngine(let origin):
             "it is from engine \(origin.engine.number), and engine "
                 + "\(EngineVersion.current.number) may "
@@ -54,6 +57,8 @@ struct InvalidLine: Error, Equatable {
             "give lines of runs, which 'gossip-lab run --format ndjson' and a sweep write"
         case .unusable(.pretty):
             "write it with '--format ndjson' in place of '--format json'"
+        case .corrected:
+            "leave out the runs of the earlier version"
         case _ where path == "-":
             "correct what writes the lines"
         case .conflicting(let other):

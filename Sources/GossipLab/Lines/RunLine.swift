@@ -50,6 +50,8 @@ struct RunLine {
     /// The session in a line of `run --do`; nil for any other line.
     let session: Session?
     private(set) var outcome: RunOutcome
+    /// The readings that follow from the line's message counts, such as `empty/op`, by their keys.
+    let derivedReadings: [String: Double?]
     /// True if the line has the results of the groups of a latency map.
     let hasGroups: Bool
     /// True if the line has failure detection results.
@@ -127,6 +129,7 @@ struct RunLine {
                     byteCount: $0.value.value(at: "byte-count")?.integer ?? 0)
             }
         }
+        derivedReadings = Self.outcomesPerOperation(in: json)
         hasGroups = json.value(at: "groups") != nil
         hasMembership = json.value(at: "membership") != nil
         challenge = json.challenge
@@ -136,6 +139,22 @@ struct RunLine {
             outcome.addResults(ofJob: member)
         }
         self.text = text
+    }
+
+    private static func outcomesPerOperation(in json: JSONValue) -> [String: Double?] {
+        guard let total = Metric.messages.value(inReport: json),
+            let cost = Metric.messagesPerOperation.value(inReport: json)
+        else { return [:] }
+
+        // A report does not have the number of operations. Without messages, any number will do.
+        let operationCount = cost > 0 ? max(1, (total / cost).rounded()) : 1
+        var readings: [String: Double?] = [:]
+        for outcome in MessageOutcome.allCases {
+            let count = json.value(at: "net", "servers", "by-outcome", outcome.rawValue)?.integer
+            guard let count, (0...total).contains(Double(count)) else { continue }
+            readings[Metric.perOperation(outcome).name] = Double(count) / operationCount
+        }
+        return readings
     }
 
     /// Returns a protocol's own metrics, which a report has under the protocol's name.

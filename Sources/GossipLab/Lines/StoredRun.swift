@@ -22,18 +22,31 @@ struct StoredRun {
         self.path = path
     }
 
-    /// Adds the readings of another line with the same scenario. Throws if its results differ.
-    mutating func merge(_ other: StoredRun) throws(InvalidLine.Flaw) {
+    /// Adds the readings of another line with the same `scenario`. Throws if its results differ.
+    mutating func merge(_ other: StoredRun, of scenario: Scenario) throws(InvalidLine.Flaw) {
         let engine = other.origin.engine
         // Engines may compute digests in different ways.
         let isSame =
             origin.engine.hasSameDigests(as: engine)
             ? outcome.isSame(as: other.outcome) : outcome.hasSameMetrics(as: other.outcome)
-        guard isSame else {
-            let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
-            throw origin.engine.hasSameEvents(as: engine)
-                ? .conflicting(by: place) : .changed(since: place)
-        }
-        outcome.readings.merge(other.outcome.readings) { own, _ in own }
+        guard isSame else { throw conflict(with: other.origin, in: scenario) }
+        add(other.outcome.readings)
+    }
+
+    /// Adds those of `readings` that the run does not have yet.
+    mutating func add(_ readings: [String: Double?]) {
+        outcome.readings.merge(readings) { own, _ in own }
+    }
+
+    /// Returns the likely reason why `other` has stored another result for this run.
+    private func conflict(with other: Origin, in scenario: Scenario) -> InvalidLine.Flaw {
+        let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
+        guard origin.engine.hasSameEvents(as: other.engine) else { return .changed(since: place) }
+
+        let older = min(origin.release, other.release)
+        guard origin.release != other.release,
+            let notice = older.correction(of: PlannedRun(scenario))
+        else { return .conflicting(by: place) }
+        return .corrected(since: place, notice: notice)
     }
 }

@@ -57,7 +57,9 @@ struct RunCollection {
         var lines = try LineFile(path: path, for: .observing)
         sources.append(Source(path: path))
         var skipped = try lines.readRuns(with: scenarios) { run, number throws(InvalidLine.Flaw) in
-            try add(run, as: StoredRun(run, line: number, of: path))
+            var stored = StoredRun(run, line: number, of: path)
+            stored.add(run.derivedReadings)
+            try add(run, as: stored)
         }
         skipped.addUnfinished(number: lines.number)
         sources[sources.count - 1].skipped = skipped
@@ -66,7 +68,7 @@ struct RunCollection {
     /// Adds a run of the last of the `sources`.
     private mutating func add(_ run: RunLine, as stored: StoredRun) throws(InvalidLine.Flaw) {
         let key = Key(combination: index(of: run.scenario.seeded(0)), seed: run.scenario.seed)
-        if try results[key]?.merge(stored) == nil {
+        if try results[key]?.merge(stored, of: run.scenario) == nil {
             results[key] = stored
             keys.append(key)
         } else {

@@ -112,6 +112,8 @@ struct MembershipSeries {
     private var alarms: [MembershipReport.FalsePositive] { reports.flatMap(\.falsePositives) }
 
     private static let columns = [0.5, 0.95, 1]
+    /// The number of crashes from which the slowest 5 % are at least one crash.
+    private static let minCountForP95 = 20
 
     private var rows: [(title: String, key: String, times: [TimeSpan?])] {
         [
@@ -133,10 +135,13 @@ struct MembershipSeries {
     var lines: [String] {
         var lines: [String] = []
         if !crashes.isEmpty {
-            lines.append(SeriesReport.row("after a crash", ["median", "p95", "max"]))
+            let columns = zip(["median", "p95", "max"], Self.columns).filter { _, share in
+                share != 0.95 || crashes.count >= Self.minCountForP95
+            }
+            lines.append(SeriesReport.row("after a crash", columns.map(\.0)))
             lines += rows.map { title, _, times in
                 SeriesReport.row(
-                    title, Self.columns.map { Self.time($0, of: times)?.inTenths ?? "never" })
+                    title, columns.map { Self.time($1, of: times)?.inTenths ?? "never" })
             }
         }
         return lines + [falsePositives.line, traffic.fact.line]

@@ -132,6 +132,7 @@ struct RunCommand: ParsableCommand {
             } : nil
         line.clear()
         Scenario.announceUnusedCommands(in: report.outcomes)
+        request.announceResult(nil, digest: report.outcomes.first?.digest)
 
         try format.write(
             report.text(for: request, membership: membership),

@@ -118,7 +118,7 @@ final class SweepFile: Sendable {
             else { throw .otherSweep(option: plan.unknownOption(of: run.scenario)) }
             let index = seed * plan.combinations.count + combination
             let new = StoredRun(run, line: number)
-            if try found[index]?.merge(new) == nil { found[index] = new }
+            if try found[index]?.merge(new, of: run.scenario) == nil { found[index] = new }
             if !run.origin.engine.hasSameEvents(as: .current) {
                 foreignOrigin = foreignOrigin ?? (run.origin, number)
             }

@@ -130,6 +130,7 @@ extension Session {
         var again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
         again.typed = typed
+        again.hasFinalFaults = hasFinalFaults
         var results = RunResults(run.finalReport)
         if let replayed = try? replayed() {
             results.addDetails(

@@ -120,7 +120,8 @@ struct RunFile: ~Copyable {
                 }
             throw lines.failure("\(error)", line: number, advice: advice)
         }
-        let scenario = try run.scenario.withCode(from: code)
+        var scenario = try run.scenario.withCode(from: code)
+        if run.session?.hasFinalFaults == false { scenario.script?.finalCommandTime = nil }
         return Entry(run: run, scenario: scenario, line: number, isPretty: isPretty)
     }
 

@@ -116,7 +116,9 @@ struct PlumtreeNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         // After a change of protocol, the numbers of a message may mean something else.
-        guard controlMessage.numbers.allSatisfy((0..<nodeCount).contains) else { return }
+        guard controlMessage.numbers.count >= values.count,
+            controlMessage.numbers.allSatisfy((0..<nodeCount).contains)
+        else { return learnAndTake(values, from: source, on: &host) }
 
         let roots = controlMessage.numbers.map { NodeID($0) }
         let named = zip(controlMessage.named, roots.dropFirst(values.count))
@@ -130,7 +132,7 @@ struct PlumtreeNode: DisseminationStrategy {
             let found = named.filter { host.holds($0.0) }
             for (_, root) in named { lazyPeers[root]?.remove(source) }
             if !found.isEmpty { send(Verb.push, .repair, found, to: source, on: &host) }
-        default: break
+        default: learnAndTake(values, from: source, on: &host)
         }
     }
 

@@ -1,6 +1,6 @@
 extension Disturbances {
     /// Reconstructs the disturbances of a stored run, whose file has only its scenario and figures.
-    init(reconstructing scenario: Scenario) {
+    package init(reconstructing scenario: Scenario) {
         self.init()
         guard scenario.hasFaults || scenario.script != nil else { return }
 

@@ -91,7 +91,10 @@ extension Metric {
             .statistics { Double($0.traffic.operationCount) }),
     ]
 
-    private static let ofOutcomes: [Metric] = MessageOutcome.allCases.map { outcome in
+    private static let ofOutcomes: [Metric] = MessageOutcome.allCases.map(perOperation)
+
+    /// Returns the part of `messagesPerOperation` that has `outcome`.
+    package static func perOperation(_ outcome: MessageOutcome) -> Metric {
         Metric(
             "\(outcome.rawValue)/op", .number, "\(outcome.rawValue) messages per operation",
             "The parts of `msgs/op`, by the outcome of each message.",
