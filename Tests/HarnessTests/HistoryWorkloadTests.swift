@@ -72,7 +72,7 @@ import Workloads
         var transcript = Transcript(plan(workload))
         var answers: [KeyedAnswer] = []
         let observe = { (news: [ProcessRun.Notification], _: Instant) in
-            answers += news.compactMap { transcript.event($0)?.keyedAnswer }
+            answers += news.flatMap { transcript.events($0) }.compactMap(\.keyedAnswer)
         }
         _ = try ScriptedRun(plan(workload), observe: observe, program)
         let steps = answers.flatMap { answer -> [KeyStep] in

@@ -43,7 +43,7 @@ import Workloads
             #expect(
                 record.judgement.cause?.finding
                     == "are too slow: the slowest value took 8 hops of 100 ms")
-            #expect(record.judgement.cause?.advice.hasPrefix("Over a star") == true)
+            #expect(record.judgement.cause?.advice.contains("1. Use a star") == true)
         }
     }
 
@@ -51,12 +51,12 @@ import Workloads
         let plan = try Self.plan(["--challenge", "3d", "--time-limit", "2"])
         for program in [BroadcastNodes.batches(every: .seconds(1)), BroadcastNodes.star] {
             let advice = try #require(ScriptedRun(plan, program).record.judgement.cause?.advice)
-            #expect(advice.contains("shorter interval") && !advice.contains("star"))
+            #expect(advice.contains(/every \d+ ms/) && !advice.contains("star"), "\(advice)")
         }
     }
 
     @Test(arguments: [(10, false), (60, true)])
-    func `Slow nodes that waited for a CPU are not blamed for batches`(percent: Int64, isBusy: Bool)
+    func `The report says if slow nodes have waited long for a CPU`(percent: Int64, isBusy: Bool)
         throws
     {
         var plan = try Self.plan(["--challenge", "3d", "--time-limit", "1", "--topology", "line"])
@@ -70,7 +70,7 @@ import Workloads
         for record in [run.record, try run.part(until: .distantFuture)] {
             let cause = try #require(record.judgement.cause)
             #expect(cause.finding.contains("waited 0.6 s in all for a CPU") == isBusy)
-            #expect(cause.advice.contains("batch") != isBusy)
+            #expect(cause.advice.contains("The machine is too busy") == isBusy)
         }
     }
 
@@ -141,6 +141,15 @@ import Workloads
         throws
     {
         #expect(try Self.plan(["--challenge", name]).partitioned != nil)
+    }
+
+    @Test func `A drawn seed has partitions that can be judged, and a given seed stays`() throws {
+        let arguments = ["--challenge", "3c", "--seed", "790478", "--bin", "/bin/sh"]
+        var plan = try TestOptions.parse(arguments).plan()
+        #expect(try ScriptedRun(plan, BroadcastNodes.gossip).outcome.gaps == [.noPartitions])
+
+        plan.scenario.seed = try #require(plan.seedThatCanBeJudged)
+        #expect(try ScriptedRun(plan, BroadcastNodes.gossip).outcome.gaps.isEmpty)
     }
 
     /// Plays challenge 3d with a flood, on a machine that freezes four times at half time.

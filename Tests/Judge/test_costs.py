@@ -7,29 +7,73 @@ from pathlib import Path
 import pytest
 
 from judge import run
-from programs import LABORATORY, NODE
+from programs import DASHBOARD, LABORATORY, NODE
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
+FLOOD = DOCS / "examples/flood.py"
+SMALL = "-w broadcast --node-count 5 --time-limit 4 --rate 10 --latency 100 --seed 1".split()
 
 
-def report_on(program):
-    options = "--challenge 3d --topology tree4 --seed 1 --bin".split()
-    return run(LABORATORY, "test", *options, str(program)).stdout
+def program(text):
+    path = Path("node.py").resolve()
+    path.write_text(text)
+    path.chmod(0o755)
+    return str(path)
+
+
+def report_on(path):
+    return run(LABORATORY, "test", *"--challenge 3d --seed 1 --bin".split(), path).stdout
 
 
 @pytest.mark.alone
-def test_the_change_in_the_guide_saves_what_the_advice_predicts(tmp_path):
-    example = DOCS / "examples/flood.py"
-    advice = re.search(r"go back to their sender\. .* about (.*) msgs/op", report_on(example))
+def test_the_changes_in_the_guide_save_what_the_advice_predicts():
+    report = report_on(str(FLOOD))
+    predicted = re.search(r"To pass 3d with about (\S+) msgs/op", report)
+    assert max(map(len, report.splitlines())) <= 80
 
+    text = FLOOD.read_text()
     guide = (DOCS / "guides/test-a-node.md").read_text()
-    old, new = re.search(r"```diff\n-(.*)\n\+(.*)\n", guide).groups()
-    fixed = tmp_path / "flood.py"
-    fixed.write_text(example.read_text().replace(old, new))
-    fixed.chmod(0o755)
+    for old, new in re.findall(r"^-( .*)\n\+( .*)$", guide, re.MULTILINE):
+        text = text.replace(old, new)
 
-    measured = re.search(r"\nmessages +(\S+) msgs/op", report_on(fixed))
-    assert float(measured[1]) == pytest.approx(float(advice[1]), rel=0.1)
+    measured = re.search(r"\nmessages +(\S+) msgs/op", report_on(program(text)))
+    assert float(measured[1]) == pytest.approx(float(predicted[1]), rel=0.1)
+
+
+def flood_with_field(encoded, decoded):
+    """Returns the example with its values in `seen`, which its acknowledgements repeat."""
+    start = '        reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}\n'
+    decoding = (
+        '        if "seen" in body:\n'
+        '            seen = body["seen"]\n'
+        '            reply["seen"] = [seen]\n'
+        f'            body["message"] = {decoded}\n')
+    text = FLOOD.read_text().replace("message=value", f"seen={encoded}")
+    # The audit would count the retries that a busy machine causes.
+    text = text.replace("RETRY_SECONDS = 1", "RETRY_SECONDS = 60")
+    return program(text.replace(start, start + decoding))
+
+
+def views_of(path):
+    """Returns the report on a small test, the explanation of a value, and the replay."""
+    return (
+        run(LABORATORY, "test", *SMALL, "--bin", path).stdout,
+        run(LABORATORY, "explain", "3", "--trace", "store/latest").stdout,
+        run(DASHBOARD, "--replay", "store/latest", "--print", "160x50").stdout)
+
+
+def test_all_views_find_values_in_a_field_of_any_name():
+    report, explanation, replay = views_of(flood_with_field("value", "seen"))
+    assert "20.00 per value" in report and "unknown" not in report
+    assert "20 carried it: 4 useful, 6 redundant, 10 control" in explanation
+    assert "6 redundant, 10 control" in replay
+
+
+def test_no_view_gives_times_or_outcomes_for_disguised_values():
+    report, explanation, replay = views_of(flood_with_field("hex(value)", "int(seen, 16)"))
+    assert "by outcome   unknown" in report
+    assert "value 3 reached every node\n" in explanation and "propagation" not in explanation
+    assert "Unknown" in replay and "useful" not in replay and "median" not in replay
 
 
 @pytest.mark.parametrize("protocol, outcomes", [

@@ -29,7 +29,7 @@ package struct ClusterCaption {
         (self.snapshot, self.focus, self.latency) = (snapshot, focus, latency)
         // If gossip is all there is, it repairs nothing.
         self.isRepaired = isRepaired && !snapshot.scenario.broadcastProtocol.rule.sendsNothing
-        self.hasTime = hasTime
+        self.hasTime = hasTime && !snapshot.hasHiddenValues
     }
 
     /// Returns as much of the sentence as fits into `columns`.

@@ -244,6 +244,9 @@ struct ExplainCommand: ParsableCommand {
 
     private func answer(_ explanation: Explanation) throws -> Answer {
         guard !explanation.isUnknownValue else { throw InputFailure(explanation.unknownValueText) }
+        if format == .csv && explanation.isValueHidden {
+            return answer(noting: Explanation.hiddenValueFact.line)
+        }
         return (format == .csv ? explanation.csv : explanation.text, explanation.isPartial)
     }
 
@@ -276,7 +279,13 @@ struct ExplainCommand: ParsableCommand {
         let plan = log.record.plan
         var journey = ValueJourney(of: value, nodeCount: plan.names.count)
         var reads = LastReads(of: value, nodeCount: plan.names.count)
-        try log.read(showing: line) { entry, message in
+        var controlCount = 0
+        let messages = try log.readValues(showing: line) { entry, message, outcome in
+            if case .delivered(let carrier) = entry.event, outcome == .control,
+                carrier.content.carries(value)
+            {
+                controlCount += 1
+            }
             journey.fold(entry.event, at: entry.instant)
             reads.record(entry, message, in: plan)
         }
@@ -288,7 +297,8 @@ struct ExplainCommand: ParsableCommand {
             scenario: scenario, journey: journey, title: plan.summary,
             names: plan.names == plan.names.indices.map { "n\($0)" } ? [] : plan.names,
             lastReads: reads)
-        explanation.hasHiddenValues = log.record.trafficFindings?.hasHiddenValues == true
+        explanation.isValueHidden = messages.hides(value)
+        explanation.controlCount = controlCount
         explanation.remarks = reads.findings(of: log.record)
         explanation.remarks += remarks(onMissing: log.record.firstMissingValue)
         return explanation

@@ -10,7 +10,7 @@ extension Explanation {
         let failures = lastReads?.failures(beside: journey) ?? []
         guard absences.isEmpty else {
             let answer = [missingFact(for: absences)] + adviceFacts
-            let reasons: [Fact] = hasHiddenValues ? [] : reasonFacts(for: absences)
+            let reasons: [Fact] = isValueHidden ? [] : reasonFacts(for: absences)
             return failures + answer + reasons
         }
         return failures.isEmpty ? arrivalFacts : failures
@@ -24,7 +24,10 @@ extension Explanation {
         }
         let hops = completion.learning.map { self.hops(along: journey.path(to: $0)) } ?? []
         let nodes = completion.downNodes.isEmpty ? "every node" : "every live node"
-        var text = "value \(journey.value) reached \(nodes) in \(propagation.brief)"
+        var text = "value \(journey.value) reached \(nodes)"
+        guard !isValueHidden else { return [Fact("arrived", text)] }
+
+        text += " in \(propagation.brief)"
         if !hops.isEmpty { text += " and \(hops.count.of("hop"))" }
         if let delay = mainDelay(among: hops, of: propagation) { text += ". \(delay)" }
         return [Fact("arrived", text)]

@@ -23,7 +23,8 @@ extension Explanation {
                 count == counts.sentCount ? ", all by \(name)" : ", \(count) of them by \(name)"
             }.joined()
         let fates = [
-            (counts.usefulCount, "useful"), (counts.redundantCount, "redundant"),
+            (counts.usefulCount, "useful"), (counts.redundantCount - controlCount, "redundant"),
+            (controlCount, "control"),
             (counts.cutCount, "cut"), (counts.lostCount, "lost"),
             (counts.downCount, "at nodes that were down"),
             (counts.underWayCount, "still in flight"),

@@ -16,9 +16,11 @@ struct Explanation {
     var names: [String] = []
     /// The last reads of real nodes; nil for a simulated run, in which a node keeps what it gets.
     var lastReads: LastReads?
-    /// True if messages carried values that the log does not list, so that it cannot prove which
-    /// messages carried this value.
-    var hasHiddenValues = false
+    /// True if the value was not found in all messages that carried it, so that its times and its
+    /// path are unknown.
+    var isValueHidden = false
+    /// The number of control messages of real nodes, such as acknowledgements, that listed the value.
+    var controlCount = 0
     /// True if Ctrl-C ended the run, possibly before the end of its script.
     var isInterrupted = false
     /// The remarks on other values and on the whole run, which follow the answer.
@@ -68,14 +70,20 @@ struct Explanation {
         journey.broadcast.map { [Fact("value \(journey.value)", text(of: $0))] } ?? []
     }
 
+    static let hiddenValueFact = Fact(
+        "caution",
+        "this value was not found in the messages, so its times and its path are unknown")
+
     private var detailFacts: [Fact] {
         guard journey.broadcast != nil else { return [] }
         let reads = lastReads.map { [$0.summary] } ?? readsFacts
         guard journey.acceptedAt != nil else { return remarks + reads }
+        guard !isValueHidden else {
+            return Array([[Self.hiddenValueFact], remarks, requestFacts, reads].joined())
+        }
 
         let parts: [[Fact]] = [
-            remarks, requestFacts, hopFacts, pathFacts, hasHiddenValues ? [] : messageFacts,
-            forgettingFacts, downFacts,
+            remarks, requestFacts, hopFacts, pathFacts, messageFacts, forgettingFacts, downFacts,
             [Fact("propagation", propagationText)], reads,
         ]
         return Array(parts.joined())

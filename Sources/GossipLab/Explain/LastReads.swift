@@ -81,18 +81,11 @@ struct LastReads {
         return facts
     }
 
-    /// Returns what the test's own report adds to the explanation: its doubts and, if a last read
-    /// lacks the value, the cause that it has found.
+    /// Returns the doubts and the cause in the test's own report, if a last read lacks the value.
     func findings(of record: TestRecord) -> [Fact] {
-        var facts: [Fact] = []
-        if record.trafficFindings?.hasHiddenValues == true {
-            let text =
-                "the log does not list the values of all messages, so this value cannot be "
-                + "followed. For plain numbers, name their fields with 'test --value-keys'"
-            facts.append(Fact("caution", text))
-        }
-        guard !nodes(whereShown: false).isEmpty else { return facts }
+        guard !nodes(whereShown: false).isEmpty else { return [] }
 
+        var facts: [Fact] = []
         let judgement = record.judgement
         if let caution = judgement.caution { facts.append(Fact("caution", caution)) }
         if let cause = judgement.mistakes.first(where: \.kind.isDecisive) {

@@ -56,8 +56,7 @@ enum NotableValue: String, EnumerableFlag {
             guard !log.record.plan.workload.hasKeys else {
                 throw InputFailure("this workload has keys, not values: give the number of a key.")
             }
-            try log.read(showing: line)
-            return value(in: log.record)
+            return try value(in: &log, showing: line)
         }
 
         var lines = try NumberedLines(path: RunStore.log(in: path))
@@ -77,8 +76,12 @@ enum NotableValue: String, EnumerableFlag {
     }
 
     /// Real nodes may hold values that no message shows, so only their reads prove a loss.
-    func value(in record: TestRecord) -> ValueID? {
-        guard record.measurements.ledger.valueCount > 0 else { return Self.placeholder }
-        return self == .lost ? record.firstMissingValue : record.measurements.ledger.slowestValue
+    private func value(in log: inout TestLog, showing line: ProgressLine) throws -> ValueID? {
+        var measurements = Measurements(nodeCount: log.record.plan.names.count)
+        _ = try log.readValues(showing: line) { entry, _, _ in
+            measurements.fold(entry.event, at: entry.instant)
+        }
+        guard measurements.ledger.valueCount > 0 else { return Self.placeholder }
+        return self == .lost ? log.record.firstMissingValue : measurements.ledger.slowestValue
     }
 }

@@ -42,18 +42,31 @@ struct TestLog: ~Copyable {
 
     private static let advice = "give the log of a run of 'gossip-lab test' as it was written"
 
-    /// Reads all events, and passes each to `take` with its client message. Shows the line number
+    /// Reads all events with the values that the test has found in them, and passes each to `take`
+    /// with its client message and, for a delivery, its outcome. Returns the reader at the end.
+    mutating func readValues(
+        showing progress: ProgressLine,
+        _ take: (TimedEvent, ClientMessage?, MessageOutcome?) -> Void
+    ) throws(InputFailure) -> MessageReader {
+        var messages = MessageReader(record.plan, loggedAt: lines.path)
+        try read(showing: progress) { news in
+            for case (.event(let entry, _, let message), let outcome) in messages.read(news) {
+                take(entry, message, outcome)
+            }
+        }
+        return messages
+    }
+
+    /// Reads all notifications, and passes each to `take`. Shows the line number
     /// in `progress`, and stops on Ctrl-C. A truncated log is read as far as it goes.
     mutating func read(
         showing progress: ProgressLine,
-        _ take: (TimedEvent, ClientMessage?) -> Void = { _, _ in }
+        _ take: (ProcessRun.Notification) -> Void = { _ in }
     ) throws(InputFailure) {
         while let line = try lines.next() {
             do {
                 guard let json = try line.json else { return }
-                if case .event(let entry, _, let message)? = try reader.read(json) {
-                    take(entry, message)
-                }
+                if let news = try reader.read(json) { take(news) }
                 guard progress.update(showing: { "line \(lines.number)" }) else { return }
             } catch {
                 throw lines.failure("\(error)", advice: Self.advice)

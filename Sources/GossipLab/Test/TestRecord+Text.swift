@@ -1,6 +1,5 @@
 import Checkers
 import Engine
-import Files
 import Formats
 import Harness
 import Text
@@ -44,6 +43,20 @@ private struct ResultText {
             \.self)
         facts += untestedFaults.map { Fact("untested", $0) }
         facts += notes.map { Fact("note", $0) }
+
+        let lines = { (facts: [Fact]) in facts.flatMap { $0.lines() } }
+        let caution = judgement.caution.map { Fact("caution", $0).lines() } ?? []
+        // A command or a path stays in one line, so that it can be copied.
+        let parts: [[String]] = [
+            headline, caution, counterexample, observations, hypothesis, anomalies, otherMistakes,
+            lines(facts), commands.map(\.line), lines(settingFacts), [Fact("log", path).line],
+        ]
+        return parts.joined().joined(separator: "\n")
+    }
+
+    /// The commands that tell more about a failure.
+    private var commands: [Fact] {
+        var facts: [Fact] = []
         if let value = run.firstMissingValue {
             let command = "gossip-lab explain \(value) --trace \(path.shellWord)"
             facts.append(Fact("explain", "\(command) shows where it got stuck"))
@@ -57,6 +70,12 @@ private struct ResultText {
             let command = "gossip-lab shrink \(folder.shellWord)"
             facts.append(Fact("shrink", "\(command) finds a minimal run that fails like this"))
         }
+        return facts
+    }
+
+    /// The way in which the test ran.
+    private var settingFacts: [Fact] {
+        var facts: [Fact] = []
         if run.skippedTime > .zero {
             let time = "\(run.skippedTime.inSeconds.fixed(1)) s"
             facts.append(Fact("idle time", "\(time) were skipped while all nodes slept"))
@@ -65,16 +84,7 @@ private struct ResultText {
             facts.append(Fact("real time", "because \(obstacle)"))
         }
         if run.plan.isStressed { facts.append(.stress) }
-        facts += [nodesFact, Fact("seed", "\(run.plan.scenario.seed)"), Fact("log", path)]
-        let lines = facts.flatMap {
-            ["note", "untested"].contains($0.name) ? $0.lines() : [$0.line]
-        }
-        let caution = judgement.caution.map { Fact("caution", $0).lines(columns: columns) } ?? []
-        let parts: [[String]] = [
-            headline, caution, counterexample, observations, hypothesis, anomalies, otherMistakes,
-            lines,
-        ]
-        return parts.joined().joined(separator: "\n")
+        return facts + [nodesFact, Fact("seed", "\(run.plan.scenario.seed)")]
     }
 
     /// The mistake that the verdict is about; nil if there is none.
@@ -85,16 +95,16 @@ private struct ResultText {
     /// The verdict and its reason. If a single line proves the mistake, that line, the advice and
     /// the result follow. An inferred cause is printed later, after the observations.
     private var headline: [String] {
-        let first = Fact(judgement.word, judgement.reason).lines(columns: columns)
-        let result = judgement.result.map { Fact("result", $0).lines(columns: columns) } ?? []
+        let first = Fact(judgement.word, judgement.reason).lines()
+        let result = judgement.result.map { Fact("result", $0).lines() } ?? []
         guard let mistake = mainMistake else {
             return first + (mainObservation?.evidence ?? []).map { "    \($0)" } + result
         }
         if isInferred(mistake) {
             guard judgement.isValid != true, let result = judgement.result else { return first }
-            return Fact(judgement.word, result).lines(columns: columns)
+            return Fact(judgement.word, result).lines()
         }
-        let finding = isInReason(mistake) ? [] : Fact("", mistake.brief).lines(columns: columns)
+        let finding = isInReason(mistake) ? [] : Fact("", mistake.brief).lines()
         return first + finding + details(of: mistake) + result
     }
 
@@ -109,19 +119,29 @@ private struct ResultText {
     }
 
     private var observations: [String] {
-        run.observations.filter { $0 != mainObservation }.flatMap {
-            Fact("observed", $0.text).lines(columns: columns) + $0.evidence.map { "    \($0)" }
+        // The causes of missed limits say more about the traffic than its summary does.
+        let isTrafficExplained = !missedLimits.isEmpty && run.trafficFindings?.outcomes != nil
+        return run.observations.filter {
+            $0 != mainObservation
+                && !(isTrafficExplained && $0.kind == .traffic && $0.evidence.isEmpty)
+        }.flatMap {
+            Fact("observed", $0.text).lines() + $0.evidence.map { "    \($0)" }
         }
     }
 
     /// The inferred cause, with its evidence and advice.
     private var hypothesis: [String] {
         guard let mistake = mainMistake, isInferred(mistake) else { return [] }
-        return Fact("cause", mistake.brief).lines(columns: columns) + details(of: mistake)
+        guard mistake.kind.isMissedLimit else {
+            return Fact("cause", mistake.brief).lines() + details(of: mistake)
+        }
+
+        let advice = mistake.advice.split(separator: "\n").map(String.init)
+        return Fact.lines("cause", paragraphs: missedLimits.map(\.brief))
+            + Fact.lines("advice", paragraphs: advice)
     }
 
-    /// The width of the terminal. Other output is not wrapped, so that scripts can search it.
-    private var columns: Int { StandardOutput.isTerminal ? StandardOutput.columns ?? 80 : .max / 2 }
+    private var missedLimits: [Mistake] { judgement.mistakes.filter(\.kind.isMissedLimit) }
 
     private func isInReason(_ mistake: Mistake) -> Bool {
         judgement.reason.contains(mistake.finding)
@@ -130,16 +150,17 @@ private struct ResultText {
     /// Returns the evidence for a mistake, and its advice.
     private func details(of mistake: Mistake) -> [String] {
         mistake.shownEvidence.map { "    \($0)" }
-            + mistake.advice.split(separator: "\n").flatMap { String($0).wrapped(to: columns) }
+            + mistake.advice.split(separator: "\n").flatMap { String($0).wrapped() }
     }
 
     /// The mistakes that do not explain the verdict, the worst first.
     private var otherMistakes: [String] {
         let hasOpenRequests = run.observations.contains { $0.kind == .openRequests }
         return judgement.mistakes.filter {
-            $0 != mainMistake && !isInReason($0) && !($0.kind == .noReply && hasOpenRequests)
+            $0 != mainMistake && !$0.kind.isMissedLimit && !isInReason($0)
+                && !($0.kind == .noReply && hasOpenRequests)
         }.prefix(3)
-            .flatMap { Fact("also", $0.brief).lines(columns: columns) + details(of: $0) }
+            .flatMap { Fact("also", $0.brief).lines() + details(of: $0) }
     }
 
     /// The first key in the counterexample of the first anomaly; nil if there is none.
@@ -208,17 +229,18 @@ private struct ResultText {
             let text =
                 "unknown: the values could not be found in the messages. If they are plain "
                 + "numbers, name their fields with --value-keys"
-            return Fact(Fact.outcomesName, text).wrapped(to: columns)
+            return [Fact(Fact.outcomesName, text)]
         }
 
         let details = findings.details.compactMap { label, count in
             traffic.perOperation(count).map { "\($0.fixedOrBound(2)) \(label)".unbroken }
         }
+        let areInCause = missedLimits.contains { $0.kind == .tooCostly }
         let facts = [
             Fact(outcomes, messagesPerOperation: traffic.messagesPerOperation),
-            details.isEmpty ? nil : Fact("of these", details.joined(separator: ", ")),
+            details.isEmpty || areInCause ? nil : Fact("of these", details.joined(separator: ", ")),
         ]
-        return facts.flatMap { $0?.wrapped(to: columns) ?? [] }
+        return facts.compactMap(\.self)
     }
 
     private var latencyFact: Fact? {
@@ -260,6 +282,9 @@ private struct ResultText {
             ]
         }
         return families.compactMap { family in
+            if family == .partition, judgement.gaps.contains(.noPartitions) {
+                return unsuitablePartitions
+            }
             let fact: String? =
                 switch family {
                 case .partition: run.hasCutLinks ? nil : "no link was ever cut"
@@ -271,6 +296,15 @@ private struct ResultText {
                 }
             return fact.map { "--nemesis \(family.rawValue): \($0) in this run" }
         }
+    }
+
+    /// The reason why this run's partitions do not count for its challenge, and the next step.
+    private var unsuitablePartitions: String {
+        let reason =
+            run.hasCutLinks
+            ? "each partition was short, or left a path between all nodes" : "no link was ever cut"
+        return "--nemesis partition: with this seed, \(reason). Leave out --seed, or add "
+            + "--must-pass, which makes a second run with a long partition"
     }
 
     /// The counts of kills and pauses; nil if there were none.

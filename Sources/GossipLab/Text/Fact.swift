@@ -31,6 +31,11 @@ struct Fact {
     /// Returns the fact in lines of at most `columns` characters; only a longer word exceeds them.
     func lines(columns: Int = 80) -> [String] { wrapped(to: columns).map(\.line) }
 
+    /// Returns the lines of a fact whose `paragraphs` each begin a line; none without paragraphs.
+    static func lines(_ name: String, paragraphs: [String]) -> [String] {
+        paragraphs.enumerated().flatMap { Fact($0 == 0 ? name : "", $1).lines() }
+    }
+
     /// Returns a fact for each of those lines.
     func wrapped(to columns: Int = 80) -> [Fact] {
         // Two spaces separate the figures of a list, and stay.

@@ -33,7 +33,8 @@ struct ChangeDetector {
 
     /// The change. If its comparison has a control run, `ClusterRun.measure` adds the sides.
     var change: LatestChange {
-        guard state.cluster.rivals.isEmpty, snapshot.answers == nil else { return LatestChange() }
+        guard state.cluster.rivals.isEmpty, snapshot.answers == nil, !snapshot.hasHiddenValues
+        else { return LatestChange() }
         let own: Comparison? =
             switch latest.subject {
             case .settings: comparisonOfSettings

@@ -58,15 +58,13 @@ struct WatchedTest: RealRun {
             var reader = try TestRecord.Reader(first)
             plan = reader.record.plan
             var recording = plan.recording
-            var transcript = Transcript(plan)
+            var transcript = Transcript(plan, loggedAt: log)
             var events: [RecordedEvent] = []
             var status = StatusLine()
             defer { status.clear() }
             while let line = try next() {
                 status.show { "reading line \(number) of \(log)" }
-                if let news = try reader.read(line), let event = transcript.event(news) {
-                    events.append(event)
-                }
+                if let news = try reader.read(line) { events += transcript.events(news) }
             }
             let record = reader.record
             recording.add(events, until: record.end)

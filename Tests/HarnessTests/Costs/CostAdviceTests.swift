@@ -1,78 +1,120 @@
 import Engine
+import Maelstrom
 import TestSupport
 import Testing
 
 @testable import Harness
 
-/// Follows each piece of advice, and compares the new cost with the prediction.
+/// Follows each recommendation word for word, and tests the changed node.
 struct CostAdviceTests {
     struct Example: Sendable, CustomTestStringConvertible {
-        let node: CostlyNode
-        var challenge = "3e"
-        /// Words that the advice must contain.
         let testDescription: String
+        let node: CostlyNode
+        let limits: ChallengeLimits
+        /// The names of the expected steps, by topology.
+        let steps: [String: String]
+
+        init(_ name: String, _ node: CostlyNode, grid: String, tree: String) {
+            testDescription = name
+            self.node = node
+            limits = name.hasSuffix("3e") ? .challenge3e : .challenge3d
+            steps = ["grid": grid, "tree4": tree]
+        }
     }
 
-    private static let patient = TimeSpan.seconds(5)
+    private static let second = TimeSpan.seconds(1)
 
     private static let examples = [
         Example(
-            node: CostlyNode(sendsBack: true, timeout: patient), challenge: "3d",
-            testDescription: "24 of the 96 messages per value go back to their sender"),
+            "flood.py", CostlyNode(sendsBack: true, timeout: second),
+            grid: "star skipSender", tree: "skipSender"),
         Example(
-            node: CostlyNode(timeout: .milliseconds(120)), challenge: "3d",
-            testDescription: "sent again after 120 ms, before a reply can arrive (200 ms)"),
+            "acknowledged flood in 3e", CostlyNode(timeout: second),
+            grid: "star batches", tree: "batches"),
         Example(
-            node: CostlyNode(timeout: patient, key: "payload"),
-            testDescription: "24 of the 48 messages per value are acknowledgements"),
-        Example(node: CostlyNode(topology: "grid"), testDescription: "over 40 links"),
+            "short time-out", CostlyNode(timeout: .milliseconds(120)),
+            grid: "star waitBeforeRetry", tree: "waitBeforeRetry"),
         Example(
-            node: CostlyNode(
-                topology: "grid", batchInterval: .milliseconds(50), sendsEmptyBatches: true),
-            testDescription: "are empty batches"),
+            "no repair", CostlyNode(batchInterval: .milliseconds(100)),
+            grid: "star acknowledge", tree: "star acknowledge"),
         Example(
-            node: CostlyNode(repairInterval: .milliseconds(80)),
-            testDescription: "contain their sender's whole set"),
+            "empty batches",
+            CostlyNode(timeout: second, batchInterval: .milliseconds(25), sendsEmptyBatches: true),
+            grid: "star skipEmptyBatches", tree: "star skipEmptyBatches"),
         Example(
-            node: CostlyNode(repairInterval: .milliseconds(35), pushes: false),
-            testDescription: "Most values arrive in a whole set"),
+            "retries in each batch",
+            CostlyNode(batchInterval: .milliseconds(90), retriesInBatches: true),
+            grid: "star", tree: "star"),
+        Example(
+            "rare anti-entropy in 3e", CostlyNode(sendsBack: true, repairInterval: .seconds(5)),
+            grid: "batches antiEntropy", tree: "skipSender antiEntropy"),
+        Example(
+            "whole sets", CostlyNode(repairInterval: .milliseconds(300), pushes: false),
+            grid: "starForRounds rounds", tree: "starForRounds rounds"),
+        Example(
+            "whole sets to random neighbours in 3e",
+            CostlyNode(repairInterval: .milliseconds(200), repairsOneNeighbor: true, pushes: false),
+            grid: "starForRounds onlyWholeSets", tree: "starForRounds onlyWholeSets"),
     ]
 
-    private func node(_ node: CostlyNode, following advice: String) -> CostlyNode {
-        var node = node
-        if advice.contains("Skip the neighbour") { node.sendsBack = false }
-        if advice.contains("Wait 1 s") { node.timeout = .seconds(1) }
-        if advice.contains("without asking for a reply") { node.timeout = nil }
-        if advice.contains("Skip a batch") { node.sendsEmptyBatches = false }
-        if advice.contains("every 5 s") { node.repairInterval = .seconds(5) }
-        if advice.contains("push new values") { node.pushes = true }
-        if advice.contains(/a star|central node/) { node.topology = "star" }
-        if let interval = advice.firstMatch(of: /every (\d+) ms/).flatMap({ Int64($0.1) }) {
-            node.batchInterval = .milliseconds(interval)
-        }
-        return node
+    /// Plays the challenge with shorter periods, in the same proportion. The report would not judge
+    /// the cost of such a run, so the advisor is asked directly.
+    private func advisor(
+        for node: CostlyNode, _ limits: ChallengeLimits, _ program: ScriptedMachine.Program? = nil
+    ) throws -> CostAdvisor {
+        let plan = try node.plan([
+            "--challenge", limits.shortName, "--time-limit", "8", "--recovery", "4s",
+        ])
+        var run: TestRun?
+        let record = try ScriptedRun(
+            plan, intervene: { current, _ in run = current }, program ?? node.program
+        ).record
+        #expect(record.exitStatus == 0 && record.defect == nil)
+        return CostAdvisor(try #require(run).messages.audit, of: record, limits: limits)
     }
 
-    @Test(.longTier, arguments: examples)
-    func `Each prediction holds within 10 %, and keeps the latency limits`(example: Example) throws
-    {
-        let run = try example.node.run("--challenge", example.challenge)
-        let advice = try #require(run.record.trafficFindings?.advice)
-        #expect(advice.contains { $0.contains(example.testDescription) }, "\(advice)")
-        #expect(example.node.topology == "grid" || !advice.joined().contains("a tree"))
-        #expect(try run.part(until: .distantFuture).judgement.cause == run.record.judgement.cause)
+    @Test(.longTier, arguments: examples, ["grid", "tree4"])
+    func `The changed node meets the limits and the prediction, and survives partitions`(
+        example: Example, topology: String
+    ) throws {
+        var node = example.node
+        node.topology = topology
+        let before = try advisor(for: node, example.limits)
+        let recommendation = try #require(before.recommendation)
+        let names = recommendation.steps.map { "\($0)".prefix(while: \.isLetter) }
+        #expect(names.joined(separator: " ") == example.steps[topology])
 
-        var predictions: [Double] = []
-        for line in advice {
-            let number = line.firstMatch(of: /about ([\d.]+) msgs/).flatMap { Double($0.1) }
-            let predicted = try #require(number)
-            let next = try node(example.node, following: line).run("--challenge", example.challenge)
-            let measured = try #require(next.record.measurements.traffic.messagesPerOperation)
-            #expect(measured <= predicted * 1.1, "\(line)")
-            #expect(measured >= predicted * 0.9 || line.hasSuffix("or fewer."), "\(line)")
-            #expect(next.record.judgement.excesses.allSatisfy { !$0.metric.isTime }, "\(line)")
-            predictions.append(predicted)
+        let predicted = before.cost(after: recommendation)
+        try node.follow(recommendation.lines(for: example.limits, cost: predicted).dropFirst())
+        let after = try advisor(for: node, example.limits)
+        let measured = try #require(after.traffic.messagesPerOperation)
+        #expect(abs(measured - predicted) <= 0.15 * predicted)
+        #expect(measured < example.limits.messagesPerOperation)
+        #expect(try #require(after.stableLatencies.quantile(0.5)) < example.limits.median)
+        #expect(try #require(after.stableLatencies.maximum) < example.limits.maximum)
+
+        let plan = try node.plan(["--challenge", "3d", "--rate", "5"])
+        let run = try ScriptedRun(try #require(plan.partitioned), node.program)
+        #expect(run.outcome.status == 0 && !run.record.lacksPartitions, run.comment)
+    }
+
+    @Test(.longTier) func `Reads from a stale cache get no advice`() throws {
+        let advisor = try advisor(for: CostlyNode(), .challenge3d) { node in
+            let values = BroadcastNodes.sendsToAll(node)
+            var cache: JSONValue = []
+            node.every(.seconds(2)) { cache = .numbers(values.all) }
+            node.on("read") { node.reply(to: $0, ["messages": cache]) }
         }
-        #expect(predictions == predictions.sorted())
+        #expect(!advisor.isFastEnough && advisor.recommendation == nil)
+    }
+
+    @Test func `A log keeps its recommendation, but not the unsafe advice of 0.12.0`() throws {
+        let run = try CostlyNode(topology: "line").run("--challenge", "3d", "--time-limit", "3")
+        var stored = try run.part(until: .distantFuture)
+        #expect(stored.judgement.cause == run.record.judgement.cause)
+        #expect(stored.judgement.cause?.advice.contains("Use a star") == true)
+
+        stored.trafficFindings = TrafficFindings(["advice": ["Send values without a reply."]])
+        #expect(stored.judgement.cause?.advice.hasPrefix("This log is from an earlier") == true)
     }
 }

@@ -37,6 +37,83 @@ struct TrafficAuditTests {
         #expect(run.record.trafficFindings?.division(per: count) == "2 useful, 2 acknowledgements")
     }
 
+    /// Plays three nodes that send each value to all, and `answer` it.
+    private func run(
+        answering answer: @escaping (ScriptedNode, ScriptedNode.Message, KnownValues) -> Void
+    ) throws -> ScriptedRun {
+        var plan = try CostlyNode().plan([
+            "-w", "broadcast", "--node-count", "3", "--latency", "100",
+        ])
+        plan.scenario.workload.timeLimit = .seconds(4)
+        return try ScriptedRun(plan) { node in
+            let values = KnownValues(of: node)
+            values.onNewValue = { value, source in
+                for peer in node.others where !node.others.contains(source) {
+                    node.send(
+                        ["type": "new", "msg_id": JSONValue(value), "value": JSONValue(value)],
+                        to: peer)
+                }
+            }
+            node.on("new") { message in
+                values.learn(message["value"].number, from: message.source)
+                answer(node, message, values)
+            }
+        }
+    }
+
+    private func division(of run: ScriptedRun) -> String? {
+        run.record.trafficFindings?.division(per: run.record.measurements.traffic.broadcastCount)
+    }
+
+    @Test func `An acknowledgement may list all values of its sender`() throws {
+        let run = try run { node, message, values in
+            node.reply(to: message, ["messages": .numbers(values.all)])
+        }
+        #expect(division(of: run) == "2 useful, 2 acknowledgements")
+    }
+
+    @Test func `An error is no acknowledgement`() throws {
+        let run = try run { node, message, _ in node.fail(message, 10) }
+        #expect(division(of: run) == "2 useful, 2 errors")
+        #expect(run.outcome.status == 0)
+    }
+
+    @Test func `Errors that answer each other are a defect`() throws {
+        let run = try run { node, message, _ in
+            for type in ["new_ok", "error"] { node.on(type) { node.fail($0, 10) } }
+            node.reply(to: message)
+        }
+        #expect(run.verdict.contains("answer replies with errors"), run.comment)
+        #expect(run.outcome.status == 1)
+    }
+
+    @Test(arguments: ["value", "payload"])
+    func `One omitted value does not cancel the division`(key: String) throws {
+        let run = try ScriptedRun(.short(BroadcastWorkload(), nodeCount: 2)) { node in
+            let values = KnownValues(of: node)
+            values.onNewValue = { value, source in
+                var body: JSONObject = ["type": "new"]
+                if value != 0 { body[key] = JSONValue(value) }
+                for peer in node.others where peer != source { node.send(body, to: peer) }
+            }
+            node.on("new") { values.learn($0[key].number, from: $0.source) }
+        }
+        let count = run.record.measurements.traffic.broadcastCount
+        #expect(run.record.trafficFindings?.outcomes?[.useful] == count - 1)
+    }
+
+    @Test func `An inferred field gives the counts of a known field, also with faults`() throws {
+        let findings = try ["messages", "payload"].map { key in
+            try CostlyNode(timeout: .seconds(1), key: key).run(
+                "-w", "broadcast", "--node-count", "6", "--latency", "50", "--time-limit", "4",
+                "--fault", "duplicate 0.3 *|* at 0s", "--fault", "loss 0.1 *|* at 0s", "--fault",
+                "kill n2 at 2s for 1s"
+            ).record.trafficFindings
+        }
+        #expect(findings[0]?.counts == findings[1]?.counts)
+        #expect(findings[1]?.fields.contains("gossip.payload.[]") == true)
+    }
+
     @Test func `Disguised values have no outcomes`() throws {
         let record = try run(CostlyNode(offset: 5_000)).record
         #expect(record.trafficFindings == TrafficFindings(hasHiddenValues: true))
@@ -67,7 +144,9 @@ struct TrafficAuditTests {
         var counts = OutcomeCounts()
         for line in lines.dropFirst() {
             guard let news = try reader.read(line) else { continue }
-            if let outcome = transcript.event(news)?.outcome { counts.add(1, to: outcome) }
+            for outcome in transcript.events(news).compactMap(\.outcome) {
+                counts.add(1, to: outcome)
+            }
         }
         #expect(counts == run.record.trafficFindings?.outcomes)
     }

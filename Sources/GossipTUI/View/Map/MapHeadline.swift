@@ -36,6 +36,7 @@ struct MapHeadline {
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
         guard selection.followedValue != nil || !snapshot.scenario.workload.isConcurrent,
+            !snapshot.hasHiddenValues,
             let arrivals = cluster.details.finishedArrivals,
             case let path = snapshot.deliveries(among: arrivals),
             path.arrivals.count >= snapshot.liveCount
@@ -85,6 +86,10 @@ struct MapHeadline {
     private var slowestHeadline: ProtocolState.Headline {
         let heading = "time to the last node"
         let statistics = snapshot.statistics
+        guard !snapshot.hasHiddenValues else {
+            return ProtocolState.Headline(
+                heading, notes: ["Unknown. The map shows only what reads have seen."])
+        }
         // Some values will never reach every node, as the verdict says.
         if cluster.realNodes?.verdict != nil && statistics.incompleteCount > 0 {
             return ProtocolState.Headline(

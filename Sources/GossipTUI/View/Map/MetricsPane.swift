@@ -97,6 +97,8 @@ struct MetricsPane: Pane {
         let total =
             StyledText.metric(mean.whole)
             + .label(count == 1 ? " message per value" : " messages per value")
+        guard !snapshot.hasHiddenValues else { return (total, []) }
+
         let valueCount = cost.newValuesPerUsefulMessage
         if snapshot.scenario.broadcastProtocol.batching != .eager, valueCount >= 1.1 {
             let size = ((valueCount * 10).rounded() / 10).grouped
@@ -122,7 +124,7 @@ struct MetricsPane: Pane {
 
         let shortest = "\(rest.grouped) other"
         let others = counts.occurring.filter { $0 != .useful }
-        guard let first = others.first, counts.total == total, !snapshot.hasHiddenValues else {
+        guard let first = others.first, counts.total == total else {
             return [shortest]
         }
         let brief = "\(words(first)), \((rest - counts[first]).grouped) other"

@@ -43,6 +43,7 @@ struct LatencyPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
+        guard !snapshot.hasHiddenValues else { return .faint("true latencies unknown") }
         let earlier =
             earlierRun.map { Self.outline("earlier") + quantiles(of: $0.statistics.propagation) }
             ?? .empty
@@ -63,6 +64,10 @@ struct LatencyPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
+        guard !snapshot.hasHiddenValues || measure == .stable else {
+            let text = "Unknown: some values were not found in the messages. See --value-keys."
+            return canvas.write(text, wrappedIn: area)
+        }
         let comparison = comparison
         guard latencies.count > 0 || comparison != nil || measure == .delivery else {
             return canvas.write(placeholder, wrappedIn: area)
@@ -104,7 +109,7 @@ struct LatencyPane: Pane {
     /// Returns the lines below the chart, the most important first.
     private func lines(width: Int) -> [StyledText] {
         // Two measures are compared only in the challenges and in judged runs.
-        let hasBoth = (areLimitsMeant || isJudged) && !isBrief
+        let hasBoth = (areLimitsMeant || isJudged) && !isBrief && !snapshot.hasHiddenValues
         var name = hasBoth && width >= 44 ? Self.name(of: measure) : ""
         if isNarrated && measure == .stable && name.isEmpty { name = "stable " }
         var lines = [

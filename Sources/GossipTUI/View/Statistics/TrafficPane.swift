@@ -100,7 +100,7 @@ struct TrafficPane: Pane {
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
         guard !snapshot.hasHiddenValues else {
-            return "Outcomes unknown: values travel in fields that --value-keys does not list."
+            return "Outcomes unknown: some values were not found in the messages."
                 .wrapped(to: columns, style: .label)
         }
 

@@ -23,6 +23,8 @@ struct KindHistory: Sendable {
         isReply = kind.hasReplyID || name.hasSuffix("_ok") || name.namesAcknowledgement
     }
 
+    var isError: Bool { name == "error" }
+
     /// False if the messages at most list what they acknowledge.
     var spreadsValues: Bool { !spreadingKeys.isEmpty }
 

@@ -8,14 +8,8 @@ struct LinkHistory: Sendable {
         /// The index of its kind in the audit.
         let kind: Int
         let arrivedAt: Instant
-        /// Empty for a control message.
-        let habits: [Habit]
-    }
-
-    /// A message with values that the node had not sent to the peer before.
-    private struct FirstPush: Sendable {
-        let values: [ValueID]
-        let sentAt: Instant
+        /// Nil for a control message.
+        let habit: Habit?
     }
 
     /// The number of requests that are kept. A node seldom falls further behind.
@@ -26,16 +20,17 @@ struct LinkHistory: Sendable {
     /// The values that have come from the peer, and those among them that were new to the node.
     var received = ValueSet()
     var learned = ValueSet()
-    /// The values that the node has sent to the peer, other than in whole sets.
+    /// The values that the node has sent to the peer, other than in whole sets and replies.
     private(set) var pushed = ValueSet()
-    /// The number of messages that have added to `pushed`.
+    /// The number of times that those values were pushed.
+    private(set) var copyCount = 0
+    /// The number of messages that have added to `pushed`, and of those that also had old values.
     private(set) var firstPushCount = 0
-    /// The number of pushes that were repeated before a reply could arrive, and the sum of the
-    /// times after which they were.
-    private(set) var earlyRetries = (count: 0, totalDelay: TimeSpan.zero)
+    private(set) var mixedPushCount = 0
+    /// The number of the node's messages other than replies, and of the whole sets among them.
+    var requestCount = 0
+    var wholeSetCount = 0
 
-    /// The pushes of the latest round trip that have not been repeated, oldest first.
-    private var recentPushes: ArraySlice<FirstPush> = []
     private var requests: ArraySlice<Request> = []
 
     mutating func add(_ request: Request) {
@@ -48,32 +43,23 @@ struct LinkHistory: Sendable {
     func request(answeredBy heading: MessageHeading, at now: Instant) -> Request? {
         if let id = heading.repliesTo { return requests.last { $0.id == id } }
         let recent = requests.reversed().prefix { now - $0.arrivedAt <= Self.reactionTime }
-        return recent.first { !$0.habits.isEmpty }
+        return recent.first { $0.habit != nil }
     }
 
     /// Records that the node sends `values`. Returns the role that the message has unless it
-    /// proves useful, and the habits that it is due to.
-    mutating func push(_ values: [ValueID], at now: Instant, roundTrip: TimeSpan)
-        -> (role: MessageRole, habits: [Habit])
-    {
-        while let oldest = recentPushes.first, now - oldest.sentAt >= roundTrip {
-            recentPushes.removeFirst()
-        }
-        let habits: [Habit] =
-            values.allSatisfy(learned.contains) ? [.pushing, .sendingBack] : [.pushing]
-
+    /// proves useful.
+    mutating func push(_ values: [ValueID]) -> MessageRole {
+        copyCount += values.count
         let fresh = values.filter { pushed.insert($0) }
-        guard fresh.isEmpty else {
-            firstPushCount += 1
-            recentPushes.append(FirstPush(values: fresh, sentAt: now))
-            return (fresh.allSatisfy(learned.contains) ? .sentBack : .secondPath, habits)
-        }
+        guard !fresh.isEmpty else { return .retry }
 
-        if let index = recentPushes.firstIndex(where: { $0.values.contains(values[0]) }) {
-            let delay = now - recentPushes.remove(at: index).sentAt
-            earlyRetries.count += 1
-            earlyRetries.totalDelay = earlyRetries.totalDelay + delay
-        }
-        return (.retry, habits + [.retrying])
+        firstPushCount += 1
+        if fresh.count < values.count { mixedPushCount += 1 }
+        return role(of: fresh)
+    }
+
+    /// Returns the reason why the peer may already have `values`, which are new on this link.
+    func role(of values: [ValueID]) -> MessageRole {
+        values.allSatisfy(learned.contains) ? .sentBack : .secondPath
     }
 }

@@ -15,6 +15,7 @@ enum MessageRole: String, CaseIterable, Sendable {
     case secondPath = "second-path"
     case empty
     case acknowledgement
+    case error
     case control
     case undelivered
 
@@ -23,7 +24,7 @@ enum MessageRole: String, CaseIterable, Sendable {
         case .useful: .useful
         case .sentBack, .retry, .wholeSet, .secondPath: .redundant
         case .empty: .empty
-        case .acknowledgement, .control: .control
+        case .acknowledgement, .error, .control: .control
         case .undelivered: .undelivered
         }
     }
@@ -38,20 +39,17 @@ enum MessageRole: String, CaseIterable, Sendable {
         case .secondPath: "by a second path"
         case .empty: "empty batches"
         case .acknowledgement: "acknowledgements"
+        case .error: "errors"
         case .control: "control messages"
         }
     }
 }
 
-/// A behaviour without which a message would not have been sent.
-///
-/// A message has one role, but may be due to several habits. For example, the acknowledgement of a
-/// retry is due to retrying.
+/// The behaviour that has caused a message, whatever its outcome is.
 enum Habit: Sendable {
     /// Sending single values or batches of them.
     case pushing
-    case sendingBack
-    case retrying
     case sendingWholeSets
     case sendingEmptyBatches
+    case replyingWithValues
 }

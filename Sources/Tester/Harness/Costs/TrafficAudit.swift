@@ -28,6 +28,10 @@ struct TrafficAudit: Sendable {
         var exchangedCount = 0
         var totalHops = 0
         var maxHops = 0
+        /// The time that the values had spent at their last senders.
+        var totalWait = TimeSpan.zero
+        /// The longest time from a value's origin to a node.
+        var longestTime = TimeSpan.zero
     }
 
     private struct InFlight: Sendable {
@@ -36,23 +40,31 @@ struct TrafficAudit: Sendable {
         let kind: Int
         /// The role on arrival, unless the message proves useful.
         let expectedRole: MessageRole
-        let habits: [Habit]
+        let habit: Habit?
         var role = MessageRole.undelivered
         var copyCount = 1
     }
 
+    /// The way by which a node has got a value.
+    private struct Arrival: Sendable {
+        var hopCount = 0
+        /// The times at which the value's origin and this node got it.
+        var start = Instant.zero
+        var end = Instant.zero
+    }
+
     private struct Holder: Sendable {
         var values = ValueSet()
-        /// The number of hops by which each value came, indexed by value; 0 at its origin.
-        var hopCounts: [UInt8] = []
+        private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
 
-        subscript(hopsOf value: ValueID) -> Int {
-            get { value.index < hopCounts.count ? Int(hopCounts[value.index]) : 0 }
+        subscript(value: ValueID) -> Arrival {
+            get { value.index < arrivals.count ? arrivals[value.index] : Arrival() }
             set {
-                hopCounts += repeatElement(0, count: max(0, value.index + 1 - hopCounts.count))
-                hopCounts[value.index] = UInt8(clamping: newValue)
+                arrivals += repeatElement(
+                    Arrival(), count: max(0, value.index + 1 - arrivals.count))
+                arrivals[value.index] = newValue
             }
         }
     }
@@ -60,14 +72,15 @@ struct TrafficAudit: Sendable {
     /// The time in which a node prints the messages of one round to all its peers.
     private static let burst = TimeSpan.milliseconds(20)
 
-    /// The time until a reply can arrive.
-    let roundTrip: TimeSpan
     private(set) var links: [Link: LinkHistory] = [:]
     private(set) var kinds: [KindHistory] = []
     private(set) var deliveries = Deliveries()
     /// The time at which a whole set was last sent; zero if never.
     private(set) var latestWholeSet = Instant.zero
+    /// The number of messages, other than replies, since the clients stopped.
+    private(set) var idleRequestCount = 0
 
+    private let endOfOperations: Instant
     private var kindIndices: [MessageHeading.Kind: Int] = [:]
     private var holders: [Holder]
     private var inFlight: [Int: InFlight] = [:]
@@ -76,7 +89,7 @@ struct TrafficAudit: Sendable {
     private var habitCounts: [Habit: Int] = [:]
 
     init(_ plan: TestPlan) {
-        roundTrip = plan.scenario.network.latency.mean * 2
+        endOfOperations = plan.scenario.workload.timeLimit.map { .zero + $0 } ?? .distantFuture
         holders = Array(repeating: Holder(), count: plan.addresses.count)
     }
 
@@ -95,18 +108,29 @@ struct TrafficAudit: Sendable {
     /// Returns the number of messages that are due to `habit`, without their acknowledgements.
     func ownCount(of habit: Habit) -> Int { habitCounts[habit] ?? 0 }
 
-    /// Returns the number of messages that are due to `habit`, with their acknowledgements.
-    func fullCount(of habit: Habit) -> Int {
-        kinds.filter(\.acknowledges).reduce(ownCount(of: habit)) {
+    /// Returns the messages that `habit` causes each time: 2 if all are acknowledged, 1 if none is.
+    func exchangeSize(of habit: Habit) -> Double {
+        let answerCount = kinds.filter(\.acknowledges).reduce(0) {
             $0 + ($1.answeredHabits[habit] ?? 0)
         }
+        return 1 + Double(answerCount) / Double(max(1, ownCount(of: habit)))
+    }
+
+    /// The number of messages other than pushes, empty batches, whole sets and their
+    /// acknowledgements.
+    var otherCount: Int {
+        let controlCount = kinds.filter { !$0.acknowledges }.reduce(0) {
+            $0 + $1.controlCount + $1.replyCount
+        }
+        return controlCount + ownCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
     }
 
     // MARK: Nodes
 
     /// Records that a node holds a value that came from a client, or from its disk.
-    mutating func give(_ value: ValueID, to node: NodeID) {
-        _ = holders[node.index].values.insert(value)
+    mutating func give(_ value: ValueID, to node: NodeID, at now: Instant) {
+        guard holders[node.index].values.insert(value) else { return }
+        holders[node.index][value] = Arrival(start: now, end: now)
     }
 
     mutating func kill(_ node: NodeID) { holders[node.index] = Holder() }
@@ -122,21 +146,26 @@ struct TrafficAudit: Sendable {
         if !transfer.values.allSatisfy(history.received.contains) {
             kinds[kind].spreadingKeys.formUnion(transfer.heading.keys)
         }
-        let (role, habits) = classify(transfer, of: kinds[kind], after: &history)
+        if !kinds[kind].isReply {
+            history.requestCount += 1
+            if transfer.sentAt > endOfOperations { idleRequestCount += 1 }
+        }
+
+        let (role, habit) = classify(transfer, of: kinds[kind], after: &history)
         inFlight[number] = InFlight(
-            transfer: transfer, kind: kind, expectedRole: role, habits: habits)
+            transfer: transfer, kind: kind, expectedRole: role, habit: habit)
         roleCounts[.undelivered, default: 0] += 1
-        for habit in habits { habitCounts[habit, default: 0] += 1 }
+        if let habit { habitCounts[habit, default: 0] += 1 }
 
         guard role == .control else { return }
         kinds[kind].controlCount += 1
         guard let request = history.request(answeredBy: transfer.heading, at: transfer.sentAt)
         else { return }
-        if request.habits.isEmpty {
-            kinds[request.kind].replyCount += 1
-        } else {
+        if let habit = request.habit {
             kinds[kind].answerCount += 1
-            for habit in request.habits { kinds[kind].answeredHabits[habit, default: 0] += 1 }
+            kinds[kind].answeredHabits[habit, default: 0] += 1
+        } else {
+            kinds[request.kind].replyCount += 1
         }
     }
 
@@ -149,20 +178,29 @@ struct TrafficAudit: Sendable {
 
     private mutating func classify(
         _ transfer: Transfer, of kind: KindHistory, after history: inout LinkHistory
-    ) -> (role: MessageRole, habits: [Habit]) {
+    ) -> (role: MessageRole, habit: Habit?) {
+        guard !kind.isError else { return (.error, nil) }
         guard let first = transfer.values.first else {
-            return kind.isBatch(transfer.heading)
-                ? (.empty, [.sendingEmptyBatches]) : (.control, [])
+            return kind.isBatch(transfer.heading) ? (.empty, .sendingEmptyBatches) : (.control, nil)
         }
-        guard kind.spreadsValues else { return (.control, []) }
+
+        // An acknowledgement may list the values that it confirms, or all values of its sender.
+        let answersPush =
+            kind.isReply
+            && history.request(answeredBy: transfer.heading, at: transfer.sentAt)?.habit == .pushing
+        guard kind.spreadsValues, !answersPush else { return (.control, nil) }
 
         let sender = transfer.link.source.index
         if holders[sender].firstSent == nil { holders[sender].firstSent = (first, transfer.sentAt) }
-        if isWholeSet(transfer) {
-            latestWholeSet = transfer.sentAt
-            return (.wholeSet, [.sendingWholeSets])
+        let isWholeSet = isWholeSet(transfer)
+        if kind.isReply {
+            return (isWholeSet ? .wholeSet : history.role(of: transfer.values), .replyingWithValues)
         }
-        return history.push(transfer.values, at: transfer.sentAt, roundTrip: roundTrip)
+        guard isWholeSet else { return (history.push(transfer.values), .pushing) }
+
+        latestWholeSet = transfer.sentAt
+        history.wholeSetCount += 1
+        return (.wholeSet, .sendingWholeSets)
     }
 
     private func isWholeSet(_ transfer: Transfer) -> Bool {
@@ -220,7 +258,7 @@ struct TrafficAudit: Sendable {
             let id = message.transfer.heading.id
             history.add(
                 LinkHistory.Request(
-                    id: id, kind: message.kind, arrivedAt: now, habits: message.habits))
+                    id: id, kind: message.kind, arrivedAt: now, habit: message.habit))
         }
 
         let earlierCount = deliveries.count
@@ -229,11 +267,16 @@ struct TrafficAudit: Sendable {
             guard holders[link.destination.index].values.insert(value) else { continue }
             _ = history.learned.insert(value)
 
-            let hopCount = holders[link.source.index][hopsOf: value] + 1
-            holders[link.destination.index][hopsOf: value] = hopCount
+            let previous = holders[link.source.index][value]
+            let hopCount = previous.hopCount + 1
+            holders[link.destination.index][value] = Arrival(
+                hopCount: hopCount, start: previous.start, end: now)
+
             deliveries.count += 1
             deliveries.totalHops += hopCount
             deliveries.maxHops = max(deliveries.maxHops, hopCount)
+            deliveries.totalWait = deliveries.totalWait + (message.transfer.sentAt - previous.end)
+            deliveries.longestTime = max(deliveries.longestTime, now - previous.start)
         }
         return deliveries.count - earlierCount
     }

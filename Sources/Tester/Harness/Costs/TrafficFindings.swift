@@ -8,9 +8,14 @@ package struct TrafficFindings: Hashable, Sendable {
     /// The number of messages with each role; empty if the values could not be found.
     var counts: [MessageRole: Int] = [:]
     /// True if nodes got values that the log's events do not list in any message to them.
-    package internal(set) var hasHiddenValues = false
-    /// The ways to send fewer messages, the best first; empty unless the run is too costly.
+    var hasHiddenValues = false
+    /// The fields in which those values were found; empty if they were not, or if the events suffice.
+    var fields: [String] = []
+    /// The lines of the recommendation; empty unless the run has missed a limit.
     var advice: [String] = []
+    /// The msgs/op that the recommendation would leave; nil without one. The advice in logs of
+    /// 0.12.0 has none, and is not shown, because it can make a node lose values.
+    var predictedCost: Double?
 
     /// The messages by outcome; nil if the values could not be found.
     package var outcomes: OutcomeCounts? {
@@ -18,10 +23,12 @@ package struct TrafficFindings: Hashable, Sendable {
         return counts.reduce(into: OutcomeCounts()) { $0.add($1.value, to: $1.key.outcome) }
     }
 
-    /// The parts of the redundant messages, and the acknowledgements.
+    /// The parts of the redundant messages, the acknowledgements and the errors.
     package var details: [(label: String, count: Int)] {
-        MessageRole.allCases.filter { $0.outcome == .redundant || $0 == .acknowledgement }
-            .compactMap { role in counts[role].map { (role.label, $0) } }
+        MessageRole.allCases.filter {
+            $0.outcome == .redundant || $0 == .acknowledgement || $0 == .error
+        }
+        .compactMap { role in counts[role].map { (role.label, $0) } }
     }
 
     /// Returns the roles that matter as a list, such as `24 useful, 24 acknowledgements`.
@@ -41,6 +48,8 @@ extension TrafficFindings {
         return [
             "counts": JSONValue(members: roles), "hidden-values": .bool(hasHiddenValues),
             "advice": .array(advice.map { .string($0) }),
+            "predicted-msgs-per-op": JSONValue(predictedCost),
+            "value-fields": .array(fields.map { .string($0) }),
         ]
     }
 
@@ -55,6 +64,10 @@ extension TrafficFindings {
         }
         hasHiddenValues = json.value(at: "hidden-values") == true
         advice = json.value(at: "advice")?.list.compactMap(\.string) ?? []
+        fields = json.value(at: "value-fields")?.list.compactMap(\.string) ?? []
+        if case .number(let cost) = json.value(at: "predicted-msgs-per-op") {
+            predictedCost = Double(cost.text)
+        }
     }
 }
 

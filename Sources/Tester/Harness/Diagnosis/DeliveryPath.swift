@@ -7,13 +7,11 @@ struct DeliveryPath: Hashable, Sendable {
     /// The total time between its arrival at a node and its departure.
     var wait = TimeSpan.zero
 
-    /// Returns the path in words. A wait that is small beside the hops is left out. `isStarved`
-    /// is true if nodes waited for a CPU.
-    func text(withHopsOf latency: TimeSpan, isStarved: Bool = false) -> String {
+    /// Returns the path in words. A wait that is small beside the hops is left out.
+    func text(withHopsOf latency: TimeSpan) -> String {
         let hops = "\(hopCount.of("hop")) of \(latency.spaced)"
         guard wait * 10 > latency * Int64(hopCount) else { return hops }
         return "\(hops), and waited \(wait.text) at nodes"
-            + (isStarved ? "" : ", as for a batch or a timer")
     }
 }
 

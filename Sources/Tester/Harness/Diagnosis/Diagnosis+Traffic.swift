@@ -81,6 +81,25 @@ extension Diagnosis {
             evidence: Message.timeline([first, replies.last, copies.last]))
     }
 
+    /// Nodes that answer a reply with an error, which is a reply again.
+    func errorLoop() -> Mistake? {
+        // Any other message can cause one error, or two if the network duplicates it.
+        let errors = peerMessages.filter { $0.type == "error" }
+        let otherCount = nonClientMessages.count - errors.count
+        guard errors.count > 2 * otherCount + 10, let first = errors.first,
+            let second = errors.first(where: {
+                $0.source == first.destination && $0.destination == first.source
+                    && $0.sendOrder > first.arrival ?? .max
+            })
+        else { return nil }
+
+        return Mistake(
+            .errorLoop, of: Mistake.allNodes, at: first.sentAt,
+            "answer replies with errors, which then answer each other for ever",
+            evidence: [first.line, second.line],
+            advice: "Never answer a message that has 'in_reply_to', even if its type is unknown.")
+    }
+
     // MARK: Costs
 
     /// Returns a breakdown of the messages and the latency per value.

@@ -66,7 +66,7 @@ final class Diagnosis {
     func cause(isValid: Bool, besides known: [Mistake]) -> Mistake? {
         // The rules that explain a wrong result, with causes before their consequences.
         let rules = isValid ? [causeOfResult, noReplication] : [noReplication, causeOfResult]
-        for rule in rules + setRules {
+        for rule in rules + setRules + [errorLoop] {
             if let found = rule(), !known.contains(where: { $0.kind == found.kind }) {
                 return found
             }

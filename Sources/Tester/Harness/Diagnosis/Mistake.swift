@@ -95,6 +95,8 @@ package struct Mistake: Hashable, Sendable {
         case endlessRetransmission = "endless-repetition"
         /// Nodes that forward a value each time it arrives.
         case forwardingLoop = "forwarding-loop"
+        /// Nodes that answer each other's errors with errors.
+        case errorLoop = "error-loop"
         case flood
         /// Values cost more messages than a challenge allows.
         case tooCostly = "too-costly"
@@ -170,7 +172,7 @@ extension Mistake.Kind {
         miscount, overwriting, okAfterFailure, doubleChange, staleRead, divergentReplicas,
         mixedSteps, staleCopy,
         repeatedIdentifier, changedValue, ignoredComparison, missingKey, wrongPoll, wrongOffset,
-        endlessRetransmission, forwardingLoop, tooCostly, tooSlow,
+        endlessRetransmission, forwardingLoop, errorLoop, tooCostly, tooSlow,
     ]
 
     /// The kinds that may be a mere consequence of a decisive mistake.
@@ -181,7 +183,7 @@ extension Mistake.Kind {
     /// The kinds that prove a node broken, but need not explain a wrong result.
     private static let otherDefects: Set = [
         droppedRequests, unknownReceiver, unknownSender, oddReply, wrongCall,
-        endlessRetransmission, forwardingLoop,
+        endlessRetransmission, forwardingLoop, errorLoop,
     ]
 
     /// True if the mistake explains a wrong result.
@@ -189,6 +191,9 @@ extension Mistake.Kind {
 
     /// True if a rule has inferred the mistake.
     package var isHypothesis: Bool { Self.hypotheses.contains(self) }
+
+    /// True if the nodes are correct, but miss a limit of their challenge.
+    package var isMissedLimit: Bool { self == .tooSlow || self == .tooCostly }
 
     /// True if a node with this mistake does not pass, even if Maelstrom finds the run valid.
     var isDefect: Bool { isDecisive || Self.otherDefects.contains(self) }

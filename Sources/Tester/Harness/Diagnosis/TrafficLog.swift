@@ -22,8 +22,6 @@ struct TrafficLog: Sendable {
         /// messages.
         fileprivate(set) var listed: (values: ValueSet, byteCount: Int)?
         let sentAt: Instant
-        /// The number in the simulated network; nil if the message did not cross it.
-        var number: Int?
         /// The position of the send in the order of all sends and arrivals.
         let sendOrder: Int
         /// The position of its arrival in that order; nil if it has not arrived.
@@ -110,7 +108,7 @@ struct TrafficLog: Sendable {
         var message = Message(
             sender: sender, source: source ?? sender, destination: destination, type: body.type,
             id: body["msg_id"]?.integer, repliesTo: body["in_reply_to"]?.integer, text: text,
-            sentAt: instant, number: number, sendOrder: nextPosition())
+            sentAt: instant, sendOrder: nextPosition())
         let index = messages.count
         if let id = message.repliesTo { message.request = answer(id, with: message, at: index) }
         if let id = message.id, message.repliesTo == nil {

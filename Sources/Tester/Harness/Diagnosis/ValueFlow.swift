@@ -47,7 +47,7 @@ struct ValueFlow {
     /// The numbers that were sent to each node and might be values, whatever they mean.
     private(set) var listed: [String: ValueSet] = [:]
 
-    private let names: Set<String>
+    private let finder: NumberFinder
     private let valueKeys: Set<String>
     private var fields: [Field] = []
     private var fieldIndices: [String: Int] = [:]
@@ -57,7 +57,8 @@ struct ValueFlow {
         _ trafficLog: TrafficLog, names: [String], valueKeys: Set<String>,
         shown: [String: ValueSet]
     ) {
-        (self.names, self.valueKeys) = (Set(names), valueKeys)
+        finder = NumberFinder(names: Set(names))
+        self.valueKeys = valueKeys
         let messages = trafficLog.messages
         // A request that is forwarded in a client's name is a message between nodes, too.
         for message in messages where trafficLog.clients.contains(message.sender) {
@@ -135,43 +136,18 @@ struct ValueFlow {
 
     // MARK: Fields
 
+    /// The names of the fields that carry values, as far as the run shows.
+    var valueFields: [String] { fieldIndices.filter { !fields[$1].isRefuted }.keys.sorted() }
+
     private mutating func numbers(in message: Message) -> [Numbers] {
         var found: [Numbers] = []
-        for member in message.body.members
-        where !["type", "msg_id", "in_reply_to"].contains(member.key) {
-            collect(member.value, at: [message.type, member.key], into: &found)
-        }
+        for place in finder.places(in: message.body) { add(place, to: &found) }
         return found
     }
 
-    private mutating func collect(_ value: JSONValue, at path: [String], into all: inout [Numbers])
-    {
-        switch value {
-        case .number(let number): add([number.integer], at: path, into: &all)
-        case .string(let text):
-            let parts = text.utf8.split { "[], ".utf8.contains($0) }
-            let numbers = parts.map { Int(String(decoding: $0, as: UTF8.self)) }
-            if !numbers.contains(nil) { add(numbers, at: path + ["[]"], into: &all) }
-        case .array(let elements):
-            let path = path + ["[]"]
-            add(elements.compactMap(\.integer), at: path, into: &all)
-            for element in elements where element.integer == nil {
-                collect(element, at: path, into: &all)
-            }
-        case .object(let object):
-            // A set is often a map whose keys are the values.
-            add(object.members.compactMap { Int($0.key) }, at: path + ["{}", "[]"], into: &all)
-            for member in object.members {
-                let isVariable = names.contains(member.key) || member.key.contains(/[0-9]/)
-                collect(member.value, at: path + [isVariable ? "*" : member.key], into: &all)
-            }
-        case .null, .bool: break
-        }
-    }
-
-    private mutating func add(_ numbers: [Int?], at path: [String], into all: inout [Numbers]) {
-        guard !numbers.isEmpty else { return }
-        let name = path.joined(separator: ".")
+    private mutating func add(_ place: NumberFinder.Place, to all: inout [Numbers]) {
+        let path = place.path
+        let name = place.field
         let index = fieldIndices[name] ?? fields.count
         if index == fields.count {
             fieldIndices[name] = index
@@ -181,7 +157,7 @@ struct ValueFlow {
         }
         let slot = all.lastIndex { $0.field == index } ?? all.count
         if slot == all.count { all.append(Numbers(field: index)) }
-        for number in numbers {
+        for number in place.numbers {
             guard let value = number.flatMap(ValueID.init(ofClient:)), additions[value] != nil
             else {
                 fields[index].isRefuted = true

@@ -118,7 +118,7 @@ package final class BackgroundTest: Sendable {
         func publish(
             _ news: [ProcessRun.Notification], of run: TestRun, _ transcript: inout Transcript
         ) {
-            let events = news.compactMap { transcript.event($0) }
+            let events = news.flatMap { transcript.events($0) }
             let nodes = run.nodes
             let (now, obstacle) = (nodes.timeOfRun, nodes.machine.virtualTimeObstacle)
             let (faults, isHealable) = (

@@ -17,27 +17,32 @@ package struct Transcript: Sendable {
     private var polledEnds: [[Int: Int]]
     /// The nodes that exited on their own and were not restarted.
     private var endedNodes = NodeSet()
-    private var audit: LiveAudit?
+    private var reader: MessageReader
 
-    /// Creates the transcript of a new run.
-    package init(_ plan: TestPlan) {
+    /// Creates the transcript of a new run, or of the finished run in the log at `path`.
+    package init(_ plan: TestPlan, loggedAt path: String? = nil) {
         workload = plan.workload
         names = plan.names
-        audit = LiveAudit(plan)
+        reader = path.map { MessageReader(plan, loggedAt: $0) } ?? MessageReader(plan)
         shownValues = Array(repeating: ValueSet(), count: plan.names.count)
         polledEnds = Array(repeating: [:], count: plan.names.count)
     }
 
-    /// Returns the event to record; nil if the notification does not affect the recording.
-    package mutating func event(_ news: ProcessRun.Notification) -> RecordedEvent? {
-        let outcome = audit?.record(news)
+    /// Returns the events to record; none if the notification does not affect the recording.
+    package mutating func events(_ news: ProcessRun.Notification) -> [RecordedEvent] {
+        reader.read(news).compactMap { event($0.news, outcome: $0.outcome) }
+    }
+
+    private mutating func event(_ news: ProcessRun.Notification, outcome: MessageOutcome?)
+        -> RecordedEvent?
+    {
         switch news {
         case .event(let entry, let text, let message):
             var event = event(entry, message)
             event?.words = words(for: entry.event, text, message)
             event?.body = MessageBody(entry.event, text: text, message)
             event?.outcome = outcome
-            event?.hasHiddenValues = audit?.hasHiddenValues == true
+            event?.hasHiddenValues = !reader.hiddenValues.isEmpty
             return event
         case .mistake(let mistake): return ending(mistake)
         case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil

@@ -42,32 +42,42 @@ extension TestRecord {
         return hops.map { plan.scenario.network.latency.mean * Int64($0) }
     }
 
-    /// Returns a cause for each kind of limit among `excesses`, that of the latency first.
+    /// Returns a cause for each kind of limit among `excesses`, that of the latency first. They
+    /// share their advice.
     func causes(of excesses: [ChallengeLimits.Excess]) -> [Mistake] {
-        var causes: [Mistake] = []
-        if excesses.contains(where: \.metric.isTime) { causes.append(causeOfLatency) }
-        if excesses.contains(where: { !$0.metric.isTime }) { causes.append(causeOfCost) }
-        return causes
+        var findings: [(kind: Mistake.Kind, text: String)] = []
+        if excesses.contains(where: \.metric.isTime) {
+            findings.append((.tooSlow, findingOnLatency))
+        }
+        if excesses.contains(where: { !$0.metric.isTime }) {
+            findings.append((.tooCostly, findingOnCost))
+        }
+
+        let advice = adviceOnLimits.joined(separator: "\n")
+        return findings.map {
+            Mistake($0.kind, of: Mistake.allNodes, at: end, $0.text, advice: advice)
+        }
     }
 
-    private var causeOfCost: Mistake {
-        let valueCount = measurements.traffic.broadcastCount
-        var finding =
-            "sent \(measurements.traffic.serverSendCount.per(valueCount)) messages per value"
-        let advice: String
-        switch trafficFindings {
-        case nil:
-            advice = "This log is from an earlier version. Test again to see where the messages go."
-        case let findings? where findings.outcomes == nil:
-            advice = "There is no advice, because the values could not be found in the messages."
-        case let findings?:
-            finding += ": " + findings.division(per: valueCount)
-            advice =
-                findings.advice.isEmpty
-                ? "No single change was found that saves much within the latency limits."
-                : findings.advice.joined(separator: "\n")
+    private var adviceOnLimits: [String] {
+        var lines = trafficFindings?.advice ?? []
+        if !lines.isEmpty && trafficFindings?.predictedCost == nil {
+            lines = ["This log is from an earlier version. Test again to get advice."]
         }
-        return Mistake(.tooCostly, of: Mistake.allNodes, at: end, finding, advice: advice)
+        if isStarved {
+            lines.append(
+                "The machine is too busy, with other programs or with the nodes themselves. Try "
+                    + "again when it is idle, or on more cores.")
+        }
+        return lines
+    }
+
+    private var findingOnCost: String {
+        let valueCount = measurements.traffic.broadcastCount
+        let total =
+            "sent \(measurements.traffic.serverSendCount.per(valueCount)) messages per value"
+        guard let trafficFindings, trafficFindings.outcomes != nil else { return total }
+        return "\(total): \(trafficFindings.division(per: valueCount))"
     }
 
     /// The sentences that qualify a failure, if the machine lost at least a second and a tenth
@@ -82,41 +92,21 @@ extension TestRecord {
     }
 
     /// True if a node waited for a CPU for a quarter of the time in which clients worked.
-    private var isStarved: Bool {
+    var isStarved: Bool {
         plan.scenario.workload.timeLimit.map { cpuWait.inSeconds > $0.inSeconds / 4 } ?? false
     }
 
-    private var causeOfLatency: Mistake {
+    private var findingOnLatency: String {
         let hop = plan.scenario.network.latency.mean
         let path = slowestPath.map {
-            "the slowest value took \($0.text(withHopsOf: hop, isStarved: isStarved))"
+            "the slowest value took \($0.text(withHopsOf: hop))"
         }
-        // A star needs two hops.
-        let hasManyHops = slowestPath.map { $0.hopCount > 2 }
         if isStarved {
             let wait = "a node waited \(cpuWait.inSeconds.fixed(1)) s in all for a CPU"
-            return Mistake(
-                .tooSlow, of: Mistake.allNodes, at: end,
-                "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))",
-                advice: "The machine is too busy, with other programs or with the nodes "
-                    + "themselves. Try again when it is idle, or on more cores."
-                    + (hasManyHops == true
-                        ? " Fewer hops help too: over a star, a value needs 2." : ""))
+            return "are too slow: \([wait, path].compactMap(\.self).joined(separator: "; "))"
         }
-        let finding =
-            path ?? "values take too many hops of \(hop.spaced), or wait too long for batches"
-        let batches = "A batch adds up to its interval to each hop"
-        let advice =
-            switch hasManyHops {
-            case true?:
-                "Over a star, where one node forwards everything, a value needs 2 hops. \(batches)."
-            case false?: "\(batches), so use a shorter interval."
-            case nil:
-                "\(batches), so try a shorter interval. If values take more than 2 hops, let one "
-                    + "node forward everything."
-            }
-        return Mistake(
-            .tooSlow, of: Mistake.allNodes, at: end, "are too slow: \(finding)", advice: advice)
+        let guess = "values take too many hops of \(hop.spaced), or wait too long for batches"
+        return "are too slow: \(path ?? guess)"
     }
 }
 

@@ -17,7 +17,7 @@ package final class TestRun {
     private var flushedAt = Instant.zero
     private var differences = ReadDeltaCodec()
     private var picture: MessagePicture
-    private var liveAudit: LiveAudit?
+    private(set) var messages: MessageReader
     /// The monitor that detects the first anomaly; nil if no caller needs it.
     private var monitor: AnomalyMonitor?
     /// The time at which the run was stopped because it could no longer be valid; nil otherwise.
@@ -51,7 +51,7 @@ package final class TestRun {
         nodes = try ProcessRun(plan, on: machine, errorFolder: NodeLogs.folder(in: path))
         record = TestRecord(plan)
         picture = MessagePicture(plan)
-        liveAudit = LiveAudit(plan)
+        messages = MessageReader(plan)
         monitor = plan.failsFast ? AnomalyMonitor(record.plan) : nil
         store.linkAsLatest()
         store.append(plan.json)
@@ -142,7 +142,7 @@ package final class TestRun {
         var news = nodes.takeUpdates()
         let names = nodes.addresses
         for item in news {
-            liveAudit?.record(item)
+            messages.read(item)
             guard case .event(let entry, let text, let message) = item else {
                 note(item)
                 continue
@@ -211,33 +211,6 @@ package final class TestRun {
         }
         record.trafficFindings = trafficFindings(diagnosis)
         return news
-    }
-
-    /// Returns where the messages went; nil if there are none, or if the run has no values.
-    private func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
-        let traffic = record.measurements.traffic
-        guard let liveAudit, traffic.serverSendCount > 0, traffic.broadcastCount > 0 else {
-            return nil
-        }
-        // After Ctrl-C, there is no time to search all messages for values.
-        guard liveAudit.isReliable || !record.isPartial else { return nil }
-
-        var findings = TrafficFindings(hasHiddenValues: liveAudit.hasHiddenValues)
-        let audit =
-            liveAudit.isReliable
-            ? liveAudit.audit : diagnosis.auditOfInferredValues(in: record.plan)
-        guard let audit else { return findings }
-        findings.counts = audit.counts
-
-        let tooCostly = record.judgement.decisiveResults.last { result in
-            result.verdict.excesses.contains { $0.metric == .messagesPerOperation }
-        }
-        if let limits = tooCostly?.limits {
-            let advisor = CostAdvisor(
-                audit: audit, traffic: traffic, scenario: record.plan.scenario, limits: limits)
-            findings.advice = advisor.advice
-        }
-        return findings
     }
 
     /// Kills all programs, and writes the results. Returns the final notifications.

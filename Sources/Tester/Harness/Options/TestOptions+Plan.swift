@@ -60,6 +60,7 @@ extension TestOptions {
             throw ValidationError("'--seq-kv' must be correct, or left out.")
         }
         plan.isSequential = seqKv != nil
+        if seed == nil, let drawn = plan.seedThatCanBeJudged { plan.scenario.seed = drawn }
         return plan
     }
 

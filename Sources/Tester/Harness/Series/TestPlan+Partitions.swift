@@ -14,6 +14,22 @@ extension TestPlan {
         return plan
     }
 
+    /// The first seed, from this plan's own, with which random partitions separate nodes for as
+    /// long as the challenge requires; nil if it requires none, or if no seed is found.
+    var seedThatCanBeJudged: UInt64? {
+        guard requiresPartitions, scenario.nemesis.families.contains(.partition),
+            let limit = scenario.workload.timeLimit, limit > ChallengeRules.minSeparation
+        else { return nil }
+
+        // Seven seeds in eight will do. A longer run has the partitions of its first minute, too.
+        var probe = scenario
+        probe.workload.timeLimit = min(limit, .seconds(60))
+        return (0..<20).map { scenario.seed &+ $0 }.first {
+            Disturbances(reconstructing: probe.seeded($0)).longestSeparation
+                >= ChallengeRules.minSeparation
+        }
+    }
+
     /// The same test with partitions as its only faults, and a seed with which they separate nodes
     /// until the clients stop; nil unless `requiresPartitions`.
     package var partitioned: TestPlan? {

@@ -1,0 +1,145 @@
+import Engine
+import Text
+
+/// The search for the fewest changes with which real nodes would meet a challenge's limits.
+///
+/// The run has no faults, because only then do the limits apply. `PushDesign` and `RoundDesign`
+/// each describe one family of nodes, and list the changes that are safe and fast enough for it.
+struct CostAdvisor {
+    /// The share of the limit that a prediction may reach. The rest allows for its error.
+    private static let costMargin = 0.87
+
+    let audit: TrafficAudit
+    let traffic: TrafficCounts
+    let plan: TestPlan
+    let limits: ChallengeLimits
+    /// The latencies that the challenge judges.
+    let stableLatencies: LatencyHistogram
+    /// True if the machine, and not the program, may have made values wait at nodes.
+    let isMachineBusy: Bool
+
+    init(_ audit: TrafficAudit, of record: TestRecord, limits: ChallengeLimits) {
+        self.audit = audit
+        self.limits = limits
+        traffic = record.measurements.traffic
+        plan = record.plan
+        stableLatencies = record.judgement.stableLatencies
+        isMachineBusy = record.remarkOnBusyMachine != nil || record.isStarved
+    }
+
+    /// The recommendation; nil if no changes are known to work.
+    var recommendation: Recommendation? {
+        // If reads lag behind the messages, as with a cache, other messages may not help.
+        let longestDelivery = audit.deliveries.longestTime + hop
+        guard isFastEnough || stableLatencies.maximum ?? .zero <= longestDelivery else {
+            return nil
+        }
+
+        let candidates = PushDesign(self)?.candidates ?? RoundDesign(self)?.candidates ?? []
+        let shortest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
+        return shortest ?? replacement
+    }
+
+    /// Returns the msgs/op that would remain.
+    func cost(after recommendation: Recommendation) -> Double {
+        traffic.perOperation(Int(recommendation.messageCount)) ?? 0
+    }
+
+    private func isCheapEnough(_ recommendation: Recommendation) -> Bool {
+        cost(after: recommendation) <= limits.messagesPerOperation * Self.costMargin
+    }
+
+    /// Anti-entropy over a star, in place of all present messages. It assumes nothing about them.
+    private var replacement: Recommendation? {
+        guard let interval = longestInterval(along: .star) else { return nil }
+        let linking: [Recommendation.Step] = isStar ? [] : [.starForRounds(hub: hub)]
+        let replacement = Recommendation(
+            steps: linking + [.onlyWholeSets(every: interval)],
+            messageCount: Double(starLinkCount) * tickCount(every: interval))
+        return isCheapEnough(replacement) ? replacement : nil
+    }
+
+    // MARK: The cluster
+
+    var hub: String { plan.names[0] }
+
+    /// The number of one-way links in a star.
+    var starLinkCount: Int { 2 * (plan.names.count - 1) }
+
+    var isStar: Bool {
+        audit.links.count == starLinkCount && audit.deliveries.maxHops == 2 && !usesServices
+    }
+
+    var usesServices: Bool { audit.links.keys.contains { $0.source.index >= plan.names.count } }
+
+    /// The time in which clients work, and the time in which timers fire.
+    var busyTime: TimeSpan { plan.scenario.workload.timeLimit ?? .zero }
+    var wholeTime: TimeSpan { busyTime + plan.scenario.recovery }
+
+    /// Returns how often a timer fires in the whole run.
+    func tickCount(every interval: TimeSpan) -> Double { wholeTime.inSeconds / interval.inSeconds }
+}
+
+// MARK: - Latency
+
+extension CostAdvisor {
+    /// The numbers of hops that decide the median and the maximum latency.
+    struct Paths {
+        static let star = Paths(medianHops: 2, maxHops: 2)
+
+        let medianHops: Double
+        let maxHops: Double
+    }
+
+    /// The intervals that advice may suggest.
+    private static let intervals = [60, 120, 250, 400, 1_000].map { TimeSpan.milliseconds($0) }
+
+    var hop: TimeSpan { plan.scenario.network.latency.mean }
+
+    /// The paths of this run. A stable latency ends with the last read that misses a value, which
+    /// is at one of the farther nodes.
+    var paths: Paths {
+        let deliveries = audit.deliveries
+        let meanHops = Double(deliveries.totalHops) / Double(max(1, deliveries.count))
+        let maxHops = Double(deliveries.maxHops)
+        return Paths(medianHops: (meanHops + maxHops) / 2, maxHops: maxHops)
+    }
+
+    /// True if this run has kept the latency limits.
+    var isFastEnough: Bool {
+        guard let median = stableLatencies.quantile(0.5), let maximum = stableLatencies.maximum
+        else { return false }
+        return median < limits.median && maximum < limits.maximum
+    }
+
+    /// Returns true if values that wait for a timer before each hop would keep the latency limits.
+    func isFastEnough(along paths: Paths, every interval: TimeSpan) -> Bool {
+        // The first wait is half an interval on average, or more with a timer for each neighbour.
+        // At later nodes, all values may just miss the timer.
+        let medianWait = max(0.75, paths.medianHops - 0.5) * interval.inSeconds
+        let median = paths.medianHops * hop.inSeconds + medianWait
+        let maximum = paths.maxHops * (hop + interval).inSeconds
+
+        // The margins are for the time that nodes need to compute.
+        return median < 0.96 * limits.median.inSeconds && maximum < 0.9 * limits.maximum.inSeconds
+    }
+
+    /// Returns the longest interval that keeps the latency limits; nil if none does.
+    func longestInterval(along paths: Paths) -> TimeSpan? {
+        Self.intervals.last { isFastEnough(along: paths, every: $0) }
+    }
+
+    /// Returns true if a timer with `interval` explains how long values have waited at nodes.
+    func explainsWaits(_ interval: TimeSpan) -> Bool {
+        let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
+        return isMachineBusy || meanWait <= interval + hop / 3
+    }
+}
+
+extension [Int] {
+    /// True if these counts of messages on links could all come from timers with one interval.
+    var areUniform: Bool {
+        guard let least = self.min(), let most = self.max(), least > 0 else { return false }
+        return most - least <= 1 + most / 5
+    }
+}

@@ -1,0 +1,162 @@
+import Engine
+
+/// The changes of nodes that push values, and their effects.
+extension PushDesign {
+    /// The changes, the easiest first.
+    private enum Change: CaseIterable {
+        case waitBeforeRetry, skipEmptyBatches, skipSender, antiEntropy, star, acknowledge, batches
+    }
+
+    /// The interval of the recommended anti-entropy. Its values are forwarded, so one round in the
+    /// recovery period would suffice on paths of any length.
+    private static let repairInterval = TimeSpan.seconds(2)
+
+    /// The sets of changes that would keep the latency limits and survive partitions, the easiest
+    /// first.
+    var candidates: [Recommendation] {
+        var sets: [Set<Change>] = [[]]
+        for change in Change.allCases where isPossible(change) {
+            sets += sets.map { $0.union([change]) }
+        }
+        return sets.dropFirst().filter { isFaultTolerant(after: $0) && isPredictable(after: $0) }
+            .compactMap(recommendation)
+    }
+
+    private func isPossible(_ change: Change) -> Bool {
+        switch change {
+        case .waitBeforeRetry: retries != .patient
+        case .skipEmptyBatches: sendsEmptyBatches
+        case .skipSender: sendsBack
+        case .antiEntropy: hasAntiEntropy
+        case .star: !advisor.isStar
+        case .acknowledge: lacksRepair
+        case .batches: true
+        }
+    }
+
+    private func recommendation(of changes: Set<Change>) -> Recommendation? {
+        guard let interval = interval(after: changes) else { return nil }
+        let count = pushCount(after: changes, every: interval) + wholeSetCount(after: changes)
+
+        // Heartbeats or digests may grow or shrink with the links and the timers.
+        let otherCount = Double(audit.otherCount)
+        guard otherCount * 10 < count || changes.isDisjoint(with: [.star, .batches, .antiEntropy])
+        else { return nil }
+
+        let steps: [(change: Change, step: Recommendation.Step)] = [
+            (.star, .star(hub: advisor.hub, skipsSender: !sendsBack)), (.skipSender, .skipSender),
+            (.batches, .batches(every: interval, areAcknowledged: willAcknowledge)),
+            (.skipEmptyBatches, .skipEmptyBatches), (.acknowledge, .acknowledge),
+            (.waitBeforeRetry, .waitBeforeRetry),
+            (.antiEntropy, .antiEntropy(every: Self.repairInterval)),
+        ]
+        return Recommendation(
+            steps: steps.filter { changes.contains($0.change) }.map(\.step),
+            messageCount: count + otherCount, reliesOnRetries: !hasAntiEntropy)
+    }
+
+    // MARK: Safety
+
+    /// True if the run shows nothing that would repair a lost message.
+    private var lacksRepair: Bool { !hasAcknowledgements && !hasAntiEntropy }
+
+    private var willAcknowledge: Bool { hasAcknowledgements || lacksRepair }
+
+    private func isFaultTolerant(after changes: Set<Change>) -> Bool {
+        // The step for batches includes their acknowledgements.
+        if lacksRepair { return changes.contains(.acknowledge) || changes.contains(.batches) }
+        guard hasAntiEntropy, !changes.contains(.antiEntropy) else { return true }
+
+        // Anti-entropy with random peers stays as it is, unless a star takes those peers away.
+        guard let antiEntropyInterval else {
+            return hasLastingAntiEntropy && !changes.contains(.star)
+        }
+
+        // Repaired values may not be forwarded, and then need a round for each hop.
+        let repairTime =
+            paths(after: changes).maxHops * (antiEntropyInterval + advisor.hop).inSeconds
+        return repairTime < 0.8 * Scenario().recovery.inSeconds
+    }
+
+    private func isPredictable(after changes: Set<Change>) -> Bool {
+        let setsRetries = changes.contains(.waitBeforeRetry) || changes.contains(.batches)
+        if retries == .needless && !setsRetries { return false }
+        if changes.contains(.acknowledge) && keepsEmptyBatches(after: changes) { return false }
+
+        // A whole set can overtake a batch. If its values are not forwarded, they are late.
+        let altersBatches =
+            changes.contains(.batches) || (changes.contains(.star) && interval > .zero)
+        if hasAntiEntropy && altersBatches && !changes.contains(.antiEntropy) { return false }
+
+        let altersTimers = changes.contains(.batches) || changes.contains(.antiEntropy)
+        return arePushesComplete || changes.contains(.star) || !altersTimers
+    }
+
+    // MARK: Latency
+
+    private func paths(after changes: Set<Change>) -> CostAdvisor.Paths {
+        changes.contains(.star) ? .star : advisor.paths
+    }
+
+    /// Returns the time between batches; nil if the nodes would be too slow.
+    private func interval(after changes: Set<Change>) -> TimeSpan? {
+        if changes.contains(.batches) {
+            return advisor.longestInterval(along: paths(after: changes))
+        }
+
+        let isFastEnough =
+            changes.contains(.star)
+            ? advisor.explainsWaits(interval) && advisor.isFastEnough(along: .star, every: interval)
+            : advisor.isFastEnough
+        return isFastEnough ? interval : nil
+    }
+
+    // MARK: Messages
+
+    private func keepsEmptyBatches(after changes: Set<Change>) -> Bool {
+        sendsEmptyBatches && changes.isDisjoint(with: [.skipEmptyBatches, .batches])
+    }
+
+    private func loads(after changes: Set<Change>) -> [Int] {
+        let skipsSender = changes.contains(.skipSender)
+        guard changes.contains(.star) else {
+            return links.map {
+                skipsSender ? $0.pushed.subtracting($0.learned).count : $0.pushed.count
+            }
+        }
+
+        let all = advisor.traffic.broadcastCount
+        let own = all / advisor.plan.names.count
+        let loadsOfSpoke = sendsBack && !skipsSender ? [all, all] : [own, all - own]
+        return Array(repeatElement(loadsOfSpoke, count: advisor.starLinkCount / 2).joined())
+    }
+
+    /// Returns the number of pushes, with their retries and acknowledgements.
+    private func pushCount(after changes: Set<Change>, every interval: TimeSpan) -> Double {
+        var loads = loads(after: changes)
+        if case .inEachBatch(let copyCount) = retries,
+            changes.isDisjoint(with: [.waitBeforeRetry, .batches])
+        {
+            loads = loads.map { Int(Double($0) * copyCount) }
+        }
+
+        let count = batchCount(of: loads, every: interval)
+        let emptyCount =
+            keepsEmptyBatches(after: changes)
+            ? Double(loads.count) * advisor.tickCount(every: interval) - count : 0
+        return count * (willAcknowledge ? 2 : audit.exchangeSize(of: .pushing))
+            + emptyCount * audit.exchangeSize(of: .sendingEmptyBatches)
+    }
+
+    /// Returns the number of whole sets, with their acknowledgements.
+    private func wholeSetCount(after changes: Set<Change>) -> Double {
+        guard hasAntiEntropy else { return 0 }
+        let linkCount = Double(changes.contains(.star) ? advisor.starLinkCount : links.count)
+        let interval = changes.contains(.antiEntropy) ? Self.repairInterval : antiEntropyInterval
+
+        let count =
+            interval.map { linkCount * advisor.tickCount(every: $0) }
+            ?? Double(audit.ownCount(of: .sendingWholeSets))
+        return count * audit.exchangeSize(of: .sendingWholeSets)
+    }
+}

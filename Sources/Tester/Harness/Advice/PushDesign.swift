@@ -1,0 +1,120 @@
+import Engine
+
+/// Nodes that push each new value, alone or in a batch, and may repair losses by retries or by
+/// anti-entropy.
+///
+/// This file infers their habits from a run. `PushDesign+Changes` predicts the effect of changes.
+/// The *load* of a one-way link is the number of different values that are pushed over it.
+struct PushDesign {
+    enum Retries: Equatable {
+        /// No value was sent twice, as is right in a run without faults.
+        case patient
+        /// Each batch repeats the unacknowledged values, so that a value is in this many batches.
+        case inEachBatch(Double)
+        case needless
+    }
+
+    let advisor: CostAdvisor
+    /// The links over which values are pushed.
+    let links: [LinkHistory]
+    let sendsBack: Bool
+    let sendsEmptyBatches: Bool
+    let hasAcknowledgements: Bool
+    /// The time between batches; zero if each value has a message of its own.
+    private(set) var interval = TimeSpan.zero
+    private(set) var retries = Retries.patient
+
+    var audit: TrafficAudit { advisor.audit }
+
+    /// Describes the nodes of a run; nil if they spread values in another way.
+    init?(_ advisor: CostAdvisor) {
+        let audit = advisor.audit
+        guard audit.deliveries.exchangedCount * 2 < audit.deliveries.count, !advisor.usesServices
+        else { return nil }
+
+        self.advisor = advisor
+        links = audit.links.values.filter { $0.firstPushCount > 0 }
+        hasAcknowledgements = audit.exchangeSize(of: .pushing) > 1.9
+        sendsEmptyBatches =
+            audit.ownCount(of: .sendingEmptyBatches) * 10 > audit.ownCount(of: .pushing)
+
+        // A few values go back by accident, if two threads handle two copies at the same time.
+        let backCount = links.reduce(0) { $0 + $1.learned.intersection($1.pushed).count }
+        sendsBack = backCount * 2 > audit.deliveries.count
+
+        interval = inferredInterval
+        retries = inferredRetries
+        // Without acknowledgements, the repetitions follow a rule that is not known here.
+        guard hasAcknowledgements || retries == .patient else { return nil }
+    }
+
+    private func total(_ count: (LinkHistory) -> Int) -> Double {
+        Double(links.reduce(0) { $0 + count($1) })
+    }
+
+    // MARK: Batches
+
+    /// Returns the expected number of batches that are not empty, if values come at random times.
+    func batchCount(of loads: [Int], every interval: TimeSpan) -> Double {
+        guard interval > .zero else { return Double(loads.reduce(0, +)) }
+
+        // Timers are not aligned with the clients' start, which adds one tick.
+        let tickCount = advisor.busyTime.inSeconds / interval.inSeconds + 1
+        return loads.sorted().reduce(0) { count, load in
+            let emptyShare = repeatElement(1 - 1 / tickCount, count: load).reduce(1, *)
+            return count + tickCount * (1 - emptyShare)
+        }
+    }
+
+    /// The interval for which `batchCount` is the number of batches in the run.
+    private var inferredInterval: TimeSpan {
+        if sendsEmptyBatches {
+            let count = audit.ownCount(of: .pushing) + audit.ownCount(of: .sendingEmptyBatches)
+            return advisor.wholeTime * Int64(links.count) / Int64(count)
+        }
+
+        // Even a timer of 1 ms joins a few percent of the values.
+        let count = total(\.firstPushCount)
+        guard total(\.pushed.count) > 1.01 * count else { return .zero }
+
+        let loads = links.map(\.pushed.count)
+        let milliseconds = (1..<10_000).partitioningIndex {
+            batchCount(of: loads, every: .milliseconds(Int64($0))) <= count
+        }
+        return .milliseconds(Int64(milliseconds))
+    }
+
+    private var inferredRetries: Retries {
+        let copyCount = total(\.copyCount) / total(\.pushed.count)
+        guard copyCount > 1.05 else { return .patient }
+
+        let joinsRetries = total(\.mixedPushCount) * 5 > total(\.firstPushCount)
+        let ticksUntilReply = 2 * advisor.hop.inSeconds / interval.inSeconds + 1
+        return joinsRetries && copyCount < 1.2 * ticksUntilReply
+            ? .inEachBatch(copyCount) : .needless
+    }
+
+    // MARK: Repair
+
+    /// True if the nodes send whole sets. At the start of a run, a batch may look like one.
+    var hasAntiEntropy: Bool { audit.latestWholeSet.sinceStart > advisor.busyTime / 2 }
+
+    /// True if the anti-entropy goes on without new values, as it must after a late partition.
+    var hasLastingAntiEntropy: Bool {
+        audit.latestWholeSet.sinceStart > advisor.busyTime + advisor.plan.scenario.recovery / 3
+    }
+
+    /// The time between whole sets; nil unless each neighbour, and no other node, keeps getting
+    /// them.
+    var antiEntropyInterval: TimeSpan? {
+        let counts = links.map(\.wholeSetCount)
+        let count = audit.ownCount(of: .sendingWholeSets)
+        guard hasLastingAntiEntropy, counts.areUniform, counts.reduce(0, +) == count else {
+            return nil
+        }
+        return advisor.wholeTime * Int64(links.count) / Int64(count)
+    }
+
+    /// True if the pushes alone deliver nearly all values, so that their paths are known.
+    var arePushesComplete: Bool { audit.deliveries.exchangedCount * 50 < audit.deliveries.count }
+}

@@ -1,0 +1,89 @@
+import Engine
+import Text
+
+/// The changes with which real nodes would meet all limits of a challenge.
+struct Recommendation {
+    /// One change. Its words must fix all that the prediction assumes, because users follow them
+    /// literally.
+    enum Step {
+        case star(hub: String, skipsSender: Bool)
+        case starForRounds(hub: String)
+        case skipSender
+        case acknowledge
+        case waitBeforeRetry
+        case skipEmptyBatches
+        case batches(every: TimeSpan, areAcknowledged: Bool)
+        case antiEntropy(every: TimeSpan)
+        case rounds(every: TimeSpan)
+        case onlyWholeSets(every: TimeSpan)
+    }
+
+    let steps: [Step]
+    /// The number of messages that the run would have needed.
+    let messageCount: Double
+    /// True if only retries would repair losses. A run without faults cannot show that the nodes
+    /// have them.
+    var reliesOnRetries = false
+
+    /// Returns the advice, with a line for each step. `cost` is the predicted msgs/op.
+    func lines(for limits: ChallengeLimits, cost: Double) -> [String] {
+        let changes = steps.count == 1 ? "this change" : "these \(steps.count) changes"
+        var lines = [
+            "To pass \(limits.shortName) with about \(cost.fixed(1)) msgs/op, make \(changes):"
+        ]
+        lines += steps.enumerated().map { "\($0 + 1). \($1.text)" }
+
+        if reliesOnRetries && !steps.contains(where: \.prescribesRetries) {
+            lines.append("To survive partitions, keep resending a value until it is acknowledged.")
+        }
+        return lines
+    }
+}
+
+extension Recommendation.Step {
+    /// A second is five round trips in the challenges, and a tenth of their recovery period.
+    private static let retryRule = "after each second without an acknowledgement"
+
+    private static func links(around hub: String) -> String {
+        "Use a star: link \(hub) to every other node, and use no other links."
+    }
+
+    fileprivate var text: String {
+        switch self {
+        case .star(let hub, let skipsSender):
+            "\(Self.links(around: hub)) Forward each new value to all neighbours in parallel"
+                + (skipsSender ? ", except its sender." : ".")
+        case .starForRounds(let hub):
+            "\(Self.links(around: hub)) Gossip with all neighbours in parallel, also about the "
+                + "values of other nodes."
+        case .skipSender:
+            "Do not send a value back to the node that it came from."
+        case .acknowledge:
+            "Acknowledge each message with values, and resend it \(Self.retryRule)."
+        case .waitBeforeRetry:
+            "Resend a value only \(Self.retryRule)."
+        case .skipEmptyBatches:
+            "Do not send empty batches."
+        case .batches(let interval, let areAcknowledged):
+            "Collect the new values for each neighbour, and send them in one batch every "
+                + "\(interval.spaced), unless it is empty."
+                + (areAcknowledged
+                    ? " Acknowledge each batch, and resend it only \(Self.retryRule)." : "")
+        case .antiEntropy(let interval):
+            "Send the whole set every \(interval.spaced), to each neighbour. Forward the new "
+                + "values in such a set like any others."
+        case .rounds(let interval):
+            "Gossip with each neighbour once every \(interval.spaced), without waiting for replies."
+        case .onlyWholeSets(let interval):
+            "Send each neighbour all values every \(interval.spaced), even if none is new. Send "
+                + "nothing else between nodes, not even replies."
+        }
+    }
+
+    fileprivate var prescribesRetries: Bool {
+        switch self {
+        case .acknowledge, .waitBeforeRetry, .batches: true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package import Engine
+import Files
+import Formats
+import Maelstrom
+import Workloads
+
+/// Finds the values and the outcome of each message between real nodes.
+///
+/// The report, `explain` and the dashboard all read a run through this type, so that they agree. A
+/// run in progress knows only the values under the plan's `valueKeys`. A finished run may also know
+/// the fields that `ValueFlow` has inferred.
+package struct MessageReader: Sendable {
+    /// A notification. If it is about the delivery of a message, it comes with the outcome.
+    package typealias Reading = (news: ProcessRun.Notification, outcome: MessageOutcome?)
+
+    private(set) var audit: TrafficAudit
+    /// The values that a node has shown although no client or message seemed to give them to it.
+    package private(set) var hiddenValues = ValueSet()
+
+    private let names: [String]
+    /// Empty if the workload spreads no values.
+    private let valueKeys: Set<String>
+    private var decoder: FieldDecoder?
+    /// The values that each node was given, even before a crash.
+    private var given: [ValueSet]
+
+    /// Creates the reader of a run whose values are in `fields` or, without any, in its events.
+    init(_ plan: TestPlan, fields: [String] = []) {
+        audit = TrafficAudit(plan)
+        names = plan.names
+        valueKeys = plan.workload.valueKeys.isEmpty ? [] : plan.valueKeys
+        decoder = fields.isEmpty ? nil : FieldDecoder(fields, names: plan.names)
+        given = Array(repeating: ValueSet(), count: plan.addresses.count)
+    }
+
+    /// True if the messages hide their values. A single value does not count, because some JSON
+    /// libraries omit the number 0.
+    private var isOpaque: Bool { hiddenValues.count > 1 }
+
+    /// True if the messages have values, and these explain what the nodes have shown.
+    var isReliable: Bool { !isOpaque && audit.kinds.contains(where: \.spreadsValues) }
+
+    /// Returns true if the messages that seem to carry `value` may not be all that do.
+    package func hides(_ value: ValueID) -> Bool { isOpaque || hiddenValues.contains(value) }
+
+    /// Reads the next notification, and returns those that take its place.
+    @discardableResult
+    package mutating func read(_ news: ProcessRun.Notification) -> [Reading] {
+        guard !valueKeys.isEmpty else { return [(news, nil)] }
+        let decoded = decoder?.decode(news) ?? [news]
+        return decoded.map { ($0, record($0)) }
+    }
+
+    private mutating func record(_ news: ProcessRun.Notification) -> MessageOutcome? {
+        if case .forwarded(let request) = news, let value = request.body.addedValue,
+            let node = names.firstIndex(of: request.receiver)
+        {
+            _ = given[node].insert(value)
+        }
+        guard case .event(let entry, let text, _) = news, !isOpaque else { return nil }
+
+        switch entry.event {
+        case .sent(let message):
+            let transfer = TrafficAudit.Transfer(
+                link: TrafficAudit.Link(source: message.source, destination: message.destination),
+                heading: MessageHeading(text ?? [], valueKeys: valueKeys),
+                values: message.content.values, sentAt: entry.instant)
+            audit.send(transfer, number: message.number)
+        case .delivered(let message): return audit.deliver(message.number, at: entry.instant)
+        case .duplicated(let message): audit.duplicate(message.number)
+        case .dropped(let message, _): audit.drop(message.number)
+        case .nodes(let nodes, .killed): for node in nodes { audit.kill(node) }
+        case .invoked(let operation):
+            guard case .broadcast(let value) = operation.action else { break }
+            _ = given[operation.node.index].insert(value)
+        case .learned(let node, let value, from: _?): _ = given[node.index].insert(value)
+        case .learned(let node, let value, from: nil):
+            if !given[node.index].contains(value) { _ = hiddenValues.insert(value) }
+            audit.give(value, to: node, at: entry.instant)
+        default: break
+        }
+        return nil
+    }
+}
+
+// MARK: - Logs
+
+extension MessageReader {
+    /// Creates the reader for the log at `path`, with the fields that its last line lists. A pipe
+    /// cannot be read ahead, so it has none.
+    package init(_ plan: TestPlan, loggedAt path: String) {
+        let mayHaveFields =
+            !plan.workload.valueKeys.isEmpty && path != "-" && !TextFile.mayBlock(path: path)
+        // The caller reads the whole log, and reports what is wrong with it.
+        let findings = mayHaveFields ? try? Self.findings(loggedAt: path) : nil
+        self.init(plan, fields: findings?.fields ?? [])
+    }
+
+    private static func findings(loggedAt path: String) throws -> TrafficFindings? {
+        var lines = try LineReader(path: path)
+        var last: LineReader.Line?
+        while let line = try lines.next() { last = line }
+        return TrafficFindings(try last?.json?.value(at: "traffic"))
+    }
+
+    /// Reads all notifications in the log at `path`.
+    mutating func readLog(at path: String) throws {
+        var lines = try LineReader(path: path)
+        guard let head = try lines.next()?.json else { return }
+
+        var log = try TestRecord.Reader(head)
+        while let line = try lines.next()?.json {
+            if let news = try log.read(line) { read(news) }
+        }
+    }
+}

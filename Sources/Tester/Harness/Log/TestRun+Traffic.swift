@@ -1,0 +1,53 @@
+import Engine
+
+/// The division of a finished run's messages, and the advice that follows from it.
+extension TestRun {
+    /// Returns where the messages went; nil if there are none, or if the run has no values.
+    func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
+        let traffic = record.measurements.traffic
+        guard traffic.serverSendCount > 0, traffic.broadcastCount > 0 else { return nil }
+
+        var findings = TrafficFindings(hasHiddenValues: !messages.hiddenValues.isEmpty)
+        var audit = messages.audit
+        if !messages.isReliable {
+            // After Ctrl-C, there is no time to search all messages for values.
+            guard !record.isPartial else { return nil }
+            guard let fields = diagnosis.valueFlow?.valueFields,
+                let second = self.audit(with: fields)
+            else { return findings }
+            findings.fields = fields
+            audit = second
+        }
+        findings.counts = audit.counts
+
+        if let advisor = advisor(for: audit), let recommendation = advisor.recommendation {
+            let cost = advisor.cost(after: recommendation)
+            findings.advice = recommendation.lines(for: advisor.limits, cost: cost)
+            findings.predictedCost = cost
+        }
+        return findings
+    }
+
+    /// Reads the log again, with the values in `fields`. Returns nil unless they explain the reads.
+    private func audit(with fields: [String]) -> TrafficAudit? {
+        store.flush()
+        guard !fields.isEmpty, store.failure == nil else { return nil }
+
+        var reader = MessageReader(record.plan, fields: fields)
+        let isRead = (try? reader.readLog(at: RunStore.log(in: store.path))) != nil
+        return isRead && reader.isReliable ? reader.audit : nil
+    }
+
+    /// Returns the advisor for the run's challenge or, without one, for the last that it has
+    /// missed; nil unless the design of valid nodes is to blame.
+    private func advisor(for audit: TrafficAudit) -> CostAdvisor? {
+        let judgement = record.judgement
+        guard judgement.cause?.kind.isMissedLimit == true,
+            let limits = judgement.decisiveResults.last?.limits
+        else { return nil }
+
+        let isOnlySlow = judgement.excesses.allSatisfy(\.metric.isTime)
+        let isDueToMachine = record.isStarved && isOnlySlow && audit.deliveries.maxHops <= 2
+        return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
+    }
+}

@@ -1,0 +1,70 @@
+import Engine
+import Testing
+
+/// The literal meaning of the advice. It is read as a user reads it, sentence by sentence.
+extension CostlyNode {
+    /// The edit for each sentence, in which `T` stands for a time.
+    static let edits: [String: @Sendable (inout CostlyNode, TimeSpan?) -> Void] = [
+        "Use a star: link n0 to every other node, and use no other links": { node, _ in
+            node.hub = "n0"
+        },
+        "Forward each new value to all neighbours in parallel": { node, _ in node.sendsBack = true
+        },
+        "Forward each new value to all neighbours in parallel, except its sender": { node, _ in
+            node.sendsBack = false
+        },
+        "Gossip with all neighbours in parallel, also about the values of other nodes": { node, _ in
+            node.repairsOneNeighbor = false
+        },
+        "Do not send a value back to the node that it came from": { node, _ in
+            node.sendsBack = false
+        },
+        "Acknowledge each message with values, and resend it \(retryRule)": retryEachSecond,
+        "Resend a value only \(retryRule)": retryEachSecond,
+        "Acknowledge each batch, and resend it only \(retryRule)": retryEachSecond,
+        "To survive partitions, keep resending a value until it is acknowledged": { node, _ in
+            #expect(node.timeout != nil || node.retriesInBatches)
+        },
+        "Do not send empty batches": { node, _ in node.sendsEmptyBatches = false },
+        "Collect the new values for each neighbour, and send them in one batch every T, unless it "
+            + "is empty": { node, time in
+                node.batchInterval = time
+                node.sendsEmptyBatches = false
+            },
+        "Send the whole set every T, to each neighbour": repairAllNeighbors,
+        "Forward the new values in such a set like any others": { node, _ in
+            node.forwardsRepairs = true
+        },
+        "Gossip with each neighbour once every T, without waiting for replies": repairAllNeighbors,
+        "Send each neighbour all values every T, even if none is new": repairAllNeighbors,
+        "Send nothing else between nodes, not even replies": { node, _ in
+            node.pushes = false
+            node.batchInterval = nil
+        },
+    ]
+
+    private static let retryRule = "after each second without an acknowledgement"
+
+    private static func retryEachSecond(_ node: inout CostlyNode, _: TimeSpan?) {
+        node.timeout = .seconds(1)
+        node.retriesInBatches = false
+    }
+
+    private static func repairAllNeighbors(_ node: inout CostlyNode, every time: TimeSpan?) {
+        node.repairInterval = time
+        node.repairsOneNeighbor = false
+    }
+
+    /// Makes the edits in the `lines` of a recommendation, after its heading.
+    mutating func follow(_ lines: some Sequence<String>) throws {
+        for sentence in lines.flatMap({ $0.trimmingPrefix(/\d\.\s/).split(separator: /\.\s?/) }) {
+            let pattern = /(\d+) (m?s)\b/
+            let time = sentence.firstMatch(of: pattern).flatMap { match in
+                Int64(match.1).map { match.2 == "s" ? TimeSpan.seconds($0) : .milliseconds($0) }
+            }
+            let known = Self.edits[String(sentence.replacing(pattern, with: "T"))]
+            let edit = try #require(known, "\(sentence)")
+            edit(&self, time)
+        }
+    }
+}
