@@ -25,18 +25,18 @@ extension CostlyNode {
         "To survive partitions, keep resending a value until it is acknowledged": { node, _ in
             #expect(node.timeout != nil || node.retriesInBatches)
         },
-        "Do not send empty batches": { node, _ in node.sendsEmptyBatches = false },
-        "Collect the new values for each neighbour, and send them in one batch every T, unless it "
-            + "is empty": { node, time in
+        "For each node that you send values to, collect the new ones, and send them in one batch "
+            + "every T, unless it is empty": { node, time in
                 node.batchInterval = time
                 node.sendsEmptyBatches = false
             },
-        "Send the whole set every T, to each neighbour": repairAllNeighbors,
+        "Send the whole set every T, to each node that you push values to": repairAllNeighbors,
         "Forward the new values in such a set like any others": { node, _ in
             node.forwardsRepairs = true
         },
-        "Gossip with each neighbour once every T, without waiting for replies": repairAllNeighbors,
-        "Send each neighbour all values every T, even if none is new": repairAllNeighbors,
+        "Contact all your peers once every T, without waiting for replies": repairAllNeighbors,
+        "Send all values over each link of the star every T, even if none is new":
+            repairAllNeighbors,
         "Send nothing else between nodes, not even replies": { node, _ in
             node.pushes = false
             node.batchInterval = nil

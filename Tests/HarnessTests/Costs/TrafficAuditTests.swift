@@ -114,6 +114,24 @@ struct TrafficAuditTests {
         #expect(findings[1]?.fields.contains("gossip.payload.[]") == true)
     }
 
+    @Test func `A repeated answer to a pull has not come by a second path`() throws {
+        let run = try ScriptedRun(.short(BroadcastWorkload(), nodeCount: 2)) { node in
+            let values = KnownValues(of: node)
+            node.on("pull") {
+                node.reply(to: $0, ["values": .numbers(values.all.sorted().suffix(1))])
+            }
+            node.every(.milliseconds(50)) {
+                for peer in node.others {
+                    node.ask(peer, ["type": "pull"]) { reply in
+                        for value in reply["values"].numbers { values.learn(value, from: peer) }
+                    }
+                }
+            }
+        }
+        let counts = try #require(run.record.trafficFindings?.counts)
+        #expect(counts[.retry] != nil && counts[.secondPath] == nil)
+    }
+
     @Test func `Disguised values have no outcomes`() throws {
         let record = try run(CostlyNode(offset: 5_000)).record
         #expect(record.trafficFindings == TrafficFindings(hasHiddenValues: true))

@@ -4,7 +4,7 @@ import Engine
 extension PushDesign {
     /// The changes, the easiest first.
     private enum Change: CaseIterable {
-        case waitBeforeRetry, skipEmptyBatches, skipSender, antiEntropy, star, acknowledge, batches
+        case waitBeforeRetry, skipSender, antiEntropy, star, acknowledge, batches
     }
 
     /// The interval of the recommended anti-entropy. Its values are forwarded, so one round in the
@@ -25,7 +25,6 @@ extension PushDesign {
     private func isPossible(_ change: Change) -> Bool {
         switch change {
         case .waitBeforeRetry: retries != .patient
-        case .skipEmptyBatches: sendsEmptyBatches
         case .skipSender: sendsBack
         case .antiEntropy: hasAntiEntropy
         case .star: !advisor.isStar
@@ -46,7 +45,7 @@ extension PushDesign {
         let steps: [(change: Change, step: Recommendation.Step)] = [
             (.star, .star(hub: advisor.hub, skipsSender: !sendsBack)), (.skipSender, .skipSender),
             (.batches, .batches(every: interval, areAcknowledged: willAcknowledge)),
-            (.skipEmptyBatches, .skipEmptyBatches), (.acknowledge, .acknowledge),
+            (.acknowledge, .acknowledge),
             (.waitBeforeRetry, .waitBeforeRetry),
             (.antiEntropy, .antiEntropy(every: Self.repairInterval)),
         ]
@@ -83,6 +82,12 @@ extension PushDesign {
         if retries == .needless && !setsRetries { return false }
         if changes.contains(.acknowledge) && keepsEmptyBatches(after: changes) { return false }
 
+        // Maelstrom's inboxes release requests in bunches, so that short intervals may need only
+        // half of the expected batches.
+        let hasShortInterval = interval > .zero && interval < advisor.hop * 3 / 4
+        let movesBatches = changes.contains(.star) && !changes.contains(.batches)
+        if hasShortInterval && movesBatches && !sendsEmptyBatches { return false }
+
         // A whole set can overtake a batch. If its values are not forwarded, they are late.
         let altersBatches =
             changes.contains(.batches) || (changes.contains(.star) && interval > .zero)
@@ -114,7 +119,7 @@ extension PushDesign {
     // MARK: Messages
 
     private func keepsEmptyBatches(after changes: Set<Change>) -> Bool {
-        sendsEmptyBatches && changes.isDisjoint(with: [.skipEmptyBatches, .batches])
+        sendsEmptyBatches && !changes.contains(.batches)
     }
 
     private func loads(after changes: Set<Change>) -> [Int] {

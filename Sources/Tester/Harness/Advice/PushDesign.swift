@@ -34,6 +34,8 @@ struct PushDesign {
 
         self.advisor = advisor
         links = audit.links.values.filter { $0.firstPushCount > 0 }
+        guard !links.isEmpty else { return nil }
+
         hasAcknowledgements = audit.exchangeSize(of: .pushing) > 1.9
         sendsEmptyBatches =
             audit.ownCount(of: .sendingEmptyBatches) * 10 > audit.ownCount(of: .pushing)

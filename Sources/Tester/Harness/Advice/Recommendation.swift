@@ -4,14 +4,13 @@ import Text
 /// The changes with which real nodes would meet all limits of a challenge.
 struct Recommendation {
     /// One change. Its words must fix all that the prediction assumes, because users follow them
-    /// literally.
+    /// literally. Only a star defines "neighbours": a node may ignore its topology.
     enum Step {
         case star(hub: String, skipsSender: Bool)
         case starForRounds(hub: String)
         case skipSender
         case acknowledge
         case waitBeforeRetry
-        case skipEmptyBatches
         case batches(every: TimeSpan, areAcknowledged: Bool)
         case antiEntropy(every: TimeSpan)
         case rounds(every: TimeSpan)
@@ -62,21 +61,19 @@ extension Recommendation.Step {
             "Acknowledge each message with values, and resend it \(Self.retryRule)."
         case .waitBeforeRetry:
             "Resend a value only \(Self.retryRule)."
-        case .skipEmptyBatches:
-            "Do not send empty batches."
         case .batches(let interval, let areAcknowledged):
-            "Collect the new values for each neighbour, and send them in one batch every "
-                + "\(interval.spaced), unless it is empty."
+            "For each node that you send values to, collect the new ones, and send them in one "
+                + "batch every \(interval.spaced), unless it is empty."
                 + (areAcknowledged
                     ? " Acknowledge each batch, and resend it only \(Self.retryRule)." : "")
         case .antiEntropy(let interval):
-            "Send the whole set every \(interval.spaced), to each neighbour. Forward the new "
-                + "values in such a set like any others."
+            "Send the whole set every \(interval.spaced), to each node that you push values to. "
+                + "Forward the new values in such a set like any others."
         case .rounds(let interval):
-            "Gossip with each neighbour once every \(interval.spaced), without waiting for replies."
+            "Contact all your peers once every \(interval.spaced), without waiting for replies."
         case .onlyWholeSets(let interval):
-            "Send each neighbour all values every \(interval.spaced), even if none is new. Send "
-                + "nothing else between nodes, not even replies."
+            "Send all values over each link of the star every \(interval.spaced), even if none is "
+                + "new. Send nothing else between nodes, not even replies."
         }
     }
 

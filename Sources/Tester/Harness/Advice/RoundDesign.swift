@@ -21,6 +21,7 @@ struct RoundDesign {
         linkCount = counts.count
         // Under load, timers may be late.
         interval = advisor.plan.scenario.recovery * Int64(linkCount) / Int64(idleCount)
+        guard interval > .zero else { return nil }
 
         let requestCount = Double(counts.reduce(0, +))
         let size = Double(advisor.traffic.serverSendCount) / requestCount

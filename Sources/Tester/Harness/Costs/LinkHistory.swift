@@ -31,6 +31,8 @@ struct LinkHistory: Sendable {
     var requestCount = 0
     var wholeSetCount = 0
 
+    /// The values that the node has sent to the peer in replies.
+    private var replied = ValueSet()
     private var requests: ArraySlice<Request> = []
 
     mutating func add(_ request: Request) {
@@ -58,8 +60,14 @@ struct LinkHistory: Sendable {
         return role(of: fresh)
     }
 
+    /// Does the same as `push` for the values in a reply.
+    mutating func reply(_ values: [ValueID]) -> MessageRole {
+        let fresh = values.filter { replied.insert($0) && !pushed.contains($0) }
+        return fresh.isEmpty ? .retry : role(of: fresh)
+    }
+
     /// Returns the reason why the peer may already have `values`, which are new on this link.
-    func role(of values: [ValueID]) -> MessageRole {
+    private func role(of values: [ValueID]) -> MessageRole {
         values.allSatisfy(learned.contains) ? .sentBack : .secondPath
     }
 }

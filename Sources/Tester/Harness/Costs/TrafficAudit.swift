@@ -194,7 +194,7 @@ struct TrafficAudit: Sendable {
         if holders[sender].firstSent == nil { holders[sender].firstSent = (first, transfer.sentAt) }
         let isWholeSet = isWholeSet(transfer)
         if kind.isReply {
-            return (isWholeSet ? .wholeSet : history.role(of: transfer.values), .replyingWithValues)
+            return (isWholeSet ? .wholeSet : history.reply(transfer.values), .replyingWithValues)
         }
         guard isWholeSet else { return (history.push(transfer.values), .pushing) }
 
