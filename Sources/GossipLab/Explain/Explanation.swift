@@ -19,7 +19,7 @@ struct Explanation {
     /// True if the value was not found in all messages that carried it, so that its times and its
     /// path are unknown.
     var isValueHidden = false
-    /// The number of control messages of real nodes, such as acknowledgements, that listed the value.
+    /// The number of control messages, such as acknowledgements, that listed the value.
     var controlCount = 0
     /// True if Ctrl-C ended the run, possibly before the end of its script.
     var isInterrupted = false

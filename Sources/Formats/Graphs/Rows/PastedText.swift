@@ -175,7 +175,7 @@ struct PastedText {
         return nil
     }
 
-    /// Returns true for fields such as `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
+    /// Returns true for `a->b c->d`, `a b; b c; c a`, or a word before a nested list.
     private static func arePiecesOfList(_ fields: [String]) -> Bool {
         let names = fields.prefix(2)
         if names.allSatisfy({ $0.contains("->") }) { return true }

@@ -18,15 +18,6 @@ struct CostAdvisor {
     /// True if the machine, and not the program, may have made values wait at nodes.
     let isMachineBusy: Bool
 
-    init(_ audit: TrafficAudit, of record: TestRecord, limits: ChallengeLimits) {
-        self.audit = audit
-        self.limits = limits
-        traffic = record.measurements.traffic
-        plan = record.plan
-        stableLatencies = record.judgement.stableLatencies
-        isMachineBusy = record.remarkOnBusyMachine != nil || record.isStarved
-    }
-
     /// The recommendation; nil if no changes are known to work.
     var recommendation: Recommendation? {
         // If reads lag behind the messages, as with a cache, other messages may not help.

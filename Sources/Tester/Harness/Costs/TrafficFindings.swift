@@ -9,7 +9,7 @@ package struct TrafficFindings: Hashable, Sendable {
     var counts: [MessageRole: Int] = [:]
     /// True if nodes got values that the log's events do not list in any message to them.
     var hasHiddenValues = false
-    /// The fields in which those values were found; empty if they were not, or if the events suffice.
+    /// The fields in which those values were found; empty if there are none.
     var fields: [String] = []
     /// The lines of the recommendation; empty unless the run has missed a limit.
     var advice: [String] = []

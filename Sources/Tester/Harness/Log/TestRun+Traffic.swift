@@ -51,3 +51,12 @@ extension TestRun {
         return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
     }
 }
+
+extension CostAdvisor {
+    init(_ audit: TrafficAudit, of record: TestRecord, limits: ChallengeLimits) {
+        self.init(
+            audit: audit, traffic: record.measurements.traffic, plan: record.plan, limits: limits,
+            stableLatencies: record.judgement.stableLatencies,
+            isMachineBusy: record.remarkOnBusyMachine != nil || record.isStarved)
+    }
+}
