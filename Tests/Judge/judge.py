@@ -30,6 +30,11 @@ def run(*words):
     return subprocess.run(words, capture_output=True, text=True, timeout=PATIENCE, check=False)
 
 
+def unwrapped(report):
+    """Returns a report with each of its facts in one line."""
+    return report.replace("\n" + " " * 13, " ")
+
+
 def judge(workload, mistake="none"):
     """Returns the ended process of a run with two seconds of requests."""
     return run(*command(workload, "--time-limit", "2", "--recovery", "3s", mistake=mistake))

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from judge import run
+from judge import run, unwrapped
 from programs import LABORATORY, NODE
 
 SILENT = ["--dissemination", "none"]
@@ -140,9 +140,9 @@ def test_another_fault_does_not_replace_the_partitions():
 
 @pytest.mark.alone
 def test_the_cause_belongs_to_the_limit_that_was_missed():
-    text = must_pass("3e", [], ["--topology", "heap"]).stdout
+    text = unwrapped(must_pass("3e", [], ["--topology", "heap"]).stdout)
     assert "too costly for 3e" in text and "messages per value" in text
-    text = must_pass("3d", [], ["--preset", "frontier-3e"]).stdout
+    text = unwrapped(must_pass("3d", [], ["--preset", "frontier-3e"]).stdout)
     assert "2 hops of 100 ms, and waited" in text and "messages per value" not in text
 
 

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from judge import command, judge, processes, run, wait_until
+from judge import command, judge, processes, run, unwrapped, wait_until
 from programs import LABORATORY, PATIENCE
 
 pytestmark = pytest.mark.skipif(
@@ -53,7 +53,7 @@ def test_a_node_that_dies_leaves_no_verdict():
     ended = judge("broadcast", mistake="crash")
     assert ended.returncode == 255
     assert ended.stdout.startswith("NO VERDICT")
-    assert "ended with KeyError: 'neighbours'" in ended.stdout
+    assert "ended with KeyError: 'neighbours'" in unwrapped(ended.stdout)
     assert processes() == []
 
 

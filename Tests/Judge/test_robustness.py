@@ -10,7 +10,7 @@ import sys
 
 import pytest
 
-from judge import command, run, wait_until
+from judge import command, run, unwrapped, wait_until
 from programs import LABORATORY, PATIENCE, ROOT
 
 NOISY = ROOT / "Tests/Judge/nodes/noisy.py"
@@ -42,7 +42,7 @@ def test_eight_times_the_output_takes_far_less_than_64_times_the_work(way):
 
 
 def test_the_start_and_the_place_of_a_long_error_are_shown():
-    first = run(*noisy("long-error", 100_000)).stdout.splitlines()[0]
+    first = unwrapped(run(*noisy("long-error", 100_000)).stdout).splitlines()[0]
     assert first.startswith("NO VERDICT   n0 ended with ValueError: state [0,1,2,")
     assert first.endswith(" … (line 9 of node.py)")
 
@@ -112,7 +112,7 @@ def test_no_node_is_blamed_if_files_cannot_grow(options):
     ended = subprocess.run(
         noisy("logs", 20_000, *options), capture_output=True, text=True, timeout=PATIENCE,
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (8_000, 8_000)), check=False)
-    text = ended.stdout + ended.stderr
+    text = unwrapped(ended.stdout) + ended.stderr
     assert ended.returncode == 255
     assert "cannot be written: File too large: make room" in text
     assert "n0 ended" not in text and "fails in" not in text

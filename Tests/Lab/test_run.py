@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from laboratory import LONG_RUN, output, run
+from laboratory import LONG_RUN, output
 from programs import LABORATORY
 
 CTRL_C = "\x03"
@@ -82,13 +82,13 @@ def test_the_header_of_a_latency_table_gives_the_directions(table):
 
 @pytest.mark.parametrize("count", [2, 20])
 def test_the_times_after_a_crash_have_a_p95_only_from_20_crashes(count):
-    options = ["--node-count", "5", "--time-limit", "20", "--fault", "kill n3 at 1s"]
-    lines = run("run", "swim", *options, "--runs", str(count)).stdout.splitlines()
+    options = ["--node-count", "5", "--rate", "0", "--time-limit", "20", "--fault", "kill n3 at 1s"]
+    lines = output("run", "swim", *options, "--runs", str(count)).splitlines()
     assert ["p95" in line for line in lines if line.startswith("after a crash")] == [count == 20]
 
 
 @pytest.mark.parametrize("first", ["hub", "acked-flood", "direct"])
 def test_plumtree_takes_the_values_that_another_protocol_has_in_flight(first):
     options = "--preset maelstrom-grid --node-count 2 --rate 0 --time-limit 2".split()
-    ended = run("run", first, *options, "--do", "broadcast n0@1s protocol plumtree@1.05s")
-    assert ended.returncode == 0, ended.stdout
+    text = output("run", first, *options, "--do", "broadcast n0@1s protocol plumtree@1.05s")
+    assert text.startswith("valid")
