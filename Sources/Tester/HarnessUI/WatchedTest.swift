@@ -187,6 +187,13 @@ struct WatchedTest: RealRun {
 
     // MARK: Words
 
+    /// Returns the advice in one line. A pane may cut it short, and the steps of a recommendation
+    /// work only together, so they come after the command that prints them all.
+    private func advice(on mistake: Mistake) -> String {
+        guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
+        return "'gossip-lab report \(store ?? "FILE")' prints all advice. \(mistake.adviceLine)"
+    }
+
     func facts(
         at now: Instant, isLatest: Bool, node: NodeID?, errorRows: Int?
     ) -> RealNodes {
@@ -202,7 +209,7 @@ struct WatchedTest: RealRun {
         facts.mistakes = ([cause].compactMap(\.self) + others).map {
             RealNodes.Mistake(
                 node: $0.node, brief: $0.brief, evidenceLine: $0.evidenceLine,
-                adviceLine: $0.adviceLine)
+                adviceLine: advice(on: $0))
         }
         if isLatest, let verdict {
             (facts.verdict, facts.challenges) = (verdict.outcome, verdict.challenges)
