@@ -29,12 +29,22 @@ import Testing
         "a line that may be one link is read, with a warning",
         arguments: [
             "dc-1,dc-2,link-1", "eu-west,west-us", "a-b, b-c", "0-1, 0-2", "12:34:56 gateway",
-            "a b {'path': [[1, 2], [3, 4]]}", "Graph with 4 nodes and 4 edges",
+            "a b {'path': [[1, 2], [3, 4]]}", "Graph with 4 nodes and 4 edges", "node[a[1]] b",
             #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
         ])
     func doubt(text: String) throws {
         let file = try TopologyGraph.read(text, called: nil)
         #expect(file.graph.nodeCount == 2 && file.metadata.warnings.count == 1)
+    }
+
+    @Test(
+        "names that resemble other text are read",
+        arguments: [
+            ("2026-01-01 12:00:00\tdepot\n2026-01-01 12:05:00\tdepot", 3),
+            ("source,target\n\"1\",2,5\n\"2\",3,5", 3),
+        ])
+    func resemblance(text: String, nodeCount: Int) throws {
+        #expect(try TopologyGraph(parsing: text).nodeCount == nodeCount)
     }
 
     @Test("a part of a hardware address is no time")

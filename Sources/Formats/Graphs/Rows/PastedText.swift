@@ -58,10 +58,12 @@ struct PastedText {
         guard Set(numbers).count == rows.count - 1 else { return nil }
         let areConsecutive = [0, 1].contains { numbers.elementsEqual($0..<$0 + numbers.count) }
 
-        // pandas leaves a gap above the numbers. R quotes them, unlike any other number.
+        // pandas leaves a gap above the numbers. R quotes them and the header, but no other number.
         let texts = lines.dropFirst(header.line - 1).prefix(2)
         let hasGap = header.separator == nil && texts.map { $0.hasPrefix(" ") } == [true, false]
-        let areQuoted = texts.last?.starts(with: /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/) == true
+        let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/
+        let areQuoted =
+            texts.first?.hasPrefix("\"") == true && texts.last?.starts(with: rowOfR) == true
         if (hasGap && areConsecutive && numbers[0] == 0) || areQuoted {
             throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
         }
@@ -104,7 +106,9 @@ struct PastedText {
             let line = unquotedLine(with: name)
         else { return nil }
 
-        let isLogEntry = line.text.starts(with: /\[?\d{4}[-\/]\d\d[-\/]\d\d \d\d:\d\d:[\d.,]+\]?\s/)
+        // A date with its time can be a node, unless the two were read as different fields.
+        let timestamp = /\[?\d{4}[-\/]\d\d[-\/]\d\d \d\d:\d\d:[\d.,]+\]?\s/
+        let isLogEntry = line.text.starts(with: timestamp) && !name.contains(" ")
         guard !isLogEntry else {
             throw Self.refusal(
                 "\(name.excerpt) has a time, as in a log, so it is no node", line: line.number)
@@ -165,7 +169,9 @@ struct PastedText {
             guard !arePiecesOfList(fields) else {
                 throw refusal("there is more than one link here, or other text", line: row.line)
             }
-            if mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields) {
+            let mayBeList = fields.prefix(2).contains(where: hasNestedBrackets)
+            if mayBeList || mayBeLinks(fields[0], fields[1]) || !hasOnlyAttributes(row, in: fields)
+            {
                 return GraphFileError(
                     "this is read as one link, between \(fields[0].excerpt) and "
                         + "\(fields[1].excerpt): for more, write one link per line, as in 'a b'",
@@ -179,7 +185,9 @@ struct PastedText {
     private static func arePiecesOfList(_ fields: [String]) -> Bool {
         let names = fields.prefix(2)
         if names.allSatisfy({ $0.contains("->") }) { return true }
-        if names.count(where: hasNestedBrackets) == 1 { return true }
+
+        let lists = names.filter { hasNestedBrackets($0) && depth(after: String($0.prefix(1))) > 0 }
+        if lists.count == 1 { return true }
 
         // Two pairs may be coordinates, but a third of the same form is no attribute.
         let punctuation = Set(fields.map { $0.filter { !$0.isLetter && !$0.isNumber } })
