@@ -19,11 +19,16 @@ extension CostlyNode {
         "Do not send a value back to the node that it came from": { node, _ in
             node.sendsBack = false
         },
-        "Acknowledge each message with values, and resend it \(retryRule)": retryEachSecond,
-        "Resend a value only \(retryRule)": retryEachSecond,
-        "Acknowledge each batch, and resend it only \(retryRule)": retryEachSecond,
-        "To survive partitions, keep resending a value until it is acknowledged": { node, _ in
-            #expect(node.timeout != nil || node.retriesInBatches)
+        "Acknowledge each message with values, and resend it \(retryRule)": retry,
+        "Resend a value only \(retryRule)": retry,
+        "Acknowledge each batch, and resend it only \(retryRule)": retry,
+        "To survive partitions, keep resending a value until it is acknowledged, and back off to T "
+            + "at most": { node, time in
+                let interval = node.retriesInBatches ? node.batchInterval : node.timeout
+                #expect(interval ?? .seconds(60) <= time ?? .zero)
+            },
+        "Keep sending in batches, as often as now": { node, _ in
+            #expect(node.batchInterval != nil)
         },
         "For each node that you send values to, collect the new ones, and send them in one batch "
             + "every T, unless it is empty": { node, time in
@@ -43,10 +48,10 @@ extension CostlyNode {
         },
     ]
 
-    private static let retryRule = "after each second without an acknowledgement"
+    private static let retryRule = "if T passes without an acknowledgement, as often as needed"
 
-    private static func retryEachSecond(_ node: inout CostlyNode, _: TimeSpan?) {
-        node.timeout = .seconds(1)
+    private static func retry(_ node: inout CostlyNode, after time: TimeSpan?) {
+        node.timeout = time
         node.retriesInBatches = false
     }
 

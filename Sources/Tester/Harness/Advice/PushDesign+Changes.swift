@@ -42,8 +42,10 @@ extension PushDesign {
         guard otherCount * 10 < count || changes.isDisjoint(with: [.star, .batches, .antiEntropy])
         else { return nil }
 
+        let keepsBatches = interval > .zero && !changes.contains(.batches)
         let steps: [(change: Change, step: Recommendation.Step)] = [
-            (.star, .star(hub: advisor.hub, skipsSender: !sendsBack)), (.skipSender, .skipSender),
+            (.star, .star(hub: advisor.hub, skipsSender: !sendsBack, keepsBatches: keepsBatches)),
+            (.skipSender, .skipSender),
             (.batches, .batches(every: interval, areAcknowledged: willAcknowledge)),
             (.acknowledge, .acknowledge),
             (.waitBeforeRetry, .waitBeforeRetry),

@@ -6,7 +6,7 @@ struct Recommendation {
     /// One change. Its words must fix all that the prediction assumes, because users follow them
     /// literally. Only a star defines "neighbours": a node may ignore its topology.
     enum Step {
-        case star(hub: String, skipsSender: Bool)
+        case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
         case starForRounds(hub: String)
         case skipSender
         case acknowledge
@@ -33,7 +33,10 @@ struct Recommendation {
         lines += steps.enumerated().map { "\($0 + 1). \($1.text)" }
 
         if reliesOnRetries && !steps.contains(where: \.prescribesRetries) {
-            lines.append("To survive partitions, keep resending a value until it is acknowledged.")
+            // Exponential back-off can outlast the recovery period, and a star has no second path.
+            lines.append(
+                "To survive partitions, keep resending a value until it is acknowledged, and back "
+                    + "off to 2 s at most.")
         }
         return lines
     }
@@ -41,7 +44,7 @@ struct Recommendation {
 
 extension Recommendation.Step {
     /// A second is five round trips in the challenges, and a tenth of their recovery period.
-    private static let retryRule = "after each second without an acknowledgement"
+    private static let retryRule = "if 1 s passes without an acknowledgement, as often as needed"
 
     private static func links(around hub: String) -> String {
         "Use a star: link \(hub) to every other node, and use no other links."
@@ -49,9 +52,10 @@ extension Recommendation.Step {
 
     fileprivate var text: String {
         switch self {
-        case .star(let hub, let skipsSender):
+        case .star(let hub, let skipsSender, let keepsBatches):
             "\(Self.links(around: hub)) Forward each new value to all neighbours in parallel"
                 + (skipsSender ? ", except its sender." : ".")
+                + (keepsBatches ? " Keep sending in batches, as often as now." : "")
         case .starForRounds(let hub):
             "\(Self.links(around: hub)) Gossip with all neighbours in parallel, also about the "
                 + "values of other nodes."
