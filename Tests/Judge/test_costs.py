@@ -76,6 +76,14 @@ def test_no_view_gives_times_or_outcomes_for_disguised_values():
     assert "Unknown" in replay and "useful" not in replay and "median" not in replay
 
 
+def test_no_view_loses_the_outcomes_because_zero_is_left_out():
+    path = flood_with_field("value or None", "seen or 0")
+    report, explanation, replay = views_of(path)
+    assert "20.00 per value" in report and "unknown" not in report
+    assert "20 carried it: 4 useful, 6 redundant, 10 control" in explanation
+    assert "4 useful" in replay and "--value-keys" not in replay
+
+
 @pytest.mark.parametrize("protocol, outcomes", [
     ("flood", {"useful", "redundant"}), ("acked-flood", {"useful", "redundant", "control"})])
 def test_our_node_has_the_outcomes_of_its_simulation(protocol, outcomes):

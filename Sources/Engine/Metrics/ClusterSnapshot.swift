@@ -52,9 +52,11 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var serviceMessages: [InFlightMessage] = []
     /// The answers of real nodes to their clients; nil for a simulated cluster.
     public var answers: NodeAnswers?
-    /// True if real nodes send values that cannot be found in their messages, whose outcomes are
-    /// therefore unknown.
+    /// True if real nodes have sent a value that cannot be found in their messages. Only reads then
+    /// show its arrival, so the true latencies are unknown.
     package var hasHiddenValues = false
+    /// False if so many values are hidden that the outcomes of messages are unknown, too.
+    package var areOutcomesKnown = true
 
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send
     /// values at once, and in large clusters.

@@ -122,6 +122,8 @@ package struct RecordedEvent: Hashable, Sendable {
     package var outcome: MessageOutcome?
     /// True if, by now, a node has got a value that no message to it seemed to contain.
     package var hasHiddenValues = false
+    /// False once so many values are hidden that the outcomes of messages are unknown.
+    package var areOutcomesKnown = true
     /// Most events have none, and share one box.
     private var details = Self.noDetails
 

@@ -50,7 +50,7 @@ import Testing
 
     @Test func `Hidden values have no outcomes`() {
         var snapshot = Scene.busy()
-        snapshot.hasHiddenValues = true
+        snapshot.areOutcomesKnown = false
         let text = lines(snapshot).joined()
         #expect(text.contains("Outcomes unknown") && !text.contains("useful"))
     }

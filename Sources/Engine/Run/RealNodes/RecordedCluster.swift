@@ -28,6 +28,7 @@ struct RecordedCluster: WatchedCluster {
     private var witnesses = ValueTable<NodeSet>()
     private var answers: NodeAnswers
     private var hasHiddenValues = false
+    private var areOutcomesKnown = true
     private var services = ServiceTraffic()
 
     /// Creates the cluster at the start of `recording`.
@@ -94,6 +95,7 @@ struct RecordedCluster: WatchedCluster {
         measurements.fold(next.event, at: now)
         if let outcome = next.outcome { measurements.setLatestOutcome(outcome) }
         if next.hasHiddenValues { hasHiddenValues = true }
+        if !next.areOutcomesKnown { areOutcomesKnown = false }
         watchLog.fold(next.event, at: now)
         switch next.event {
         case .sent(let message) where isBetweenNodes(message):
@@ -212,6 +214,7 @@ struct RecordedCluster: WatchedCluster {
         snapshot.serviceMessages = services.messages(at: now) { expected($0).due }
         if !recording.hasValues { snapshot.answers = answers }
         snapshot.hasHiddenValues = hasHiddenValues
+        snapshot.areOutcomesKnown = areOutcomesKnown
         return snapshot
     }
 

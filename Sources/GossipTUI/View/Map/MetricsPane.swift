@@ -97,7 +97,7 @@ struct MetricsPane: Pane {
         let total =
             StyledText.metric(mean.whole)
             + .label(count == 1 ? " message per value" : " messages per value")
-        guard !snapshot.hasHiddenValues else { return (total, []) }
+        guard snapshot.areOutcomesKnown else { return (total, []) }
 
         let valueCount = cost.newValuesPerUsefulMessage
         if snapshot.scenario.broadcastProtocol.batching != .eager, valueCount >= 1.1 {

@@ -65,7 +65,10 @@ struct LatencyPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !snapshot.hasHiddenValues || measure == .stable else {
-            let text = "Unknown: some values were not found in the messages. See --value-keys."
+            let text =
+                snapshot.areOutcomesKnown
+                ? "Unknown: one value was not found in the messages. Is a 0 left out?"
+                : "Unknown: some values were not found in the messages. See --value-keys."
             return canvas.write(text, wrappedIn: area)
         }
         let comparison = comparison

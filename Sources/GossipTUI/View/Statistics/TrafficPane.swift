@@ -99,7 +99,7 @@ struct TrafficPane: Pane {
 
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
-        guard !snapshot.hasHiddenValues else {
+        guard snapshot.areOutcomesKnown else {
             return "Outcomes unknown: some values were not found in the messages."
                 .wrapped(to: columns, style: .label)
         }
@@ -122,7 +122,7 @@ struct TrafficPane: Pane {
     /// The share of useful messages, which stands in for the bar in a single line.
     private var usefulShare: StyledText {
         let outcomes = statistics.traffic.outcomes
-        guard spreadsValues, !snapshot.hasHiddenValues, outcomes.total > 0 else { return .empty }
+        guard spreadsValues, snapshot.areOutcomesKnown, outcomes.total > 0 else { return .empty }
         let percent = 100 * Double(outcomes[.useful]) / Double(outcomes.total)
         return .metric("\(percent.whole) %") + .label(" useful")
     }
@@ -137,7 +137,7 @@ struct TrafficPane: Pane {
         let traffic = statistics.traffic
         let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]
             .compactMap { count, unit in count.map { StyledText.metric($0.whole) + .label(unit) } }
-        let values = (snapshot.hasHiddenValues ? nil : traffic.valuesPerMessage).map {
+        let values = (snapshot.areOutcomesKnown ? traffic.valuesPerMessage : nil).map {
             StyledText.label("values ") + .metric($0.withTwoDecimals) + .label("/msg")
         }
         return [.label("bytes ") + .joining(bytes, by: ", "), values ?? .empty]

@@ -33,7 +33,7 @@ package struct MessageReader: Sendable {
 
     /// True if the messages hide their values. A single value does not count, because some JSON
     /// libraries omit the number 0.
-    private var isOpaque: Bool { hiddenValues.count > 1 }
+    var isOpaque: Bool { hiddenValues.count > 1 }
 
     /// True if the messages have values, and these explain what the nodes have shown.
     var isReliable: Bool { !isOpaque && audit.kinds.contains(where: \.spreadsValues) }

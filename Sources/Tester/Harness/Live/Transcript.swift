@@ -43,6 +43,7 @@ package struct Transcript: Sendable {
             event?.body = MessageBody(entry.event, text: text, message)
             event?.outcome = outcome
             event?.hasHiddenValues = !reader.hiddenValues.isEmpty
+            event?.areOutcomesKnown = !reader.isOpaque
             return event
         case .mistake(let mistake): return ending(mistake)
         case .counterexample, .withdrawn, .forwarded, .clientMessage: return nil
