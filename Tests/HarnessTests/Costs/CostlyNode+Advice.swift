@@ -22,14 +22,15 @@ extension CostlyNode {
         "Acknowledge each message with values, and resend it \(retryRule)": retry,
         "Resend a value only \(retryRule)": retry,
         "Acknowledge each batch, and resend it only \(retryRule)": retry,
-        "To survive partitions, keep resending a value until it is acknowledged, and back off to T "
-            + "at most": { node, time in
+        "This survives partitions if you resend a value until it is acknowledged, and back off to "
+            + "T at most": { node, time in
                 let interval = node.retriesInBatches ? node.batchInterval : node.timeout
                 #expect(interval ?? .seconds(60) <= time ?? .zero)
             },
         "Keep sending in batches, as often as now": { node, _ in
             #expect(node.batchInterval != nil)
         },
+        "Never send a value immediately": { node, _ in node.pushesImmediately = false },
         "For each node that you send values to, collect the new ones, and send them in one batch "
             + "every T, unless it is empty": { node, time in
                 node.batchInterval = time
@@ -62,6 +63,9 @@ extension CostlyNode {
 
     /// Makes the edits in the `lines` of a recommendation, after its heading.
     mutating func follow(_ lines: some Sequence<String>) throws {
+        // A new timer for batches does not end the immediate pushes, unless the advice says so.
+        pushesImmediately = batchInterval == nil
+
         for sentence in lines.flatMap({ $0.trimmingPrefix(/\d\.\s/).split(separator: /\.\s?/) }) {
             let pattern = /(\d+) (m?s)\b/
             let time = sentence.firstMatch(of: pattern).flatMap { match in

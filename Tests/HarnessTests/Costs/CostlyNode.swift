@@ -13,6 +13,8 @@ struct CostlyNode: Sendable {
     /// The time after which an unacknowledged message is sent again; nil without acknowledgements.
     var timeout: TimeSpan?
     var batchInterval: TimeSpan?
+    /// True if each new value is sent at once; nil to do so only without a `batchInterval`.
+    var pushesImmediately: Bool?
     var sendsEmptyBatches = false
     /// True if each batch has all unacknowledged values, whatever the `timeout` is.
     var retriesInBatches = false
@@ -38,11 +40,10 @@ struct CostlyNode: Sendable {
         var forwards = pushes
         values.onNewValue = { value, source in
             for peer in peers(of: node) where forwards && (peer != source || sendsBack) {
-                if batchInterval == nil {
+                if pushesImmediately ?? (batchInterval == nil) {
                     push([value], to: peer, from: node)
-                } else {
-                    batches[peer, default: []].insert(value)
                 }
+                if batchInterval != nil { batches[peer, default: []].insert(value) }
             }
         }
 

@@ -35,7 +35,7 @@ struct Recommendation {
         if reliesOnRetries && !steps.contains(where: \.prescribesRetries) {
             // Exponential back-off can outlast the recovery period, and a star has no second path.
             lines.append(
-                "To survive partitions, keep resending a value until it is acknowledged, and back "
+                "This survives partitions if you resend a value until it is acknowledged, and back "
                     + "off to 2 s at most.")
         }
         return lines
@@ -66,8 +66,9 @@ extension Recommendation.Step {
         case .waitBeforeRetry:
             "Resend a value only \(Self.retryRule)."
         case .batches(let interval, let areAcknowledged):
-            "For each node that you send values to, collect the new ones, and send them in one "
-                + "batch every \(interval.spaced), unless it is empty."
+            "Never send a value immediately. For each node that you send values to, collect the "
+                + "new ones, and send them in one batch every \(interval.spaced), unless it is "
+                + "empty."
                 + (areAcknowledged
                     ? " Acknowledge each batch, and resend it only \(Self.retryRule)." : "")
         case .antiEntropy(let interval):
