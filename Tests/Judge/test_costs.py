@@ -31,6 +31,10 @@ def test_the_changes_in_the_guide_save_what_the_advice_predicts():
     predicted = re.search(r"To pass 3d with about (\S+) msgs/op", report)
     assert max(map(len, report.splitlines())) <= 80
 
+    # A pane would cut the steps short.
+    replay = run(DASHBOARD, "--replay", "store/latest", "--print", "120x40").stdout
+    assert "gossip-lab report store/" in replay and "Use a star" not in replay
+
     text = FLOOD.read_text()
     guide = (DOCS / "guides/test-a-node.md").read_text()
     for old, new in re.findall(r"^-( .*)\n\+( .*)$", guide, re.MULTILINE):

@@ -187,11 +187,11 @@ struct WatchedTest: RealRun {
 
     // MARK: Words
 
-    /// Returns the advice in one line. A pane may cut it short, and the steps of a recommendation
-    /// work only together, so they come after the command that prints them all.
+    /// Returns the advice in one line, or the command that prints a recommendation. A pane may cut
+    /// a text at any clause, and a part of a recommendation can make a node lose values.
     private func advice(on mistake: Mistake) -> String {
         guard mistake.kind.isMissedLimit, !mistake.advice.isEmpty else { return mistake.adviceLine }
-        return "'gossip-lab report \(store ?? "FILE")' prints all advice. \(mistake.adviceLine)"
+        return "Run 'gossip-lab report \(store ?? "FILE")' to read the advice."
     }
 
     func facts(
