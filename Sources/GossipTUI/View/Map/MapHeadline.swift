@@ -88,7 +88,7 @@ struct MapHeadline {
         let statistics = snapshot.statistics
         guard !snapshot.hasHiddenValues else {
             return ProtocolState.Headline(
-                heading, notes: ["Unknown. The map shows only what reads have seen."])
+                heading, notes: ["Unknown: only reads show when a hidden value arrives."])
         }
         // Some values will never reach every node, as the verdict says.
         if cluster.realNodes?.verdict != nil && statistics.incompleteCount > 0 {
