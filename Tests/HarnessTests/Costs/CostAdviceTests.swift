@@ -42,6 +42,10 @@ struct CostAdviceTests {
             CostlyNode(timeout: second, batchInterval: .milliseconds(25), sendsEmptyBatches: true),
             grid: "star batches", tree: "star batches"),
         Example(
+            "slow batches to all nodes",
+            CostlyNode(sendsDirectly: true, timeout: second, batchInterval: second),
+            grid: "batches", tree: "batches"),
+        Example(
             "retries in each batch",
             CostlyNode(batchInterval: .milliseconds(90), retriesInBatches: true),
             grid: "star", tree: "star"),

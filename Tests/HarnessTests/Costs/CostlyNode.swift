@@ -9,6 +9,8 @@ struct CostlyNode: Sendable {
     var topology = "tree4"
     /// The centre of a star that replaces the topology.
     var hub: String?
+    /// True if, without a `hub`, the node sends its own values to all nodes, and forwards none.
+    var sendsDirectly = false
     var sendsBack = false
     /// The time after which an unacknowledged message is sent again; nil without acknowledgements.
     var timeout: TimeSpan?
@@ -39,6 +41,7 @@ struct CostlyNode: Sendable {
         var batches: [String: Set<Int>] = [:]
         var forwards = pushes
         values.onNewValue = { value, source in
+            if sendsDirectly && hub == nil && node.others.contains(source) { return }
             for peer in peers(of: node) where forwards && (peer != source || sendsBack) {
                 if pushesImmediately ?? (batchInterval == nil) {
                     push([value], to: peer, from: node)
@@ -77,7 +80,7 @@ struct CostlyNode: Sendable {
     }
 
     private func peers(of node: ScriptedNode) -> [String] {
-        guard let hub else { return node.neighbors }
+        guard let hub else { return sendsDirectly ? node.others : node.neighbors }
         return node.name == hub ? node.others : [hub]
     }
 

@@ -147,7 +147,8 @@ extension PushDesign {
             loads = loads.map { Int(Double($0) * copyCount) }
         }
 
-        let count = batchCount(of: loads, every: interval)
+        let areOwn = sendsDirectly && !changes.contains(.star)
+        let count = batchCount(of: loads, areOwn: areOwn, every: interval)
         let emptyCount =
             keepsEmptyBatches(after: changes)
             ? Double(loads.count) * advisor.tickCount(every: interval) - count : 0

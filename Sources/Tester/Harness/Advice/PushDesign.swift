@@ -56,11 +56,20 @@ struct PushDesign {
 
     // MARK: Batches
 
-    /// Returns the expected number of batches that are not empty, if values come at random times.
-    func batchCount(of loads: [Int], every interval: TimeSpan) -> Double {
-        guard interval > .zero else { return Double(loads.reduce(0, +)) }
+    /// True if values go straight from their origins to all nodes, apart from a few repairs.
+    var sendsDirectly: Bool { audit.deliveries.totalHops * 10 < audit.deliveries.count * 11 }
 
-        // Timers are not aligned with the clients' start, which adds one tick.
+    /// Returns the expected number of batches that are not empty. `areOwn` is true if each link
+    /// carries only the values that clients gave to its sender.
+    func batchCount(of loads: [Int], areOwn: Bool, every interval: TimeSpan) -> Double {
+        let total = Double(loads.reduce(0, +))
+        guard interval > .zero else { return total }
+
+        // Clients take turns, so a node's own values share a batch less often than random ones.
+        guard !areOwn else { return total * audit.batchesPerOwnValue(every: interval) }
+
+        // The values of several origins come at random times. Timers are not aligned with the
+        // clients' start, which adds one tick.
         let tickCount = advisor.busyTime.inSeconds / interval.inSeconds + 1
         return loads.sorted().reduce(0) { count, load in
             let emptyShare = repeatElement(1 - 1 / tickCount, count: load).reduce(1, *)
@@ -81,7 +90,7 @@ struct PushDesign {
 
         let loads = links.map(\.pushed.count)
         let milliseconds = (1..<10_000).partitioningIndex {
-            batchCount(of: loads, every: .milliseconds(Int64($0))) <= count
+            batchCount(of: loads, areOwn: sendsDirectly, every: .milliseconds(Int64($0))) <= count
         }
         return .milliseconds(Int64(milliseconds))
     }

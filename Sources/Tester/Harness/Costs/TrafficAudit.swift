@@ -58,6 +58,8 @@ struct TrafficAudit: Sendable {
         private var arrivals: [Arrival] = []
         /// The first value that the node has sent, and the time.
         var firstSent: (value: ValueID, at: Instant)?
+        /// The times at which clients gave the node its own values.
+        var requestTimes: [Instant] = []
 
         subscript(value: ValueID) -> Arrival {
             get { value.index < arrivals.count ? arrivals[value.index] : Arrival() }
@@ -125,12 +127,24 @@ struct TrafficAudit: Sendable {
         return controlCount + ownCount(of: .replyingWithValues) + (roleCounts[.error] ?? 0)
     }
 
+    /// Returns the expected number of batches per value, if each node sent only its own values.
+    func batchesPerOwnValue(every interval: TimeSpan) -> Double {
+        // A value starts a new batch if the timer has fired since the previous value.
+        let chances: [Double] = holders.map(\.requestTimes).filter { !$0.isEmpty }.flatMap {
+            times in
+            let gaps = zip(times.dropFirst(), times).map { ($0 - $1).inSeconds }
+            return [1] + gaps.map { min(1, $0 / interval.inSeconds) }
+        }
+        return chances.reduce(0, +) / Double(max(1, chances.count))
+    }
+
     // MARK: Nodes
 
     /// Records that a node holds a value that came from a client, or from its disk.
     mutating func give(_ value: ValueID, to node: NodeID, at now: Instant) {
         guard holders[node.index].values.insert(value) else { return }
         holders[node.index][value] = Arrival(start: now, end: now)
+        holders[node.index].requestTimes.append(now)
     }
 
     mutating func kill(_ node: NodeID) { holders[node.index] = Holder() }
