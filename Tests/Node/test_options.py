@@ -117,7 +117,10 @@ def test_a_suggestion_keeps_what_the_user_has_chosen(line, suggested):
     assert suggestions(line) == [suggested]
 
 
-@pytest.mark.parametrize("line", ["flood", "gossipsub", "memberlist-wan flood"])
+# A periodic timer has its phase on the machine's clock, so even rare repair may come in time.
+# The seed alone decides when a Poisson timer fires.
+@pytest.mark.parametrize("line", [
+    "flood", "gossipsub", "memberlist-wan flood --gossip-clock poisson"])
 def test_the_partition_defeats_a_node_without_enough_repair(line):
     assert not survives_partition(line)
 
