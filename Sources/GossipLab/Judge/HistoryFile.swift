@@ -48,7 +48,8 @@ struct HistoryFile: ~Copyable {
         return LineFile.exists(at: log) ? log : nil
     }
 
-    /// True if the log beside the history belongs to an unfinished run.
+    /// True if the log beside the history belongs to an unfinished run. The history alone does not
+    /// always show that, because stores of version 0.6.0 have no mark for it.
     var hasUnfinishedLog: Bool { Self.log(beside: path).map(RunStore.isUnfinished) ?? false }
 
     /// Returns true if each line has a history of its own. Must be called before the histories are

@@ -146,6 +146,8 @@ struct JudgeCommand: ParsableCommand {
 
     /// Judges a run of `gossip-lab test` from its log. Returns that test's exit status; nil if the
     /// path is not such a run, or if the request needs the history instead.
+    ///
+    /// The log is preferred to the history, because it also contains the nodes' mistakes.
     private func judgeTest(_ models: [ConsistencyModel]?) throws -> Int32? {
         let line = ProgressLine()
         defer { line.clear() }

@@ -14,8 +14,9 @@ extension TestCommand {
 
     /// Runs the test, and again after each change to the program, until Ctrl-C.
     ///
-    /// Between changes, it shrinks the failure. After a change it runs the minimal run, then the
-    /// failed seeds, and then the whole test; each stage runs only if the previous stage is valid.
+    /// Between changes, it shrinks the failure at a low priority. After a change it runs the
+    /// minimal run, then the failed seeds, and then the whole test. It stops at the first stage
+    /// that shows a failure, and ends each run as soon as the run cannot be valid.
     func runWatchMode() throws {
         let plan = try plan
         let program = WatchedProgram(
@@ -84,7 +85,8 @@ extension TestCommand {
     /// the runs that still fail.
     ///
     /// A program that is correct for the whole test may fail a smaller run, such as one without
-    /// its hub. So any other failure counts only if a seed fails in the same way.
+    /// its hub. So any other failure counts only if a seed fails in the same way. Otherwise the
+    /// minimal run is reported as `inconclusive`.
     private func retry(_ minimal: inout MinimalRun?, _ failures: inout [TestPool.Outcome]) throws {
         let line = ProgressLine()
         let again = try minimal?.repeated(plan, storingIn: store) {

@@ -25,9 +25,9 @@ struct TestSeries {
 
     /// Returns the plan of the run at `index` in the series.
     ///
-    /// Under stress, every second run uses real time, because the threads of a traced node seldom
-    /// run in parallel. The first three runs use virtual time, so that a plain failure shows at
-    /// once.
+    /// The threads of a traced node seldom run in parallel, which hides data races that involve no
+    /// system call. So under stress, every second run from the fourth on uses real time, which has
+    /// no stalls. The first three runs use virtual time, so that a plain failure shows at once.
     func plan(at index: Int) -> TestPlan {
         var plan = plan
         plan.scenario.seed &+= UInt64(index)

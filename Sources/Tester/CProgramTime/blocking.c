@@ -1,4 +1,16 @@
 // Whether a thread that is blocked in a system call sleeps, or waits for something that takes real time.
+//
+// A thread counts as asleep only while it waits for another party, for example for input.
+// Otherwise, each access to a slow file system, such as FUSE, would cost a node seconds of virtual
+// time. Three kinds of wait need their own rules:
+//
+// * A wait for a file lock is sleep if a traced process holds the lock.
+// * A wait to read or write a named pipe is sleep if a traced process has the other end open, or
+//   after `longest_pipe_wait`.
+// * A wait to open a named pipe is sleep after `longest_pipe_wait`.
+//
+// If a wait holds up virtual time for a second, the dashboard shows it. If it lasts until the end
+// of the run, the report mentions it.
 #ifdef __linux__
 #include "state.h"
 

@@ -3,6 +3,9 @@
 // A stalled thread stays in its ptrace stop and counts as asleep, so the other threads and programs overtake it, and
 // the stall takes no real time. Threads are stalled just before or after they write, because a program may wait there
 // in real life as well.
+//
+// We do not preempt threads at arbitrary instructions, because such interrupts almost never hit the
+// program's own code.
 #ifdef __linux__
 #include "state.h"
 
@@ -15,6 +18,7 @@ enum { millisecond = 1000000 };
 static const int64_t longest_stalls[stall_size_count] = {2 * millisecond, 20 * millisecond, 200 * millisecond};
 
 /// The stalls of one size take at most one part in this many of a process's time, so that a busy one keeps up.
+/// The three sizes together take at most three eighths.
 enum { share_of_time = 8 };
 
 /// Returns a random number below `bound`, with SplitMix64.

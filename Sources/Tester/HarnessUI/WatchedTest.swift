@@ -9,6 +9,10 @@ import Search
 import Workloads
 
 /// A test of real nodes as the dashboard sees it, live or recorded.
+///
+/// A running test is a growing recording of the same events as a simulation. `RecordedCluster`
+/// plays it, so rewinding, stepping and slow motion work for both. The screen controls the nodes'
+/// virtual time, and the nodes wait while it shows their past.
 struct WatchedTest: RealRun {
     /// A run that can be changed and repeated.
     private struct Live: Sendable {

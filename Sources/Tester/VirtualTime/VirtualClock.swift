@@ -4,7 +4,7 @@ package import CProgramTime
 ///
 /// It passes as usual while any program is running, and skips to the next wake-up when all sleep.
 /// The programs' clocks, sleeps and time-outs stay consistent, by means of ptrace, a seccomp filter
-/// and a vDSO patch; see `docs/development/virtual-time.md`.
+/// and a vDSO patch; see `docs/development/tester.md`.
 ///
 /// Only the thread that created the clock may use it, and the programs must exit before it is
 /// deinitialized.

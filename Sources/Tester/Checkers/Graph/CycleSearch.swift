@@ -1,7 +1,8 @@
 /// Cycle detection in a dependency graph, with a short example of each form of cycle.
 ///
 /// Strongly connected components decide whether a cycle of a form exists, in time linear in the
-/// number of edges. The examples are the shortest that a bounded search finds.
+/// number of edges. The examples are the shortest that a bounded search finds. The verdict stands
+/// even if that search finds no example.
 struct CycleSearch {
     typealias Kinds = DependencyGraph.Kinds
     typealias Edge = DependencyGraph.Edge

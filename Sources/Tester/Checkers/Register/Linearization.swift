@@ -5,6 +5,9 @@
 /// just-in-time linearization: an operation takes effect only when a completion requires it (Gavin
 /// Lowe, Testing for linearizability, 2017). Reads take effect immediately, because they rule
 /// nothing out. An operation is *open* if its outcome is unknown.
+///
+/// An open operation takes effect only when its value is needed, and equal open operations take
+/// effect in order. Time-outs therefore do not multiply the states.
 struct Linearization {
     enum Outcome: Hashable {
         case possible

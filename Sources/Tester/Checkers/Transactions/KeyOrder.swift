@@ -1,4 +1,6 @@
 /// The assumption from which the version order of each register is inferred.
+///
+/// A history reveals that order only in part, so the user can choose further assumptions.
 package enum KeyOrder: Sendable {
     /// Only a transaction that reads and then writes a key orders its versions, as in Maelstrom.
     case ofTransactions

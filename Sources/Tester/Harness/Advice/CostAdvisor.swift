@@ -5,6 +5,12 @@ import Text
 ///
 /// The run has no faults, because only then do the limits apply. `PushDesign` and `RoundDesign`
 /// each describe one family of nodes, and list the changes that are safe and fast enough for it.
+/// The advisor tries each set of changes, and takes the smallest that is fault-tolerant,
+/// predictable and within the limits. Nodes of neither family are advised to replace their messages
+/// by anti-entropy over a star, whose cost does not depend on the present design.
+///
+/// `CostAdviceTests` applies the advice sentence by sentence, so a new wording needs a new edit in
+/// `CostlyNode+Advice.swift`.
 struct CostAdvisor {
     /// The share of the limit that a prediction may reach. The rest allows for its error.
     private static let costMargin = 0.87

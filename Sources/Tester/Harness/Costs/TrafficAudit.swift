@@ -4,6 +4,8 @@ import Engine
 ///
 /// A simulated message declares its purpose. Here, the purpose follows from what the two nodes have
 /// exchanged before. The audit keeps only the messages in flight, so it suits runs of any length.
+/// It runs during the test, because the costliest nodes send more messages than the diagnosis can
+/// keep.
 struct TrafficAudit: Sendable {
     /// A sender and a receiver, each a node or a service.
     struct Link: Hashable, Sendable {

@@ -7,6 +7,10 @@ import Workloads
 ///
 /// Each rule is a method that returns the clearest instance, or nil without a proof. Rules are
 /// tried in table order. `ProcessRun+Mistakes` has the mistakes that a single line proves.
+///
+/// People act on a cause, so a rule names it only if the relevant messages can be decoded, and none
+/// of them contradicts it. The cause must also explain the direction of the error. For example,
+/// double counting is never blamed for a sum that is too low.
 final class Diagnosis {
     typealias Message = TrafficLog.Message
 

@@ -43,6 +43,9 @@ package final class BackgroundTest: Sendable {
     }
 
     /// A part of the run after which the run pauses.
+    ///
+    /// The nodes' thread decides when a step ends, because the screen would notice the event too
+    /// late.
     package struct Step: Sendable {
         /// The latest possible end.
         let limit: Instant

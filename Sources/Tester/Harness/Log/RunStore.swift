@@ -10,11 +10,18 @@ import Text
 ///
 /// As in Maelstrom, its path is `store/WORKLOAD/TIME`, and `store/latest` and `store/current` link
 /// to it.
+///
+/// The folder needs no cleanup if the process is killed, because readers accept a truncated log,
+/// and results are renamed into place.
 package final class RunStore {
     /// A file that grows with the run.
     private struct AppendOnlyFile {
         let descriptor: FileDescriptor
         /// The marker that follows the last line while the file is unfinished.
+        ///
+        /// A history needs it, because a verdict without the final reads could be wrong in either
+        /// direction. Every write ends with the marker, which the next write replaces and a
+        /// finished run removes. The marker thus survives `kill -9` and copying.
         let mark: [UInt8]
         /// The buffered bytes that have not been written yet.
         var block: [UInt8] = []
@@ -158,7 +165,8 @@ package final class RunStore {
         }
     }
 
-    /// Appends the latest entries of operations to the history, in Maelstrom's form.
+    /// Appends the latest entries of operations to the history, in Maelstrom's form. With that
+    /// file, Elle, Porcupine and Maelstrom can check our verdicts.
     func append(_ operations: [HistoryOperation]) {
         guard failure == nil, var file = history.take() else { return }
         for operation in operations {

@@ -73,6 +73,8 @@ extension TestRun {
         if let refusal = nodes.machine.refusal, !plan.isPaced || !record.isJudged {
             return Rerun(plan: plan.untraced(because: refusal), cause: .refusal)
         }
+        // A second start catches effects of tracing that nobody has foreseen. It costs 10 s if a
+        // node never replies to `init`.
         if let failure = record.failure, !nodes.tracker.pendingSetupCalls.isEmpty {
             // A node that is starved of CPU time misses its deadline with or without tracing.
             let isLate = record.ends.isEmpty && lateness > maxLateness

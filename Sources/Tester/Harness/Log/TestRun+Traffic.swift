@@ -29,6 +29,9 @@ extension TestRun {
     }
 
     /// Reads the log again, with the values in `fields`. Returns nil unless they explain the reads.
+    ///
+    /// The audit during the run knows only the values under `--value-keys`, because other fields
+    /// are inferred at the end. The last line of the log stores the inferred fields.
     private func audit(with fields: [String]) -> TrafficAudit? {
         store.flush()
         guard !fields.isEmpty, store.failure == nil else { return nil }

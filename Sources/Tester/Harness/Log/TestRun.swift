@@ -225,6 +225,8 @@ package final class TestRun {
         if case .abandoned(let reason) = nodes.state { record.failure = reason }
         news += diagnose()
         nodes.end()
+        // A full disk is not a node's fault, so no node is blamed unless a small file can still be
+        // written. A valid run keeps its verdict, with a note that its log is incomplete.
         let isBlamed = !record.mistakes.isEmpty || record.exitStatus != 0 && !record.isPartial
         if isBlamed, discardIfDiskIsFull() { news.removeAll(where: \.blamesNode) }
         store.append(record.endJSON)

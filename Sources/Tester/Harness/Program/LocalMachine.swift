@@ -218,6 +218,11 @@ final class LocalMachine: Machine {
 }
 
 /// A process that kills all started programs when this process exits, even if it is killed.
+///
+/// Each node leads a process group, so that signals also reach a program that a shell script has
+/// started. The reaper waits on a pipe from this process. When the pipe closes, or on request, it
+/// kills all those groups and, on Linux, every process with `mark` in its environment. A normal run
+/// ends through the reaper too, so every test covers it.
 private struct ProcessReaper: ~Copyable {
     private let process: pid_t
     private let line: Int32

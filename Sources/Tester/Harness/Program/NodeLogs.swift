@@ -3,6 +3,9 @@ import Platform
 import SystemPackage
 
 /// The files that hold the nodes' standard error.
+///
+/// A node writes straight to its file, so a noisy node slows only itself, and not the thread that
+/// carries all messages. `ProcessRun` checks the sizes of the files ten times a second.
 package enum NodeLogs {
     /// Returns the folder with these files, which is in the folder of a run.
     static func folder(in store: String) -> String { "\(store)/node-logs" }

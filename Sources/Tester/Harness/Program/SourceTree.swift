@@ -2,7 +2,10 @@ import Files
 
 /// The source files of a build command.
 ///
-/// They are recognized by name, so that object files and logs do not count as sources.
+/// They are recognized by name, so that object files and logs do not count as sources. The tree
+/// contains the files that the command names, and the code and manifests, such as `go.mod`, below
+/// the current folder or any folder that the command names. Hidden files, build output, stored runs
+/// and folders of dependencies, such as `node_modules`, are skipped.
 struct SourceTree: Sendable {
     /// The maximum number of names to scan, breadth first.
     private static let maxNames = 20_000

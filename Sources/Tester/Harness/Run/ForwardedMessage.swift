@@ -16,7 +16,7 @@ package struct ForwardedMessage: Sendable {
 }
 
 /// Messages that nodes forward under a client's name. As in Maelstrom, they have no latency, and
-/// cross partitions.
+/// cross partitions. They are written to the log, but are not events of the simulation's trace.
 extension ProcessRun {
     func forward(_ message: PrintedMessage, from nodeIndex: Int, to destination: NodeID) {
         let forwarded = ForwardedMessage(

@@ -1,6 +1,7 @@
 import Engine
 
-/// The bodies of messages in flight, by number. The simulated network knows only their values.
+/// The bodies of messages in flight, by number. The simulated network knows only their numbers and
+/// values, so the engine needs no JSON.
 struct MessageBodies {
     private struct Text {
         let bytes: [UInt8]

@@ -7,7 +7,8 @@ struct MessageDelays {
     /// One message in this many begins a hold, as far as `shareOfTime` allows.
     private static let messagesPerHold = 5
     /// The holds of one class take at most `1 / shareOfTime` of a sender's time, so that a long
-    /// chain of messages still ends before its client times out.
+    /// chain of messages still ends before its client times out. The three classes together take
+    /// at most three eighths.
     private static let shareOfTime: Int64 = 8
 
     private struct Sender {

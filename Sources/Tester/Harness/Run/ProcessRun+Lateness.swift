@@ -1,7 +1,7 @@
 import Checkers
 import Engine
 
-/// The effects of a busy machine on the measurements. See `docs/development/virtual-time.md`.
+/// The effects of a busy machine on the measurements. See `docs/development/tester.md`.
 extension ProcessRun {
     /// Returns the lateness of the finished run. `cpuWait` is the longest time that a node is known
     /// to have waited for a CPU.
@@ -28,7 +28,8 @@ extension ProcessRun {
             lateness.hidden.median = .microseconds(Int64(Double(medianWait.microseconds) * lead))
 
             // The worst case calls for a second attempt. It would never let a fast node pass on a
-            // machine that keeps stalling, so that attempt assumes that slow values recur.
+            // machine that keeps stalling, so that attempt assumes that slow values recur. It can
+            // therefore miss a single slow value.
             lateness.hidden.maximum =
                 plan.isSecondAttempt
                 ? whileClientsWork.lowSuspension(within: longestWait, of: duration)
@@ -73,6 +74,7 @@ extension Diagnosis {
         guard isNearLimit, let flow = valueFlow, flow.isComplete else { return roughAmount }
 
         // A batch cannot split into more messages than it has values, and neither can its reply.
+        // Stalls therefore hide no messages of a flood.
         let sizes = batchSizes(in: flow)
         let overestimate = peerMessages.reduce(0.0) { sum, message in
             let request = message.request.map { trafficLog.messages[$0] }

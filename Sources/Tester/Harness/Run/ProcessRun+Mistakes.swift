@@ -154,7 +154,8 @@ extension ProcessRun {
         if mistake.kind.retraction != nil { monitor.provisional.append(mistake) }
     }
 
-    /// Withdraws a mistake that has proved false.
+    /// Withdraws a mistake that has proved false, such as an unfinished line that the node
+    /// completes later.
     func withdraw(_ kind: Mistake.Kind, of nodeIndex: Int) {
         let index = monitor.provisional.firstIndex {
             $0.kind == kind && $0.node == plan.names[nodeIndex]
