@@ -2,7 +2,9 @@
 
 usage: make_wheel.py FOLDER VERSION
 
-The wheel is written beside the folder. docs/development/build.md explains its layout.
+The wheel is written beside the folder, by `wheel pack` and without a build backend. The programs go
+into the environment's `bin`. The locale, the manual pages, the completions, and the manual with its
+examples go into `share`, as in the archive. The licences are also in the wheel's metadata.
 """
 
 from __future__ import annotations
@@ -80,6 +82,7 @@ class Executable:
 
     @property
     def platform_tags(self) -> list[str]:
+        """The wheel's tags, which follow from the binary's headers, not from the build machine."""
         major, minor = self.minimum
         if self.system == "macos":
             # Installers know only major versions, so 15.4 is rounded up to 16.
@@ -122,7 +125,10 @@ def write_data(data: pathlib.Path, archive: pathlib.Path, program: Executable) -
 
 
 def write_kit(package: pathlib.Path) -> None:
-    """Writes the package that protocol files import, for editors and unit tests."""
+    """Writes the package that protocol files import, for editors and unit tests.
+
+    The programs never import this copy, so the wheel requires no particular version of Python.
+    """
     package.mkdir()
     for source in [*KIT.glob("*.py"), KIT / "py.typed"]:
         shutil.copyfile(source, package / source.name)

@@ -5,6 +5,8 @@ usage: time_limit.py NAME SECONDS COMMAND…
 The exit status is that of the command, or 124 after a time-out.
 """
 
+# The program `timeout` is no alternative, because macOS lacks it.
+
 from __future__ import annotations
 
 import ctypes

@@ -5,6 +5,7 @@
 # Arguments that every swift build needs on this machine.
 swift_flags=(--package-path "$root")
 # Swift has two build systems, and another default from version 6.4 on. Empty for the default.
+# GOSSIP_BUILD_SYSTEM=swiftbuild tries the default of 6.4 with 6.3.
 [[ ! ${GOSSIP_BUILD_SYSTEM-} ]] || swift_flags+=(--build-system "$GOSSIP_BUILD_SYSTEM")
 
 # All scripts build with the tested versions of the libraries, which are the oldest that Package.swift

@@ -2,6 +2,11 @@
 //
 // The launcher executes the multi-call binary in its own folder. It keeps argv[0], which selects
 // the program.
+//
+// As a regular file, the launcher keeps its name when Maelstrom resolves symbolic links. The
+// alternatives are worse: copies of the binary would triple the size, and a POSIX shell cannot set
+// argv[0]. With Python entry points, each node would pay for Python's start-up, and inherit its
+// ignored signals.
 
 #include <limits.h>
 #include <stdio.h>

@@ -52,6 +52,7 @@ jobs:
           scripts/install
           ~/.local/bin/gossip-lab run
 
+  # Swift 6.2 fails on some code that 6.3 compiles; see docs/development/build.md.
   oldest-swift:
     name: Swift 6.2
     runs-on: ubuntu-24.04

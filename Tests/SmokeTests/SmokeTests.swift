@@ -1,7 +1,8 @@
 import Testing
 
 /// The dashboard and the node as real processes. Unlike the other tests of the programs, these
-/// need no Python.
+/// need no Python, on which the quick tier cannot rely. They have no terminal emulator, so they
+/// check the keys by the command that the dashboard prints at its end.
 struct SmokeTests {
     private static let enterScreen = "\u{1B}[?1049h"
     private static let leaveScreen = "\u{1B}[?1049l"
