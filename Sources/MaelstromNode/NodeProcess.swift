@@ -83,7 +83,8 @@ struct NodeProcess {
     /// Fires the timers that are due, and then backs off for as long as they took.
     ///
     /// Otherwise a node whose gossip takes longer than its interval would starve its input,
-    /// including the acknowledgements that end its retries.
+    /// including the acknowledgements that end its retries. With the backoff, an overloaded node
+    /// gossips less often instead.
     private mutating func fireTimers() {
         let start = now
         guard start >= endOfBackoff else { return }

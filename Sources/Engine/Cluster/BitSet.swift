@@ -1,7 +1,8 @@
 /// A set of non-negative integers, with one bit for each.
 ///
 /// The first 64 bits are stored inline, so that a million nodes with a few values each fit in
-/// memory.
+/// memory. Like `Holdings`, it manages its own words, because the bit set of swift-collections
+/// cannot be inlined into the event loop.
 struct BitSet: Hashable, Sendable {
     /// The numbers below 64: bit i is number i.
     private var low: UInt64 = 0

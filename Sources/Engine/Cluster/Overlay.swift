@@ -2,6 +2,13 @@
 ///
 /// It is a built-in topology, a generator with its arguments, or a given graph; each may have
 /// edits. It is immutable and compared by value, and a class only so that scenarios stay small.
+///
+/// An overlay is only a description, from which the simulation builds the links. A sweep holds
+/// thousands of scenarios, and `Engine` has no shared cache in which their links could be kept.
+///
+/// An edited topology keeps its base and a list of edits, so that it is drawn in the base's layout
+/// and has a short name. Editing a link of a running cluster is thus an ordinary change of
+/// topology, which rewinding, traces, statistics and real nodes handle like any other.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {

@@ -1,5 +1,6 @@
 /// The environment of a node. It stores the node's values, knows its neighbours, and performs its
-/// effects immediately.
+/// effects immediately. Because the node calls its host directly, no event needs an array of
+/// outputs.
 ///
 /// Even the queries are mutating. A strategy's code is not specialized for its host, and would
 /// otherwise copy the whole simulation for some of them.

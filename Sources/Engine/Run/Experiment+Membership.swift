@@ -1,6 +1,9 @@
 extension Experiment {
     /// Runs only the failure detector, with the scenario's faults but no clients, and returns the
     /// report. Faults without an end last until the run is over.
+    ///
+    /// Membership updates and values share packets, including probes. To measure detection alone,
+    /// `gossip-lab run` therefore adds this second run.
     package func membership(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> MembershipReport {

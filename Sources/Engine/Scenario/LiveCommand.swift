@@ -47,6 +47,10 @@ package enum LiveChange: Hashable, Sendable {
 extension Scenario {
     /// Returns the changes that lead from `previous` to this scenario without a restart; nil if a
     /// restart is needed.
+    ///
+    /// Another number of nodes always needs a restart. Maelstrom's `init`, the measurements,
+    /// version vectors and the clients' turns all assume a fixed size. A new node would also need a
+    /// join protocol to get the earlier values, which a flood does not have.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
         var changes: [LiveChange] = []
         if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }

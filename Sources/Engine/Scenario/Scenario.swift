@@ -6,7 +6,9 @@ public struct Scenario: Hashable, Sendable {
     public var nodeCount = 25 {
         didSet { drawShares() }
     }
-    /// The links along which nodes disseminate at the start. Random links follow `seed`.
+    /// The links along which nodes disseminate at the start. Random links follow `seed`. The seed
+    /// is copied into the overlay, so that no caller can build a different graph from the run's,
+    /// and so that a new seed counts as a new topology.
     package var overlay = Overlay.grid {
         didSet { overlay = overlay.seeded(seed) }
     }

@@ -5,7 +5,8 @@ import HeapModule
 /// It is a timing wheel (Varghese and Lauck, "Hashed and hierarchical timing wheels", 1987). The
 /// next second is divided into buckets of about a millisecond, to which events are appended. A
 /// bucket is sorted when its turn comes, which costs nothing if latencies are equal. Only events
-/// that lie further ahead, or fall into the current bucket, go through a heap.
+/// that lie further ahead, or fall into the current bucket, go through a heap. A binary heap for
+/// all events is several times slower when many messages are in flight.
 struct EventQueue: Sendable {
     private struct Entry: Sendable {
         let time: Int64
@@ -187,6 +188,8 @@ struct EventQueue: Sendable {
     }
 
     /// Sorts the current bucket in linear time, by the microseconds within it.
+    ///
+    /// Large buckets need this under a bandwidth limit, where every message has a different time.
     @inline(never)
     private mutating func countingSort() {
         let mask = Int64(1) << Self.widthBits - 1

@@ -150,6 +150,12 @@ struct RelayBatches: Sendable {
 
 /// The fast path of flooding. On an ideal network with equal latencies and no faults, relays travel
 /// in batches, each of which is a single event in the queue.
+///
+/// There are then fewer events, but the messages arrive in exactly the same order. Maelstrom's
+/// network cannot use batches, because its receivers wake after random delays.
+///
+/// Nearly every event of a flood is a node receiving and relaying a single value. That path
+/// therefore allocates nothing, and changes no reference counts.
 extension Simulation {
     mutating func relay(_ value: ValueID, excluding source: NodeID?) {
         let relay = Relay(value, by: actingNode, excluding: source)
@@ -236,6 +242,8 @@ extension Simulation {
     /// Delivers the rest of the arriving batch in a plain flood. This is equivalent to calling
     /// `deliverNext` for each message, but several times faster: it bypasses the nodes, and counts
     /// messages with the same value together.
+    ///
+    /// Observed runs use `deliverNext`, and tests compare the two paths.
     mutating func flood(after latency: TimeSpan) {
         let due = now + latency
         let links = relayBatches.arriving.links

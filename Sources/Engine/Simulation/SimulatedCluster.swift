@@ -1,5 +1,8 @@
 /// A simulation with its nodes. It either measures its trace, optionally with a `WatchLog` for
 /// the dashboard, or buffers the events until they are taken.
+///
+/// The nodes and the simulation are separate values, so that both can be mutated at once: a node
+/// changes its own state while it acts on the simulation, which is its host.
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes

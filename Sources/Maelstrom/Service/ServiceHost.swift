@@ -70,6 +70,10 @@ struct ServiceHost: Sendable {
 
     /// Sends a message to a node, divided into several lines if one would be longer than
     /// `Packet.lineLimit`.
+    ///
+    /// Plain gossip is halved, so that any node understands each part. A control message cannot be
+    /// halved, because only its protocol knows what its numbers mean. Its line travels in
+    /// `Fragment`s instead.
     mutating func send(_ message: Message.Content, to destination: NodeID) {
         guard failure == nil, let member else { return }
         let start = lines.count

@@ -5,7 +5,7 @@ public import Engine
 /// Equal values share a number, which maps back to the spelling that was added first.
 public struct MessageInterner: Sendable {
     /// The JSON texts of all values in the order of their numbers, each followed by a comma. So the
-    /// text of a list is usually one contiguous slice.
+    /// text of a list is usually one contiguous slice, and replying to a read is mostly a copy.
     private var texts: [UInt8] = []
     /// The text of value i, with its comma, is in `bounds[i]..<bounds[i + 1]`.
     private var bounds = [0]

@@ -1,4 +1,5 @@
-/// The fast path for requests in their usual form, read without building JSON values.
+/// The fast path for requests in their usual form, read without building JSON values. Nearly every
+/// line that a node reads is a broadcast, a read, or gossip of integers.
 ///
 /// Reading fails at anything unusual, such as an unknown or duplicate key, an escape, or an error.
 /// `Packet` and `Request` then read the line, and they alone decide if it is valid. A differential

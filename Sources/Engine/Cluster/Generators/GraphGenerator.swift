@@ -4,6 +4,9 @@ import Text
 ///
 /// To add one, define it in a file of its own and list it in `all`. A generator serves any number
 /// of nodes, takes time linear in the number of links, and is the same on every platform.
+///
+/// A random graph that turns out to be disconnected is not drawn again. Redrawing would change the
+/// random model, and might never end.
 package struct GraphGenerator: Hashable, Sendable {
     /// A number after the name of a generator.
     struct Parameter: Sendable {

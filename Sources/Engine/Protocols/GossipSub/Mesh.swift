@@ -47,7 +47,9 @@ struct Mesh: Sendable {
 
     // MARK: Connections
 
-    /// Returns true if connections may have opened or closed since `updateConnections`.
+    /// Returns true if connections may have opened or closed since `updateConnections`. Nearly all
+    /// heartbeats have nothing to do, so the mesh checks its connections only in that case, and its
+    /// size only when its peers have changed.
     func isOutdated(on host: inout some NodeHost) -> Bool {
         connectionVersion != host.connectionVersion
     }

@@ -4,12 +4,24 @@
 /// request is therefore no proof that its answer will arrive. QUIC's anti-amplification limit
 /// follows the same reasoning.
 ///
-/// A peer gets all that it asks for until too many bytes are unconfirmed. It confirms them with a
-/// reply, or with a vector that contains them. Pushes need no confirmation, so they carry each
-/// value once, and then only a small slice at a time.
+/// A peer that replies gets all missing values in one answer, for example after a restart. A peer
+/// that asks but never replies may not be receiving. After 16 kB of values, or one larger answer,
+/// it gets no further answer until it has confirmed them, with a reply or with a vector that
+/// contains them. Under loss, that can cost a round trip.
 ///
-/// A value that is larger than a whole push cannot be sliced. It goes only to a peer that has been
-/// silent for long, because a single lost message should not cost a megabyte.
+/// A peer that misses a comparison gets a push. Pushes need no confirmation, so they carry each
+/// value once, and then only a small slice at a time: a push contains up to about 16 kB of values
+/// that the peer was never offered, and repeats about 1 kB of earlier values. That is a mean: after
+/// a larger value, the next pushes repeat nothing.
+///
+/// A value that is larger than a whole push cannot be sliced. A single lost message should not cost
+/// a megabyte, so such a value goes only to a peer that has missed eight comparisons in a row,
+/// which loss alone rarely causes. While a new value waits for that, `VectorExchange` asks the peer
+/// again after each miss.
+///
+/// At first, a peer has one gossip interval to reply. A peer that replies late gets twice as long
+/// from then on, so the pushes to a slow peer soon end. If it later falls silent, its pushes begin
+/// correspondingly later.
 struct RepairBudget: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState {

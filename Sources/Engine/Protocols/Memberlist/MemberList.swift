@@ -1,7 +1,8 @@
 /// A node's membership list, with its suspicion timers.
 ///
 /// It stores only the entries that differ from an all-alive cluster, so that large clusters fit in
-/// memory.
+/// memory. For the same reason, the `ProbeOrder` is computed rather than stored. The memory of a
+/// cluster becomes quadratic only under mass suspicion.
 ///
 /// Suspicion time-outs use floating point, as memberlist's do. They stay deterministic because they
 /// need only basic IEEE 754 operations and `Int.logarithm`, and are rounded to integers.

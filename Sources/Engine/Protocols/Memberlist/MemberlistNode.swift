@@ -97,8 +97,10 @@ struct GossipSettings: Hashable, Sendable {
     private let multiplier: Int
     let exchangeInterval: TimeSpan
     let isLegacy: Bool
-    /// True if values travel in memberlist's own push/pull. Other kinds of anti-entropy, which the
-    /// library lacks, use a separate timer.
+    /// True if values travel in memberlist's own push/pull, which then carries both members and
+    /// values. The library lacks any other `--gossip-mode`, `--gossip-fanout` or `--gossip-clock`,
+    /// so such anti-entropy uses a separate timer. With a failure detector, both kinds of exchange
+    /// skip peers that are not alive.
     let exchangesValues: Bool
 
     /// Takes the settings from `broadcastProtocol`, with memberlist's defaults for the rest.

@@ -7,6 +7,9 @@
 /// declared dead unless it refutes the suspicion in time. A node whose probes often fail raises its
 /// local health multiplier, which makes it slower to suspect others.
 ///
+/// Where the library differs from the papers, the node follows the library's source at commit
+/// 1b4c746.
+///
 /// Das, Gupta and Motivala, "SWIM: scalable weakly-consistent infection-style process group
 /// membership protocol", 2002. Dadgar, Phillips and Currey, "Lifeguard: local health awareness for
 /// more accurate failure detection", 2018.
