@@ -43,6 +43,7 @@ extension ClusterLayout {
             forms += [(10, 0.45), (7, 0.55), (5, 0.6)].map {
                 NodeForm(size: line, labelColumns: $0, gap: narrow, maxLoad: $1)
             }
+            // With fewer than two cells per node, no form fits, and no links are drawn.
             return forms + [
                 NodeForm(size: .dot, gap: CellBox.Size(columns: 0, rows: 0), maxLoad: 0.5)
             ]

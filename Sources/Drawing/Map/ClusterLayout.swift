@@ -9,7 +9,8 @@ package struct ClusterLayout: Hashable, Sendable {
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
-        /// True if the node shows its value set below its name.
+        /// True if the node shows its value set below its name. Small tiles have none, because a
+        /// second row would leave the links no room for messages.
         var hasValueSet = false
 
         /// Returns the sizes of nodes with value sets that suit `area`, largest first.
@@ -48,7 +49,8 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if the nodes are arranged in rows.
     var isInRows = true
     /// True if the cluster is drawn as a territory, in which each node has an area. Then
-    /// `positions` are the middles of these areas.
+    /// `positions` are the middles of these areas. A territory has no links. It is the last resort,
+    /// for example if the nodes do not fit or a graph is too large to lay out.
     package let isTerritory: Bool
     /// The cells of the services below the nodes; empty if there is no room for them.
     private(set) var services: [Rect] = []

@@ -131,6 +131,9 @@ extension ClusterSnapshot {
 
     /// True if the map draws the mesh of one node in place of a dense topology, or the links of one
     /// node among those that a protocol file has chosen. O(nodes).
+    ///
+    /// That is the case above five links per node in GossipSub, or six in a protocol file that sets
+    /// `links`. Six links per node among 25 nodes are already unreadable.
     package var showsOneMesh: Bool {
         guard hasMesh || hasChosenLinks else { return false }
         let maxMeanDegree = hasMesh ? 5 : 6

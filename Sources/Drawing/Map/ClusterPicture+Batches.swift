@@ -3,7 +3,8 @@ import Text
 
 /// The batches in flight. A link shows one for each direction: that with the value in focus, in
 /// colour, or else the leading one, in grey. Among many, grey batches stay at their receivers, so
-/// that only the value in focus moves.
+/// that only the value in focus moves. More batches would cover the links, and hide that value in
+/// the motion.
 ///
 /// ```
 /// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short      5→n6   a label
@@ -223,6 +224,7 @@ extension ClusterPicture {
     // MARK: Labels
 
     /// Draws the size before a label or, between close labels, a square in place of its arrow.
+    /// There, the size would read as a part of a label's number.
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
         guard messageAt[label.markCell] < 0 else { return }
 

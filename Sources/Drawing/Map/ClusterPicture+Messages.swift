@@ -35,7 +35,7 @@ extension ClusterPicture {
     private var focusValue: ValueID? { pane.focus?.value }
 
     /// Returns the messages to draw: those that have left their uplinks, and those that were too
-    /// quick to be seen, slowed down.
+    /// quick to be seen, slowed down. A message in an uplink's queue is not on its link yet.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
         if snapshot.arrivedMessages.isEmpty && snapshot.serviceMessages.isEmpty {

@@ -18,7 +18,8 @@ struct CutWall: Sendable {
 
     /// Creates the line among the nodes and links of `plan`. `sides` has the side of each node.
     ///
-    /// Nil if all nodes are on one side, or if the sides are too scattered for a simple line.
+    /// Nil if all nodes are on one side, or if the sides are too scattered for a simple line. The
+    /// map then has crosses on the cut links instead.
     init?(between sides: [Int], in plan: LinkPlan) {
         self.sides = sides
         let groups = Dictionary(grouping: sides.indices) { sides[$0] }.values

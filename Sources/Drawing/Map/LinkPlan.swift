@@ -7,6 +7,11 @@ import Text
 /// A link is the first of these that passes behind no other node: a straight line, a slanted line,
 /// an arc, an orthogonal detour. If none does, it is a label at its source. In a directed tree, all
 /// arcs but those from a parent to its children are labels.
+///
+/// A line that passed behind a node would seem to join that node. The heap's arcs outside its tree
+/// have no line, and its messages there no path, because they would cross the whole tree.
+/// Undirected graphs lose most arrowheads, and dense graphs most links, because those would hide
+/// the messages.
 struct LinkPlan: Sendable {
     /// Everything that the plan depends on.
     struct Input: Equatable, Sendable {

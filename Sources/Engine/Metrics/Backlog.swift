@@ -1,4 +1,8 @@
 /// The deliveries of some values to live nodes that have not happened.
+///
+/// While a fault lasts, a delayed delivery counts as pending if the value is under way in its
+/// node's part of the cluster. The deliveries that are held up therefore match the nodes that the
+/// map shows beyond the cut.
 package struct Backlog: Hashable, Sendable {
     /// A number of deliveries, and of the values that are counted with them.
     package struct Count: Hashable, Sendable {

@@ -1,6 +1,9 @@
 /// The record of the deliveries that faults hold up. It is the only place that decides what is
 /// *late*: a delivery is late if it was held up before it arrived.
 ///
+/// The log works from causes, because no threshold suits all protocols: a second is late for a
+/// flood, and early for an epidemic.
+///
 /// A fault holds up the delivery of a value to a node if
 ///
 /// * it blocks all of the value's `Routes` to the node;
@@ -8,12 +11,18 @@
 /// * the node has lost or missed the value in a crash; or
 /// * the node gets the value from a node that was late.
 ///
-/// The routes do not show all effects of a lost message, nor those of any fault on random peers.
-/// A value that has met such a fault is also late where it needs a repair, and where it is slower
-/// than all values that met no fault. For a failure detector, a fault lasts until the values that
-/// it held up have arrived.
+/// A message that is under way when a cut begins may still arrive on time, and a fault that ends
+/// before the value comes near delays nothing.
 ///
-/// A value that meets no fault has no entry.
+/// The routes do not show all effects of a lost message, nor those of any fault on random peers or
+/// a mesh. A value that has met such a fault is also late where it needs a repair, and where it is
+/// slower than all values that met no fault. For a failure detector, a fault lasts until the values
+/// that it held up have arrived, so the same holds for the values that begin until then. Other
+/// aftereffects of a fault, and `delay` on a single message, are not traced.
+///
+/// Only a `WatchedRun` keeps this log, and a value that meets no fault has no entry. The log costs
+/// one search of the graph for each value that starts during a fault, and for each incomplete value
+/// when a fault begins or ends.
 struct DeliveryLog: Sendable {
     private struct Entry: Sendable {
         /// The time from which some node was `blocked`.

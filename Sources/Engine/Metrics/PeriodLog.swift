@@ -1,5 +1,8 @@
 /// The periods of a run between its changes of settings. Every latency and every message is in
 /// exactly one of them.
+///
+/// A value counts in the period of its broadcast, because a late repair would otherwise be blamed
+/// on the next setting.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {

@@ -1,7 +1,10 @@
 /// Decides which changes start the dashboard's statistics again.
 ///
-/// Adding anti-entropy to a protocol does not: a partition switches it on, and the cost of that
-/// partition belongs beside the latencies before it.
+/// A change of settings starts them again, because an average over two configurations describes
+/// neither. A fault does not, because its cost is part of the result.
+///
+/// Adding anti-entropy to a protocol is an exception: a partition switches it on, and the cost of
+/// that partition belongs beside the latencies before it.
 package struct PeriodRule: Sendable {
     /// The protocol in force; nil if it is not known.
     var broadcastProtocol: BroadcastProtocol?

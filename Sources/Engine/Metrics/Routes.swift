@@ -29,6 +29,7 @@ struct Obstacles: Sendable {
 }
 
 /// The ways that values take while nothing goes wrong, as far as the protocol makes them known.
+/// They are the links that its monitor reports, or else those of the topology.
 struct Routes: Equatable, Sendable {
     /// Entry i holds the nodes that node i sends to; nil if it may send to any node.
     var links: [[NodeID]]?

@@ -1,7 +1,8 @@
 /// The latencies so far of each incomplete value that has had no late delivery.
 ///
-/// Whether a value will meet a fault is known only when it is complete, so its latencies are kept
-/// until then. That takes one allocation for each value, and none for a delivery.
+/// The histogram before a cut shows only values that met no fault, so a value must be able to leave
+/// it if a fault catches the value midway. Its latencies are therefore kept until it is complete.
+/// That takes one allocation for each value, and none for a delivery.
 struct UndisturbedLatencies: Sendable {
     /// The number of newest values for which they are kept. Values that die out never complete.
     private static let keptValueCount = 4_096

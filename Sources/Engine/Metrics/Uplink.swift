@@ -36,7 +36,7 @@ package struct Uplink: Hashable, Sendable {
         package var end: Instant { message.sentAt + transmission.total }
     }
 
-    /// The most copies that are listed.
+    /// The most copies that are listed. The queue of an overloaded uplink grows without bound.
     static let maxCopyCount = 128
 
     /// The start of the period, and the time at which its last byte leaves.

@@ -1,4 +1,5 @@
-/// The latest busy period of each node's uplink, under a bandwidth limit.
+/// The latest busy period of each node's uplink, under a bandwidth limit. A period is kept after
+/// its end, because it is too short to read while it lasts.
 struct UplinkLog: Sendable {
     /// The time from the first message in an idle uplink until the last has left.
     struct BusyPeriod: Sendable {

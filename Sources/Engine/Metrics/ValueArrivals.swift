@@ -134,6 +134,7 @@ public struct ValueArrivals: Hashable, Sendable {
 /// The arrivals of the newest values of a run.
 struct ArrivalLog: Sendable {
     /// The maximum number of arrivals kept. Beyond that, those of the oldest values are removed.
+    /// Rewinding the run recomputes them.
     private static let capacity = 200_000
 
     /// Entry i holds the arrivals of value i, in order.

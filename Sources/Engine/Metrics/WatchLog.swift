@@ -1,5 +1,7 @@
 /// The data that the dashboard needs beyond the measurements: the latest events, the load of each
 /// node and the arrivals of values.
+///
+/// Collecting these would slow a sweep down, so only an observed run has this log.
 struct WatchLog: Sendable {
     private(set) var journal = Journal()
     var messages = MessageLog()

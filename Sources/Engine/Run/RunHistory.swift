@@ -108,7 +108,8 @@ public struct RunHistory: Sendable {
         forgetOldest(keeping: count, ifMoreThan: 2 * count)
     }
 
-    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory.
+    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. That
+    /// is the better limit, because a reply can be twenty times as large as another event.
     package mutating func forgetOldest(keepingBytes bytes: Int) {
         guard let count = recording?.newestEventCount(within: bytes) else { return }
         forgetOldest(keeping: count, ifMoreThan: count + count / 8)

@@ -8,9 +8,10 @@ extension Scenario {
     /// jitter of delivery, if that is all that separates it from a whole number of hops.
     ///
     /// Maelstrom's threads sleep for whole milliseconds and wake up late, so six hops of 100 ms
-    /// take 599 or 603 ms. If nodes forward at once and all links have one constant latency, both
-    /// times become 600 ms. Any other time is returned as measured. Reports and verdicts do not
-    /// use this rule, since Maelstrom measures the jitter too.
+    /// take 599 or 603 ms, which suggests a winner where there is none. If nodes forward at once
+    /// and all links have one constant latency, without a bandwidth limit or a validation time,
+    /// both times become 600 ms. Any other time is returned as measured. Reports and verdicts do
+    /// not use this rule, since Maelstrom measures the jitter too.
     ///
     /// `hops` is the length of the value's path; nil for the nearest whole number, as for a
     /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.

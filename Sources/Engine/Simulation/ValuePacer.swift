@@ -1,9 +1,13 @@
 /// The schedule of clients that send one value at a time. The next value follows a short pause
 /// after the latest value has reached every live node, or at a fixed interval.
+///
+/// The engine paces these values, and not the dashboard, because a run must not depend on the speed
+/// of the screen.
 struct ValuePacer: Sendable {
     /// The time after which the pacer stops waiting for a value that has stopped spreading.
     private static let timeout = TimeSpan.milliseconds(1_500)
     /// The number of values in a burst, which is sent if nodes batch, and the gap between them.
+    /// Single values would leave the nodes nothing to batch.
     static let burst = (count: Workload.burstSize, gap: TimeSpan.milliseconds(5))
 
     /// The pause after a value has reached every live node.

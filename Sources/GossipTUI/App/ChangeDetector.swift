@@ -8,6 +8,9 @@ import Formats
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
 /// closes it. That of a setting also ends with a new load. A setting that was changed during a
 /// fault is compared after the repair.
+///
+/// `ClusterRun` adds the two facts that a history lacks: the scenario of a run that it replaced,
+/// and the change that the user has closed.
 struct ChangeDetector {
     private typealias Comparison = LatestChange.Comparison
     private typealias Demonstration = LatestChange.Demonstration
@@ -70,8 +73,9 @@ struct ChangeDetector {
             && snapshot.valueCount > recovery.valueCount ?? 0
     }
 
-    /// True if the protocol works towards another result than spread values. Playback is neither
-    /// auto-paused nor fast-forwarded for a value then.
+    /// True if the protocol works towards another result than spread values. Its work goes on after
+    /// a value has stopped, as that of a failure detector does, so playback is neither auto-paused
+    /// nor fast-forwarded for a value.
     private var hasOwnResult: Bool {
         state.cluster.hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
@@ -123,8 +127,12 @@ struct ChangeDetector {
         return .topology(topologies)
     }
 
-    /// The substitute for a control run; nil unless both periods have the same steady load, or one
-    /// value each from the same origin.
+    /// The substitute for a control run, which real nodes and very large clusters lack: the values
+    /// before and since the change.
+    ///
+    /// Nil unless both periods have the same steady load, or one value each from the same origin.
+    /// They must also have the same gossip and the same dead nodes. Otherwise the screen has one
+    /// histogram, and names no winner.
     private var periodsBeforeAndSince: LatestChange.Sides? {
         guard let earlier = run.latestSettingsChange?.before else { return nil }
         // These begin no period, so the sides would differ in more than their labels say.
@@ -247,7 +255,8 @@ struct ChangeDetector {
     }
 
     /// The first value of an untouched grid in slow motion. Its picture stays for a while, since
-    /// the next topology is compared with it.
+    /// the next topology is compared with it. The value starts in the grid's corner, so the control
+    /// run of `t` is the flood that the user has just watched.
     private var opening: Demonstration? {
         let scenario = run.scenario
         guard commands.count == 1, !state.clock.speed.isReal,

@@ -28,6 +28,9 @@ extension Clusters {
     ///
     /// Returns the commands that let the clients continue, and whether stopping them has replaced
     /// the rest of the run. Returns nil if the cluster cannot be drained.
+    ///
+    /// Draining fails if the cluster has more than 2,000 nodes, if its values wait for a paused
+    /// node, or if they have not arrived after 20 s.
     mutating func drain() -> (resumption: [LiveCommand], isFork: Bool)? {
         settle()
         let snapshot = first.snapshot(columns: 0)

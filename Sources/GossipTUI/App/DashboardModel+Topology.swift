@@ -3,9 +3,14 @@ import Engine
 
 /// Changing the topology without losing values.
 ///
-/// A flood whose links change midway misses nodes. So the cluster is drained first: the clients
-/// wait, by a recorded command, until the values in flight have arrived. If that is not possible,
-/// or if the run has one result, the new topology gets a new run. In such a run, so do new batches.
+/// A flood whose links change midway misses nodes. Under any protocol, a value that meets two
+/// topologies or two batch intervals is typical of neither. So the cluster is drained first: the
+/// clients wait until the values in flight have arrived. They are paused with an ordinary recorded
+/// command, `rate 0`, so neither the engine nor `--do` needs a special case.
+///
+/// If draining is not possible, or if the run has one result, the new topology gets a new run. In a
+/// run that ends in a verdict, so does a new batch interval. Real nodes get the new topology at
+/// once, to show how they cope.
 extension DashboardModel {
     /// Returns the scenario of the new run that must replace `commands`, and says so in `notice`;
     /// nil if they can be applied to the present run. Sets `drained` if it had to drain the

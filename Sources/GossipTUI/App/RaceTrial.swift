@@ -2,6 +2,10 @@ import Engine
 
 /// A load test of all clusters of a race. It runs as fast as possible, to collect statistics over
 /// thousands of values.
+///
+/// The race itself shows one value at a time, which says nothing about the cost under load. Its
+/// statistics therefore come from these separate runs. They have the scenario's load or, if it has
+/// no time limit, 100 requests per second for 20 s.
 struct RaceTrial: Sendable {
     private var runs: [WatchedRun]
 

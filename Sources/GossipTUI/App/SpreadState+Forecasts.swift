@@ -5,6 +5,10 @@ extension SpreadState {
     private static let maxForecastNodes = 2_048
 
     /// Looks ahead at the tree of the shown value, once for each value and after each command.
+    ///
+    /// The layout of a tidy tree depends on its leaves, so it would shift with every hop. A copy of
+    /// the run therefore plays the value to its end, and the finished tree sets the layout. Large
+    /// clusters and running programs have no such forecast, so their trees rearrange as they grow.
     mutating func updateForecasts(from clusters: Clusters, for shown: ShownValue) {
         guard shown.cluster.snapshot.nodeStates.count <= Self.maxForecastNodes else { return }
 

@@ -4,10 +4,10 @@ import Files
 import Text
 
 /// Screens as an SVG document on a dark background: a single picture, or a looping animation that
-/// needs no script.
+/// plays in any browser without a script.
 ///
-/// Each character is visible for a range of frames. Characters with the same style and range form
-/// a group of `TextRun`s.
+/// Full frames would take megabytes, so each character is stored once, with the range of frames in
+/// which it is visible. Characters with the same style and range form a group of `TextRun`s.
 struct ScreenSVG {
     static let kind = FileKind(
         start: """

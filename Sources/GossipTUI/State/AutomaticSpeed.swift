@@ -3,6 +3,8 @@ import Engine
 
 /// The speed for values at a fixed interval, until the user chooses one: slow motion while a value
 /// spreads, and real time in between. No single speed suits half a second in every six.
+///
+/// Recordings made with `--print` play such values at a single speed.
 struct AutomaticSpeed {
     /// The time by which slow motion begins before a value, and outlasts its latest arrival.
     private static let margin = TimeSpan.milliseconds(20)

@@ -1,6 +1,7 @@
 import Engine
 
-/// The reach and the cost of a flood over one topology, computed from its graph.
+/// The reach and the cost of a flood over one topology. They are computed from its graph rather
+/// than measured, because the worst case needs every origin.
 struct FloodProfile: Hashable {
     /// The way of a value from one node to the last node.
     struct Flood: Hashable {
@@ -41,7 +42,8 @@ struct FloodProfile: Hashable {
         worstLatency = floods.map(\.time).max()
     }
 
-    /// The largest number of hops between two nodes; a lower bound unless `isExact`.
+    /// The largest number of hops between two nodes; a lower bound unless `isExact`, which the
+    /// screen marks with `+`.
     var diameter: Int? { hops?.diameter }
 
     var isExact: Bool { hops?.isExact ?? true }

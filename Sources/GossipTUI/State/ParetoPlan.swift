@@ -5,7 +5,8 @@ import Text
 /// The combinations of settings that a Pareto search compares, all for the same cluster and load.
 ///
 /// For the challenge's cluster, they are topologies and batches. For any other cluster, they are
-/// the settings that `gossip-lab advise` would change.
+/// the settings that `gossip-lab advise` would change. These are the interval, and the topology or
+/// the fan-out. A search takes about 300 short runs, all without faults.
 struct ParetoPlan: Hashable {
     /// A setting in which combinations differ.
     struct Axis: Hashable {
@@ -87,7 +88,8 @@ struct ParetoPlan: Hashable {
         words(for: scenario) { axis, value in "\(axis.title) \(value)" }
     }
 
-    /// Returns the settings in few columns: `100ms, 3 nodes, x4`.
+    /// Returns the settings in few columns: `100ms, 3 nodes, x4`. With memberlist, these are
+    /// `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
     func label(of scenario: Scenario) -> String {
         words(for: scenario) { axis, value in
             if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }

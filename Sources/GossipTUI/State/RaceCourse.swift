@@ -3,8 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The values of a race. They start in all clusters at the same node and the same moment, one
-/// after the other.
+/// The values of a race. They start in all clusters at the same node and the same moment, one after
+/// the other. A single value would not be a fair test, because the result depends on where it
+/// starts. So each running node is the origin once, which makes a *lap*.
 ///
 /// It is derived only from the runs, so that it stays correct after seeking.
 struct RaceCourse: Hashable {
@@ -120,6 +121,9 @@ struct RaceCourse: Hashable {
 
     /// Returns the time at which a fault began during a heat, or at which a fault ended that the
     /// heat had started under; nil if neither happened before all nodes had its value.
+    ///
+    /// The end of a fault thus interrupts every value of the present lap that started during the
+    /// fault and is still incomplete.
     private func interruption(ofHeat index: Int, by faults: [FaultLog.Period]) -> Instant? {
         let heat = heats[index]
         let finish = heat.isOver ? heat.latest : .distantFuture
@@ -163,6 +167,8 @@ struct RaceCourse: Hashable {
     // MARK: Score
 
     /// Returns true if the times differ by at most 5 %, which allows for jitter.
+    ///
+    /// A tie needs a margin, because no message is exactly on time.
     static func areTied(_ one: TimeSpan, _ other: TimeSpan) -> Bool {
         (one < other ? other - one : one - other) * 20 <= max(one, other)
     }
@@ -225,7 +231,8 @@ extension RaceCourse.Heat {
     /// True if all nodes of all clusters know the value.
     var isOver: Bool { runs.allSatisfy { $0.time != nil } }
 
-    /// True if a fault began or ended while the value spread. Its timing then decides the heat.
+    /// True if a fault began or ended while the value spread. Its timing then decides the heat. The
+    /// heat is not counted, and its origin runs again.
     var isInterrupted: Bool { interruption != nil }
 
     /// True if the value has finished or stopped in every cluster, without an interruption.

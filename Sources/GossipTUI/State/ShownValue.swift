@@ -2,6 +2,8 @@ import Drawing
 import Engine
 
 /// The progress of the value on the map, in the forms that the panes need.
+///
+/// The map follows a single value, because several values would blur together.
 struct ShownValue {
     let cluster: ClusterState
     let selection: Selection

@@ -1,8 +1,10 @@
 /// Turns input from curses into keys. A key or a mouse report may arrive in several pieces.
 ///
-/// Esc is a key, the prefix of Alt keys, and the start of escape sequences. A character that
-/// arrives together with Esc is an Alt key. A lone Esc is held back for a moment, because a slow
-/// connection may bring the rest of a sequence later.
+/// Esc is a key, the prefix of Alt keys, and the start of escape sequences, such as those of the
+/// arrow keys. A character that arrives together with Esc is an Alt key. A lone Esc is held back
+/// for 150 ms, because a slow connection may bring the rest of a sequence later. If the rest
+/// arrives even later, within `maxGap`, it is still read as its key, and not as letters that would
+/// run commands.
 struct KeyReader {
     private typealias Inputs = ArraySlice<CursesScreen.Input>
 

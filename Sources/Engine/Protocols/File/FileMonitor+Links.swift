@@ -13,6 +13,11 @@ extension SimulatedCluster {
 
     /// Returns the topology that the nodes of a protocol file form: by the links that they have
     /// `chosen`, or else by their messages. Returns nil if it is not recognized.
+    ///
+    /// The map draws the file in that topology. Chosen links are recognized if they form a built-in
+    /// topology or a tree, but keep the layout of the given topology if they stay within it. A file
+    /// that neither sets `links` nor reads `neighbors` has no links on the map until its messages
+    /// have formed a built-in topology, in a cluster of up to `UsedLinks.maxNodes` nodes.
     func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }

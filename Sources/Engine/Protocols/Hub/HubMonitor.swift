@@ -1,5 +1,8 @@
 /// The observer that links each node to the hub that it follows. Behind a cut, there may be several
 /// hubs.
+///
+/// The map draws these links as a star, whatever the topology, and marks each hub with `*`. The hub
+/// with the most followers is in the middle.
 struct HubMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let nodes = cluster.nodes.indices.map(NodeID.init)

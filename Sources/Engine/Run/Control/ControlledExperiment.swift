@@ -1,6 +1,13 @@
 /// Measures the effect of a changed setting, by running the values since the change again with the
 /// old setting. That second run is the *control*.
 ///
+/// The values before the change would not be a fair comparison, because they also differ in their
+/// origins, load and gossip. Instead, two copies of the cluster continue from before the change,
+/// with the same requests, gossip, loss rate and dead nodes. A value that spans the change or meets
+/// another fault is on neither side. A loss rate and a node that stays down are conditions of both
+/// sides, however: leaving out the values that they delay would hide the failures of the more
+/// fragile setting.
+///
 /// The result is a function of the commands up to the moment shown, and the live run is never
 /// touched. Everything here is therefore a cache, which any seek or command leaves valid.
 ///
@@ -39,8 +46,9 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// `countsMessages` asks for the costs. Whether a burst shares one batch depends on chance,
-    /// so those cover a few hundred values, even if the clock has not reached them yet.
+    /// `countsMessages` asks for the costs. A single burst costs about 6 or 12 messages per value
+    /// at any interval, depending on whether a timer splits it, so a few bursts show no trend. The
+    /// costs therefore cover a few hundred values, even if the clock has not reached them yet.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
@@ -73,8 +81,10 @@ package struct ControlledExperiment: Sendable {
 
     /// Returns the result of the samples that the live `run` has finished, and their number.
     ///
-    /// A value that is still spreading would have its maximum only in the control, and so favour
-    /// the new setting. It is shown only while there is no other, and then has no live maximum.
+    /// A value enters both histograms once the live run has finished it and all earlier values. A
+    /// value that is still spreading would have its maximum only in the control, which is ahead,
+    /// and so favour the new setting. It is shown only while there is no other, and then has no
+    /// live maximum.
     private mutating func values(in run: WatchedRun) -> (ControlledResult, sampleCount: Int) {
         let now = run.now
         let first = runs.samples.first.flatMap { $0.start <= now ? $0 : nil }

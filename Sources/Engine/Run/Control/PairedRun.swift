@@ -135,6 +135,8 @@ struct PairedRun: Sendable {
         // A long partition must not use up the forecast.
         workAtForecastStart = work
         if commandCount == change.commands.upperBound {
+            // Common random numbers: the nodes of both sides draw the same gossip peers, and their
+            // batch timers are aligned.
             let twin = live.cluster
             control.cluster.synchronizeNodes(with: twin)
             beginRecording()

@@ -55,7 +55,8 @@ extension RaceMode {
         guard state.run.cluster.timeline.isLive, !state.run.cluster.isOver,
             !awaitsValue(at: state.run.cluster.now)
         else { return nil }
-        // The automatic speed changes only the playback, and not the run.
+        // The automatic speed changes only the playback, and not the run. Each value starts when it
+        // would at the first speed.
         let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
         guard let heat = race.course.heats.last else {
             return speed.commandTime(

@@ -49,7 +49,10 @@ struct ClusterState: Hashable {
     /// True if the screen shows an earlier moment than the latest one.
     var isPast: Bool { !timeline.isLive }
 
-    /// The number of values at which the run stops.
+    /// The number of values at which the run stops: 1.9 million with 25 nodes.
+    ///
+    /// An endless run cannot discard old values instead, because a restarted node that had lost
+    /// them would look complete.
     var maxValues: Int {
         Self.maxBytes / WatchedRun.bytesPerValue(nodeCount: snapshot.neighbors.count)
     }

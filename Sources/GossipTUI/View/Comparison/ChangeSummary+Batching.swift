@@ -3,8 +3,9 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a change of the batch interval. The bars are its gain, and the histograms its
-/// cost.
+/// The summary of a change of the batch interval. The bars are its gain, in messages per value, and
+/// the histograms its cost. The messages include those of up to 400 values that are simulated
+/// ahead. Gossip is counted separately, except in a challenge.
 extension ChangeSummary {
     mutating func compareBatches(
         after change: LatestChange.Comparison, in snapshot: ClusterSnapshot

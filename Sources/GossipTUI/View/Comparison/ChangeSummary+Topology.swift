@@ -79,7 +79,8 @@ extension ChangeSummary {
         result = nil
     }
 
-    /// Gives the title what the bars show, once both have a time.
+    /// Gives the title what the bars show, once both have a time. A winner must lead by more than
+    /// 5 %, as in a race, and by more than the jitter.
     private mutating func nameWinner(
         of sides: LatestChange.Sides, by measure: LatencyMeasure, in snapshot: ClusterSnapshot
     ) {

@@ -3,6 +3,9 @@ import Engine
 import Text
 
 /// The live histogram after a change: the values without it above the values with it.
+///
+/// For a partition, these are the values before and since the cut. An extra column counts the
+/// deliveries that the cut has held up.
 struct PeriodsPane: Pane {
     private let comparison: LatestChange.Comparison
     private let sides: LatestChange.Sides
@@ -24,7 +27,8 @@ struct PeriodsPane: Pane {
         measure = preferences.measure(of: cluster, in: mode)
         scale = preferences.latencyScale
 
-        // Beside the map, the last node is the subject, unless a challenge limits the median.
+        // Beside the map, the last node is the subject, unless a challenge limits the median. The
+        // heap, for example, wins at the last node, and not at an average node.
         let isDetailed = view != .map && !mode.traits.isNarrated
         percents = isDetailed ? [50, 95, 99] : measure == .stable ? [50] : []
     }

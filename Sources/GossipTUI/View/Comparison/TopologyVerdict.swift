@@ -24,7 +24,8 @@ struct TopologyVerdict: Equatable {
     private var first: String { winner.overlay.title }
     private var second: String { loser.overlay.title }
 
-    /// True if all links have the same latency, so that hops decide.
+    /// True if all links have the same latency, so that hops decide. Otherwise the time of the
+    /// slowest path at mean latencies takes their place.
     var countsHops: Bool { scenario.network.hasEqualLinks }
 
     /// True if the protocol is the flood that the figures are computed for.

@@ -78,6 +78,7 @@ extension ScreenLayout {
         var panes =
             content.hasPath || content.hasProtocolCharts
             ? panesOfProtocol(height: height) : usualPanes(height: height)
+        // The summary takes the place of the first pane, so that the layout does not depend on it.
         if content.hasComparison, let first = panes.firstIndex(where: { $0.1 > 0 }) {
             panes[first].0 = .comparison
         }

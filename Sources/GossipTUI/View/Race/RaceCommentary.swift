@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The commentary on the current value of a race: which cluster is first, by how much, and why.
+/// The commentary on the current value of a race: which cluster is first, by how much, and why. It
+/// never speaks of other values, which are the subject of `RaceStandings`.
 struct RaceCommentary {
     private let names: [String]
     /// `both` or `all`.

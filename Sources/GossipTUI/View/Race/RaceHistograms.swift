@@ -4,6 +4,9 @@ import Text
 
 /// The times of all values of a race, in a histogram below each cluster.
 ///
+/// A value is counted once it has finished or stopped in every cluster. A histogram has no maximum
+/// while one of its values is incomplete.
+///
 /// ```
 /// ├ all 9 values ── time to the last node ── max 500 ms ┤
 /// │                  2    ███                           │
