@@ -5,6 +5,9 @@ import Formats
 import Search
 
 /// `gossip-lab advise`: finds the cheapest settings with which a cluster meets some goals.
+///
+/// People paste the advice into production, so it is conservative: a program keeps its defaults if
+/// they meet the goals, and a goal that the runs cannot confirm counts as missed.
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",

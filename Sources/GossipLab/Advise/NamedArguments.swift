@@ -4,8 +4,10 @@ import Formats
 
 /// The arguments of `advise`, with memberlist's names of settings translated to ours.
 ///
-/// In a question about memberlist, its names take precedence over ours: `--gossip-interval` is the
-/// time between packets, not between anti-entropy exchanges.
+/// In a question about memberlist, its names take precedence over ours, so that a setting copied
+/// from Consul's documentation works: `--gossip-interval` is the time between packets, not between
+/// anti-entropy exchanges. The other commands keep our meaning, because stored scenarios rely on
+/// it.
 struct NamedArguments {
     private(set) var arguments: [String]
     /// Each translated option, with the spelling that the user gave.

@@ -2,6 +2,10 @@ import Engine
 import Search
 
 /// The answer for one of the programs that are built on memberlist.
+///
+/// The advice is simulated exactly as it is printed, with the program's defaults from
+/// `MemberlistProgram+Table.swift` for everything else. `PastedAdviceTests` parses the printed
+/// lines, and checks them with other seeds and its own copy of the defaults.
 struct ProgramAdvice {
     let program: MemberlistProgram
     /// False if the program does not use gossip for updates of this size.
@@ -36,6 +40,7 @@ struct ProgramAdvice {
             || question.scenarios.allSatisfy { $0.workload.valueSize <= program.largestValue }
         guard isSimulated else { return }
         usual = try search.trial(of: search.current, with: runs)
+        // Saving a few packets is not worth a custom configuration.
         if usual?.meetsGoals == true { answer = usual }
         guard answer == nil else { return }
         let like = axes.compactMap { axis in

@@ -44,6 +44,9 @@ struct GradeTable {
     private(set) var rows: [Row] = []
 
     /// Grades all submissions. Throws if the sample solution of a puzzle among them is wrong.
+    ///
+    /// Each solution has its own `WorkBudget`, because a grade must not depend on other
+    /// submissions. The time for a class therefore grows with the number of different solutions.
     init(_ submissions: [Submission], in lesson: Lesson) throws(LessonError) {
         var results: [Int: ChapterResult] = [:]
         var graded: [Submission.Solution: Row] = [:]

@@ -2,8 +2,9 @@ import Files
 import Search
 import Text
 
-/// The lines of a file of runs that are not whole runs: the messages of other programs, and the
-/// torn lines of killed jobs.
+/// The lines of a file of runs that are not whole runs: the messages of other programs, the torn
+/// lines of killed jobs, and the zeros that a crash of the machine leaves. A report skips and
+/// counts them, and so does a sweep that resumes a file with runs.
 struct SkippedLines {
     private(set) var count = 0
     /// The error about the first such line; nil if there is none.

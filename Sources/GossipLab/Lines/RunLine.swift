@@ -7,7 +7,9 @@ import Text
 
 /// A finished run as one line of text: the object that `gossip-lab run --format ndjson` prints.
 ///
-/// It contains everything needed to repeat the run. A sweep adds a `SweepJob`.
+/// It contains the measurements and everything needed to repeat the run, including any latency map.
+/// Results from several machines can therefore be joined with `cat`, and need only one reader. A
+/// sweep adds a `SweepJob`.
 struct RunLine {
     /// A reason why this program cannot use a line.
     enum Failure: Error, Equatable, CustomStringConvertible {

@@ -2,6 +2,9 @@ import ArgumentParser
 import Engine
 
 /// One of several parts of a sweep, which together have each run once.
+///
+/// The runs are dealt like cards: the largest clusters first, and one combination after the other.
+/// Each machine computes the same deal, so no coordinator is needed.
 struct Shard: Hashable, CustomStringConvertible {
     private static let maxCount = 1_000_000
 

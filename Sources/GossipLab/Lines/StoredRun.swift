@@ -22,7 +22,8 @@ struct StoredRun {
         self.path = path
     }
 
-    /// Adds the readings of another line with the same `scenario`. Throws if its results differ.
+    /// Adds the readings of another line with the same `scenario`, so that a duplicate run counts
+    /// once. Throws if its results differ.
     mutating func merge(_ other: StoredRun, of scenario: Scenario) throws(InvalidLine.Flaw) {
         let engine = other.origin.engine
         // Engines may compute digests in different ways.

@@ -5,6 +5,10 @@ import Maelstrom
 
 /// The place of a run in its sweep. Its line has it as the member `sweep`, so that a report needs
 /// nothing but lines.
+///
+/// A header or a manifest would be lost with the task that writes it, or by `split` and `sort`. The
+/// member also contains whatever would take another simulation: the readings of goals and axes, and
+/// the faults that a challenge asks about.
 struct SweepJob: Hashable {
     /// The name of the member.
     static let key = "sweep"

@@ -51,6 +51,7 @@ enum ValueRange {
         guard (last - first) / step < maxValues else {
             throw ValidationError("'\(text)' has more than \(maxValues) values")
         }
+        // A step must meet the end, because `0ms..1s/300ms` looks as if it included 1 s.
         let surplus = (last - first) % step
         guard surplus == 0 else {
             throw ValidationError(

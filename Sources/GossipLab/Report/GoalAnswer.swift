@@ -15,7 +15,8 @@ struct GoalAnswer {
         !combination.outcomes.isEmpty && limitRatio(combination) <= 1
     }
 
-    /// Returns true if a valid run was stored without a quantity of the goals.
+    /// Returns true if a valid run was stored without a quantity of the goals. The goal's column
+    /// then shows `?`.
     func isUnknown(for combination: SweepReport.Combination) -> Bool {
         let operands = quantities.flatMap(\.operands)
         return combination.outcomes.contains { $0.isValid && !operands.allSatisfy($0.hasMeasured) }

@@ -2,6 +2,9 @@ import Engine
 import Formats
 
 /// A file from which a scenario was made. Stored runs may have several versions under one name.
+///
+/// A report gives each version of a protocol file, a graph or a latency map its own rows, and
+/// prints a caution.
 struct InputFile {
     /// The option that names the file, without `--`.
     let option: String

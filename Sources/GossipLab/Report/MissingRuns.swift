@@ -4,6 +4,10 @@ import Formats
 import Text
 
 /// The notices of a report on runs that its files lack, or may lack.
+///
+/// A report with missing runs begins and ends with `PARTIAL`, but its exit status stays 0. With
+/// CSV, the notices go to standard error. Lines of `run`, and lines from before version 0.11.0,
+/// name no sweep, so nothing is known to be missing among them.
 struct MissingRuns {
     /// The largest number of files that a command names one by one, if a pattern would do.
     private static let maxListedFiles = 4

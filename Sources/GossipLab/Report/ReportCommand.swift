@@ -7,6 +7,10 @@ import Maelstrom
 import Text
 
 /// `gossip-lab report`: compares finished runs from files, as a sweep does with its own.
+///
+/// It never plans a sweep again from the stored options, because that would read the files that
+/// they name, and run their code. So a metric that is not in a run's JSON report, such as `detect`,
+/// is known only if the sweep had it as a goal or an axis when it made the run.
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",

@@ -38,7 +38,8 @@ struct RunCollection {
     private var engines: Set<EngineVersion> = []
     private let scenarios = ScenarioReader()
 
-    /// Reads the files at `paths`; `-` is standard input.
+    /// Reads the files at `paths`; `-` is standard input. It takes no lock, so a file may be read
+    /// while its sweep is still running.
     ///
     /// Throws an `InputFailure` if a file cannot be read, or about the first wrong line.
     init(reading paths: [String]) throws {

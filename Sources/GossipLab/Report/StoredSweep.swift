@@ -2,8 +2,14 @@ import Engine
 
 /// A sweep that stored lines have named, and those of its runs that are there.
 ///
-/// A run counts wherever its line comes from: a sweep may have continued the file of a smaller
-/// sweep, or of a version whose lines name none.
+/// Runs are counted by scenario and not by number, because a sweep may have continued the file of a
+/// smaller sweep, whose lines have other numbers, or of a version whose lines name no sweep. A run
+/// belongs to the sweep if it has one of the sweep's seeds and one of its combinations. A
+/// combination is known to belong to the sweep in three cases:
+///
+/// - A line with that combination names the sweep.
+/// - The hash of all stored combinations is the sweep's `id`.
+/// - It belongs to a sweep in the same file that has the same options with shorter lists.
 struct StoredSweep {
     /// The outline in the last line, which has the latest goals.
     private(set) var outline: SweepOutline
@@ -17,7 +23,8 @@ struct StoredSweep {
     private(set) var combinations: Set<Int> = []
     /// The number of its runs in the collection; 0 before `countRuns`.
     private(set) var storedCount = 0
-    /// False if further runs in its files may belong to it, so that fewer may be missing.
+    /// False if further runs in its files may belong to it, so that fewer may be missing. The
+    /// report then says that "up to" so many runs are missing.
     private(set) var isCountExact = true
 
     init(_ outline: SweepOutline) { self.outline = outline }

@@ -176,6 +176,9 @@ struct SweepNames {
 
     /// Returns the conditions for whose values a chart has separate plots; none if it has no lines,
     /// or if the plots would be too many.
+    ///
+    /// For example, each value size gets its own plot, because a shared latency scale would flatten
+    /// all lines.
     func panelOptions(of report: SweepReport) -> [String] {
         guard report.chosenAxes != nil, lineOption != nil else { return [] }
         let options = conditions.filter { $0 != lineOption }
@@ -183,7 +186,8 @@ struct SweepNames {
     }
 
     /// Returns the indices of the combinations that compete with each other. On chosen axes, those
-    /// are the combinations under the same `conditions`, and otherwise all.
+    /// are the combinations under the same `conditions`, and otherwise all. With a single Pareto
+    /// front, the easiest condition, such as the smallest value size, would always win.
     func tasks(of report: SweepReport) -> [[Int]] {
         let conditions = report.chosenAxes == nil ? [] : conditions
         return Array(report.combinations.indices)

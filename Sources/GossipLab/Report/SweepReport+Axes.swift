@@ -11,7 +11,10 @@ extension SweepReport {
 
     /// True if the question is the latency per delivery, and its cost in duplicates and bytes.
     ///
-    /// Rounds and the challenges keep their own measures, and so do stored runs without these.
+    /// Under a bandwidth limit, the number of messages is a poor measure, because a message of 100
+    /// bytes and a message of 100 kB would count alike. Rounds and the challenges' cluster without
+    /// a value size keep their own measures, and so do stored runs that lack the metrics of
+    /// deliveries.
     var isAboutDeliveries: Bool {
         let isAsked = combinations.lazy.map(\.scenario).contains { scenario in
             let isChallenge =

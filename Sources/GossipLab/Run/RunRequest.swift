@@ -2,8 +2,8 @@ import Engine
 import Formats
 import Text
 
-/// The run that a command line asks for, with all that must be said about it. `run`, `trace` and
-/// `explain` read their options through it.
+/// The run that a command line asks for. It carries the challenge, the preset and the warnings from
+/// the options to the report. `run`, `trace` and `explain` read their options through it.
 struct RunRequest {
     /// The scenario, with the commands of the session as its script.
     private(set) var scenario: Scenario

@@ -87,7 +87,8 @@ extension SweepCommand {
         try file?.synchronize()
     }
 
-    /// Measures what the goals and the axes need in runs that were stored without it.
+    /// Measures what the goals and the axes need in runs that were stored without it. These runs
+    /// are simulated again, but their lines in the file are not rewritten.
     private func measureQuantities(in sweep: inout Sweep) throws {
         guard shard == nil else { return }
         let line = ProgressLine()

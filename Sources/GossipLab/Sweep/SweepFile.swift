@@ -64,11 +64,13 @@ final class SweepFile: Sendable {
                 notice = found.skipped.first.map {
                     SkippedLines.notice(count: found.skipped.count, first: $0, in: path)
                 }
-                // A sweep that was killed may have written only the start of its next line.
+                // A sweep that was killed may have written only the start of its next line. That
+                // run is made again.
                 if use == .appending, let line = found.skipped.unfinished {
                     try lines.remove(unfinished: line)
                 }
             case .csv:
+                // An existing table is not replaced, because the user may have edited it.
                 guard try lines.next() == nil, lines.number == 0 else {
                     throw InputFailure(
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
@@ -133,6 +135,9 @@ final class SweepFile: Sendable {
 
     /// True unless another program has moved, deleted, replaced or changed the file. Checks at most
     /// once a second. Can be used on any thread.
+    ///
+    /// `append` also checks before each line. A sweep may take hours, so it stops at once after
+    /// such a change. It does not create the file again, because a deletion may be deliberate.
     var isUntouched: Bool {
         watch.withLock { watch in
             let now = ContinuousClock.now

@@ -4,9 +4,12 @@ import Formats
 import Search
 
 /// The runs of a sweep: every combination of the values of its options, each with every seed.
+///
+/// Any option can be varied, because the values go through the same parser as those of `run`.
 struct SweepPlan {
     /// The default number of seeds if a large cluster gets values at an interval. Each such run
-    /// averages thousands of deliveries.
+    /// averages thousands of deliveries. The default depends only on the scenario, so that a sweep
+    /// can be resumed on any machine.
     private static let fewSeedCount = 3
 
     /// One scenario per combination, with the first seed. The values of the last option change
@@ -128,6 +131,9 @@ struct SweepPlan {
 
     /// The run at `index`. Every combination runs with the first seed, then every combination with
     /// the second, and so on. If the sweep ends early, it has about as many runs of each.
+    ///
+    /// Lines are written in this order too, so the output depends neither on the number of cores
+    /// nor on interruptions.
     subscript(index: Int) -> Scenario {
         combinations[index % combinations.count].seeded(seeds[index / combinations.count])
     }

@@ -18,7 +18,8 @@ struct SweepWork {
     /// The file that has given the plan its models; nil if those of `--skip` have.
     private let pathWithModels: String?
 
-    /// Opens the files that `command` names, and finds their runs of `plan`.
+    /// Opens the files that `command` names, and finds their runs of `plan`. The runs in the files
+    /// of `--skip` count as made, and those files are never changed.
     init(_ command: SweepCommand, plan: SweepPlan) throws {
         let use: LineFile.Use = command.listJobs ? .reading : .appending
         let path = command.output.flatMap {
@@ -42,7 +43,9 @@ struct SweepWork {
             guard !others.keys.isEmpty, let other = others[run.asStored],
                 other.origin.engine.hasSameEvents(as: .current)
             else { return nil }
-            // A report needs one line of this sweep to know that a combination belongs to it.
+            // A report needs one line of this sweep to know that a combination belongs to it. So if
+            // the skipped files have a combination only from another sweep, its first run is made
+            // again.
             let isFirst = index < plan.combinations.count
             return isFirst && !named.contains(run.asStored.seeded(0)) ? nil : other
         }

@@ -126,6 +126,8 @@ extension Session {
         } catch {
             throw InputFailure("'\(file.path)': \(error): \(advice).")
         }
+        // Other commands run a session as a `Script`. Using `RunHistory` here checks one runner
+        // against the other.
         let run = history.run
         var again = Session(
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)

@@ -6,6 +6,10 @@ import Maelstrom
 
 /// A trace in a file, compared with a new run of its scenario.
 ///
+/// Because `explain` simulates the scenario again, it never trusts an edited line, and does not
+/// have to rebuild the nodes' state from text. Only a trace that cannot be repeated is taken as it
+/// is, such as a trace from a protocol file or from another engine.
+///
 /// The file is read during the run, so it may be a pipe and have any length.
 struct TraceFile: ~Copyable {
     private static let advice = "give the file as 'gossip-lab trace' wrote it"

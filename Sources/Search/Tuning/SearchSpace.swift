@@ -30,6 +30,7 @@ package struct SearchSpace: Hashable, Sendable {
     let nonMonotonic: Set<String>
 
     /// True if a rejoin interval may be added when the cluster would otherwise stay partitioned.
+    /// The interval is not searched like the other settings, because that would multiply the runs.
     package var mayRejoin = false
 
     /// The anti-entropy intervals to try, the longest first.

@@ -243,6 +243,8 @@ package struct SettingSearch: Sendable {
         return try decide(settings, runs)
     }
 
+    /// Samples sequentially: doubles the number of seeds until the confidence intervals decide the
+    /// verdict. If a limit on the runs or the work comes first, the goals count as missed.
     private func decide(_ settings: [SearchSpace.Value], _ runs: RunCache) throws -> Trial? {
         var count = seedCount
         while let trial = try measure([settings], count, runs)[0] {
