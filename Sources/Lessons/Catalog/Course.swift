@@ -6,6 +6,13 @@ import Synchronization
 import Text
 
 /// A built-in lesson: a file of the folder `Courses`, which `CCourses` embeds in the program.
+///
+/// Courses are embedded because each program is a single file. With `#embed` in `courses.c`, they
+/// remain Markdown files, and the compiler notices when they change. SwiftPM's `embedInCode` would
+/// add seconds to the build.
+///
+/// The claims of a course must hold with 95 of 100 seeds, unless they say "in this run".
+/// `test_lesson_seeds.py` checks this.
 package struct Course: Sendable {
     package let name: String
     private let index: Int32

@@ -5,6 +5,9 @@ import Text
 
 /// The copy of a lesson for students: the same runs, without solutions, marked answers,
 /// explanations and comments.
+///
+/// The copy is the author's text with lines removed, so that it still reads well on GitHub. It is
+/// parsed again, and refused if an answer remains in it.
 package struct Handout {
     /// The Markdown text.
     package private(set) var text = ""

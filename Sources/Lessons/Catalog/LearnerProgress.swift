@@ -4,6 +4,9 @@ import JSON
 /// The chapters that the user has opened and completed, and their attempts at puzzles.
 ///
 /// The file has one JSON object per line and chapter, with the most recently used chapter last.
+///
+/// It stores the moves of a solution but never its score, which could go stale. Of an answer, it
+/// stores only whether it was right, so an author can reorder the choices.
 package struct LearnerProgress: Hashable, Sendable {
     package struct Record: Hashable, Sendable {
         /// The `id` of the lesson, and the name of the chapter.

@@ -1,7 +1,8 @@
 /// A place in a lesson: a chapter, or the puzzle that a course sets after the chapter.
 ///
-/// Such a puzzle is a chapter of the course `puzzles`, which has its text and its progress. It has
-/// no number in the course that sets it.
+/// Such a puzzle is a chapter of the course `puzzles`, which has its text and its progress, so a
+/// solution counts in both courses. It has no number in the course that sets it. Adding a puzzle
+/// therefore leaves the numbers of chapters and the stored progress valid.
 package struct LessonStep: Hashable, Sendable {
     package let lesson: Lesson
     /// The index of the chapter.

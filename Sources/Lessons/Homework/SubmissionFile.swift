@@ -6,6 +6,9 @@ package import Lessons
 import Text
 
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
+///
+/// Exports differ too much for a fixed list of formats. The file is therefore read heuristically,
+/// and doubts become `warnings`.
 package struct SubmissionFile: Sendable {
     /// The columns that the teacher has chosen, each by its heading or its number.
     package struct Columns: Sendable {

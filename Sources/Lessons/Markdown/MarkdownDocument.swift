@@ -4,6 +4,10 @@ import Text
 ///
 /// It follows CommonMark and GitHub's extensions, but accepts some slips: a heading, a fence or a
 /// task counts at any indentation, and a table may lack the rule below its header.
+///
+/// A lesson needs only headings, paragraphs, task lists, tables and code blocks, each with its line
+/// number. Markup that cannot be shown gets a remark rather than an error, because the lesson can
+/// still be played.
 struct MarkdownDocument {
     private(set) var blocks: [MarkdownBlock] = []
     private(set) var remarks: [LessonError] = []

@@ -46,6 +46,10 @@ package struct Chapter: Hashable, Sendable {
     }
 
     /// A multiple-choice question, at which the clock stops.
+    ///
+    /// The introduction and the question share the picture at `instant`, so a lesson needs no time
+    /// for each. The question replaces the introduction on the screen. It should therefore repeat
+    /// the situation, and leave the mechanism to the explanation.
     package struct Question: Hashable, Sendable {
         package struct Choice: Hashable, Sendable {
             package let text: Prose

@@ -52,11 +52,12 @@ package struct Puzzle: Hashable, Sendable {
     /// The number of consecutive seeds with which the goal must be met.
     var seedCount = 1
     package var score: Score?
-    /// The author's solution, which sets the best known score, and its line in the lesson. A
-    /// handout has no solution.
+    /// The author's solution, and its line in the lesson. A handout has no solution. The best known
+    /// score is computed from this solution and never stored, so it cannot go stale.
     package var solution: String?
     var solutionLine = 0
-    /// The author's reason why no solution is better; nil if that is not proven.
+    /// The author's reason why no solution is better; nil if that is not proven. `OptimaTests`
+    /// confirms the optimum of each built-in puzzle.
     package var proof: String?
 
     /// The commands of all faults to survive.
@@ -76,13 +77,17 @@ package struct Puzzle: Hashable, Sendable {
     }
 }
 
-/// An attempt at a puzzle. All its moves take effect at the start of the run.
+/// An attempt at a puzzle.
+///
+/// All its moves take effect at the start of the run. An attempt is therefore a set of moves, with
+/// one short spelling that does not depend on the order or the timing of key presses.
 package struct Attempt: Hashable, Sendable {
     /// The scenario with the attempt's settings and links.
     @Indirect package private(set) var scenario: Scenario
     /// The nodes that crash, ascending.
     let crashes: [NodeID]
-    /// The links whose first message is dropped.
+    /// The links whose first message is dropped. A drop names a link rather than the number of a
+    /// message, which other moves would change.
     package let drops: [MessageCommand]
     /// The moves in their canonical form: `link n0 n24`.
     package let moves: [String]

@@ -2,6 +2,9 @@ package import Engine
 import Search
 
 /// The results of running a chapter without a screen.
+///
+/// A chapter is run before it is shown, so that its numbers are known from the start. The dashboard
+/// and the checker both get them from here.
 package struct ChapterResult: Hashable, Sendable {
     /// The values of the chapter's placeholders and conditions.
     package let readings: Readings
