@@ -2,8 +2,9 @@ package import Engine
 
 /// A command for the cluster, as it is written after `:`, in `--do` and `--fault`, and in lessons.
 ///
-/// It has no time; see `TimedText`. Its nodes are references, which a `NodeResolver` looks up once
-/// the cluster is known. `CommandSyntax.all` is the grammar.
+/// It has no time; see `TimedText`. Its nodes are references, which a `NodeResolver` looks up after
+/// parsing, because `--fault` is read before the topology is known. The syntax therefore never
+/// depends on which names exist. `CommandSyntax.all` is the grammar.
 package enum Command: Hashable, Sendable {
     case fault(FaultCommand)
     case message(MessageCommand.Effect, MessageReference)

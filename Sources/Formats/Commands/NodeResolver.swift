@@ -248,6 +248,9 @@ package struct NodeResolver: Sendable {
     // MARK: Writing
 
     /// Returns `line`, which has positions, so that it is read back with the same nodes.
+    ///
+    /// Stored commands refer to nodes by position, so that one text works for all graphs. They use
+    /// names only where a position would be misread.
     func unambiguous(_ line: String) -> String {
         guard hasClash else { return line }
         return line.replacing(#/[^\s|>,]+/#) { match in

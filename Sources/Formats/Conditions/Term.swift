@@ -38,6 +38,10 @@ struct Term: Sendable {
     }
 
     /// Returns the term, which is written as `text`, as a quantity; nil for a constant.
+    ///
+    /// Arithmetic becomes a derived `Metric`, so conditions, placeholders, scores and goals need no
+    /// code of their own for it. Runs measure only the operands, so an expression can combine
+    /// different clusters and times.
     func quantity(_ text: String) -> Quantity? {
         guard plain == nil, !operands.isEmpty else { return plain }
         return Quantity(.derived(text, unit, from: operands) { value(in: $0) })

@@ -1,4 +1,7 @@
 /// The format of a graph file. The raw value is that of `--topology-format`.
+///
+/// Students write neighbour lists and matrices, whereas real networks are published as GML or
+/// GraphML. The formats are told apart by their content, because most file names end in `.txt`.
 package enum GraphFormat: String, CaseIterable, Sendable {
     case edgeList = "edge-list"
     case neighborList = "neighbor-list"

@@ -3,7 +3,8 @@ import Engine
 
 /// A latency in a cell, written as a `CellNumber`.
 ///
-/// `1,160` and `1.160` are ambiguous; only the rest of the file can resolve them.
+/// `1,160` and `1.160` are ambiguous; only the rest of the file can resolve them. If it does not,
+/// the number is an error, because a guess could be wrong by a factor of a thousand.
 struct LatencyNumber {
     /// Stand-ins for a comma and a space within a number, at which a line must not be split.
     static let (comma, space): (Character, Character) = ("\u{E000}", "\u{E001}")

@@ -20,7 +20,9 @@ package struct Session: Equatable {
     package var typed: Script?
     /// True if the run was over at `end`, and nobody stopped it there.
     private(set) var isFinished = false
-    /// True if the stored run knew that its last command was the last, which a user's run does not.
+    /// True if the stored run treated its faults as permanent after its last command. A session of
+    /// the dashboard cannot do that, since another command may come. In JSON, this is
+    /// `final-faults`.
     package var hasFinalFaults = false
     /// The oldest model that a line got because it looks printed; nil if there is none.
     var assumedModel: LegacyModel?
@@ -126,7 +128,8 @@ extension Session {
         json(extending: report.json).withVerdict(in: challenge, on: [ChallengeEvidence(report)])
     }
 
-    /// Returns the session as JSON, given that of the report on its run.
+    /// Returns the session as JSON, given that of the report on its run. It has the resolved
+    /// `commands`, and the typed `do` if that says more.
     package func json(extending report: JSONValue) -> JSONValue {
         guard case .object(var object) = report else { return report }
         object["scenario"] = planned.json

@@ -144,6 +144,10 @@ struct SessionLine {
     }
 
     /// Returns the time of a command. Throws a `ValidationError` if it has none, or a duration.
+    ///
+    /// Only `--fault` takes a duration. Here, `for` would have to become a later `heal` or
+    /// `restart`. That would change its meaning, because these commands also end other faults on
+    /// the same links or nodes.
     private static func instant(of timed: TimedText, in scenario: Scenario) throws -> Instant {
         let line = timed.command
         if let word = line.split(separator: " ").first, word.hasPrefix(versionPrefix) {

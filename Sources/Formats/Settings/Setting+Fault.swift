@@ -24,7 +24,8 @@ extension Setting {
             },
             value: { .texts($0) }),
         placeholder: "text", example: "cut n3|* at 2s", hasCommas: true,
-        // Faults take effect only together, in `GivenSettings`.
+        // Faults take effect only together and after all other settings, in `GivenSettings`,
+        // because a `heal` ends earlier faults.
         get: { scenario in scenario.faults.map { scenario.unambiguous("\($0)") } },
         set: { _, _ in })
 

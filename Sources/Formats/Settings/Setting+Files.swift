@@ -5,6 +5,9 @@ import ProtocolFiles
 import Text
 
 /// The settings of a protocol file. `GivenSettings` applies them together.
+///
+/// All settings that a file defines share the row `--set`, because their names are known only after
+/// the file has run.
 extension Setting {
     package static let protocolFile = Setting(
         "protocol", .spreading, isLive: false,

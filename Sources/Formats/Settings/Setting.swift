@@ -16,7 +16,8 @@ package struct Setting: Sendable {
         case run
     }
 
-    /// The reason why a setting is inactive in a scenario.
+    /// The reason why a setting is inactive in a scenario. The command line and the menu show it,
+    /// and a sweep omits the setting from such a combination.
     struct Inactivity {
         /// The reason as the menu shows it, such as `no anti-entropy`.
         let reason: String

@@ -4,7 +4,9 @@ import Text
 
 /// The files that settings may read: topologies and latency maps.
 ///
-/// Settings from a lesson or from somebody's solution must not read arbitrary files.
+/// Settings from a lesson or from somebody's solution must not read arbitrary files. The scope is
+/// checked where a file is opened. Inspecting the lesson's text would be unreliable, because a file
+/// can be named in an option, a command or a solution, and with escapes or edits.
 package enum FileScope: Hashable, Sendable {
     case anywhere
     /// Regular files directly in this folder.

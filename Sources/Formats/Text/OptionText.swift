@@ -1,10 +1,11 @@
 import ArgumentParser
 package import Engine
 
-/// Parsers for the values of options.
+/// Parsers for the values of options, one for each kind of quantity.
 ///
 /// They throw a `ValidationError` that says what is expected; the argument parser adds the name of
-/// the option.
+/// the option. They accept many spellings, but the programs write only forms that all versions can
+/// read.
 package enum OptionText {
     /// The longest duration that options accept, so that sums of microseconds cannot overflow.
     static let longestSpan = TimeSpan.seconds(1_000_000)

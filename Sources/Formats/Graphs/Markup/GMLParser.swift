@@ -3,7 +3,8 @@ import Text
 /// A parser for the Graph Modelling Language (Himsolt, "GML: A portable graph file format"), in
 /// which a file is a list of keys, each with a number, a string, or a list in brackets.
 ///
-/// Ids may be strings, and parallel edges need no `multigraph 1`.
+/// Published files often break the specification, so the parser is lenient: ids may be strings, and
+/// parallel edges need no `multigraph 1`.
 struct GMLParser {
     /// A key with its value.
     private struct Entry {

@@ -4,6 +4,9 @@ import Text
 ///
 /// Names lose their namespace prefix. A document type declaration is skipped, so no entity is ever
 /// fetched or expanded: a reference to one is an error.
+///
+/// The scanner is our own, because on Linux we import only FoundationEssentials, which has no XML
+/// parser.
 struct XMLScanner {
     /// The start tag of an element.
     struct Tag {

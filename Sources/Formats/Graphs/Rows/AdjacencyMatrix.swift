@@ -233,8 +233,9 @@ struct AdjacencyMatrix {
 
     /// Returns the links, with a sentence if a large entry may stand for infinity.
     ///
-    /// Such an entry is a link if the format is given, or if it is a power of ten that holds the
-    /// graph together.
+    /// Such an entry means "no link", but counts as a weight in two cases: if the format is given,
+    /// or if it is a number such as 100, rather than 99, without whose links the graph would be
+    /// disconnected. From 10⁹ on, it is never a weight.
     func graph(isFormatGiven: Bool) -> (graph: ListedGraph, doubt: GraphFileError?) {
         let others = entriesOffDiagonal
         guard let large = Self.infinity(among: others) else {
@@ -284,6 +285,10 @@ struct AdjacencyMatrix {
     }
 
     /// Returns the largest entry if it stands for infinity, as 999 does among small costs.
+    ///
+    /// The entry must be at least 99 and more than four times any other entry, and none of the
+    /// `entries`, which exclude the diagonal, may be zero. Below 10⁹, it must also be repeated, and
+    /// consist of nines or of one digit followed by zeros.
     private static func infinity(among entries: [Double]) -> Double? {
         guard let largest = entries.max(), largest >= 99, !entries.contains(0),
             let next = entries.filter({ $0 < largest }).max(), largest > 4 * next

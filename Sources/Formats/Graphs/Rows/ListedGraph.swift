@@ -5,7 +5,9 @@ struct ListedGraph {
     /// The meaning of a link that only one of its ends lists.
     enum Direction {
         case oneWay, bothWays
-        /// Both ways if no link is listed twice and the graph needs that to be connected.
+        /// Both ways if no link is listed at both ends, and the graph needs that to be strongly
+        /// connected. networkx writes undirected graphs in this way, and a directed reading would
+        /// leave nodes unreachable.
         case byEvidence
         /// Both ways if all links are on one side of the diagonal.
         case byTriangle

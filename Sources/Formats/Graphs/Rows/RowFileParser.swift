@@ -2,8 +2,23 @@ import JSON
 
 /// A parser for graph files that consist of rows: edge lists, neighbour lists and matrices.
 ///
-/// The same rows may fit several of these formats. Unless the format is given, the parser follows
-/// the evidence, and warns if that leaves a doubt.
+/// The same rows may fit several of these formats: `0 1 4` could be a weighted link, a node with
+/// two neighbours, or part of a matrix. Unless the format is given, the parser therefore looks for
+/// evidence in the whole file:
+///
+/// - A matrix is square. It also has matching labels, only zeros and ones, a zero diagonal,
+///   symmetry, or rows that sum to 1.
+/// - In neighbour lists, each node has one row, and each link is listed at both ends. A colon or a
+///   fitting header is also enough.
+/// - An edge list has a header such as `source,target`, a node that begins several rows, or numbers
+///   that are not nodes.
+///
+/// Without evidence for another format, the rows are an edge list. Almost any table is a valid edge
+/// list, whereas lists that agree at both ends of every link hardly arise by chance.
+///
+/// If two formats remain possible, a warning names both, and `--topology-format` silences it. That
+/// is not an error, because small edge lists with small weights often fit two formats, and must
+/// stay readable.
 struct RowFileParser {
     /// The most rows that may stand above lists or a matrix.
     static let titleLimit = 3
