@@ -7,6 +7,10 @@ import SystemPackage
 import Text
 
 /// A Python process with the embedded kit, which answers one request at a time.
+///
+/// The kit is embedded so that nothing has to be installed, and its version always matches the
+/// program's. The wheel's copy is only for editors and unit tests. The process ends with the
+/// program, even if the program is killed.
 struct PythonProcess: Sendable {
     /// The seconds to wait for a reply. The process's own watchdog usually answers much sooner.
     private static let timeout: Int32 = 40

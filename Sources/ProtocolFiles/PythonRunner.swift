@@ -4,6 +4,9 @@ import JSON
 import Synchronization
 
 /// Runs one version of a protocol file in Python processes.
+///
+/// A process gets the file's text rather than reading its path, so that a save during a sweep
+/// cannot mix two versions.
 final class PythonRunner: ProtocolRunner {
     private static let lastNumber = Atomic(0)
 

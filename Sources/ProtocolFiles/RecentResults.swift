@@ -1,6 +1,10 @@
 /// The results of the latest events of watched runs, so that a rewind need not run handlers again.
 ///
-/// It keeps two generations, and drops the older one when the newer one is full.
+/// A step back on the dashboard replays a second of the run several times, and needs no Python for
+/// that. A node is restored only to show its fields, or for an event that is new.
+///
+/// It keeps two generations, about 32 MB in all, and drops the older one when the newer one is
+/// full.
 struct RecentResults {
     private static let generationBytes = 16_000_000
 

@@ -4,8 +4,9 @@ import Synchronization
 
 /// The Python processes of all protocol files.
 ///
-/// Any process of a file can take any node. Each thread keeps to one, so that parallel runs do not
-/// wait for each other.
+/// Any process of a file can take any node, and serves many nodes: a process for each node would
+/// limit a cluster to hundreds. Each thread keeps to one process, so that parallel runs do not wait
+/// for each other.
 enum WorkerPool {
     /// The code that a process has loaded.
     struct Key: Equatable {

@@ -1,4 +1,7 @@
-"""The checks on a sample of a node's events."""
+"""The checks on a sample of a node's events.
+
+Running every event twice would halve the speed, and most mistakes show in the first events.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 """The requests and replies between the simulator and its Python process.
 
 A frame is its size in four bytes, and one tuple in version 2 of the format of `marshal`, which
-Python reads and writes faster than any other. `Frame.swift` is the other side.
+Python reads and writes faster than any other: a whole batch takes one call. Frames never leave the
+two pipes. `Frame.swift` is the other side.
 
 A request is its kind, and then the arguments of the method that handles it. A reply is a text,
 which is JSON or empty, and a list with the `Effects` of each event.

@@ -21,6 +21,7 @@ from ._random import GENERATOR
 # Most mistakes show in the first events of the first nodes, so each of those is checked.
 _FIRST_NODES, _FIRST_EVENTS = 32, 16
 # Later checkpoints are further apart for a larger state, so that their cost per event is constant.
+# The events that are stored between two checkpoints take a few times the memory of a checkpoint.
 _SHORTEST_INTERVAL, _BYTES_PER_EVENT = 256, 24
 
 
@@ -36,6 +37,11 @@ class Slot(LiveNode):
     field_count: int
 
     def plan(self, checkpoint: bytes) -> None:
+        """Schedules the next checkpoint, using only the node's own history.
+
+        A checkpoint may reorder sets. Stored runs therefore depend on the times of checkpoints, and
+        thus on their sizes.
+        """
         is_early, is_first = self.event_count < _FIRST_EVENTS, self.context.id < _FIRST_NODES
         interval = max(_SHORTEST_INTERVAL, len(checkpoint) // _BYTES_PER_EVENT)
         # The exact size of a pickle differs between processes, and rounding hides that.

@@ -1,6 +1,7 @@
 """Messages, and the plain data in them.
 
-Data travels as the text of a Python literal, which keeps tuples, sets and the types of keys.
+Data travels as the text of a Python literal. JSON would lose tuples, sets and the types of keys,
+and a pickle from the wire could run code.
 """
 
 from __future__ import annotations
@@ -133,6 +134,13 @@ class _SetLiteral:
 
 
 def _plain(value: Any, name: str, depth: int) -> Any:
+    """Returns `value` in the form in which it arrives.
+
+    numpy's numbers become Python's. A mapping, such as a `defaultdict` or a `Counter`, becomes a
+    dict, and a `deque`, a `range` or a view of a dict becomes a list. A subclass of list, set or
+    dict becomes the plain type. Other objects, such as enums, named tuples and arrays, are refused
+    with advice.
+    """
     kind = type(value)
     if kind in ATOMS:
         return value
@@ -164,7 +172,10 @@ def _plain(value: Any, name: str, depth: int) -> Any:
 
 
 def _check_conversion(value: Any, name: str, plain: str) -> None:
-    """Warns if a collection behaves differently as the `plain` type in which it arrives."""
+    """Warns if a collection behaves differently as the `plain` type in which it arrives.
+
+    A `Counter`, a `deque` with a `maxlen` and the user's own subclasses would do so silently.
+    """
     kind = type(value)
     is_unbounded_deque = kind is collections.deque and value.maxlen is None
     if not (kind in _HARMLESS or is_unbounded_deque or isinstance(value, MappingView)):

@@ -61,7 +61,10 @@ class Program:
         self.storage = Storage(sources.modules)
         self.caches = Caches(sources.modules)
         self.legacy_storage = LegacyStorage(sources.modules)
-        #: True if `on_stop` is for the end of the run, and not for a verb or a timer.
+        #: True if `on_stop` is for the end of the run. If the file has a verb or a timer called
+        #: "stop", `on_stop` is its handler, and does not run at the end. That is assumed if
+        #: `on_stop` needs arguments, if `send` or `after` gets the literal "stop", or if the file
+        #: has a constant "stop" and passes a variable to `after` as a timer's name.
         self.stops = (
             "stop" in self.handlers
             and takes(self.protocol.on_stop, 1)

@@ -1,4 +1,9 @@
-"""Checkpoints: pickles in which the node and the file's constants keep their identity."""
+"""Checkpoints: pickles in which the node and the file's constants keep their identity.
+
+The node and the constants are pickled by reference, so that a field can refer to them, and `is`
+keeps working. Every other object is a copy after a checkpoint: its `id()` changes, and a view of a
+numpy array no longer shares the array's memory (see `_aliases.check_views`).
+"""
 
 from __future__ import annotations
 
@@ -70,7 +75,11 @@ class Storage:
         return _Unpickler(stored, [*self.constants, node]).load()
 
     def check(self, value: Any, name: str, node: Node) -> None:
-        """Raises an error that calls `value` by `name`, unless it survives a checkpoint."""
+        """Raises an error that calls `value` by `name`, unless it survives a checkpoint.
+
+        A generator, a view of a dict, and a file that a handler has opened cannot be pickled. Under
+        Python 3.14, neither can the iterators of `itertools`, except `count`.
+        """
         try:
             self.load(self.dump(value, node), node)
         except Exception as error:
@@ -80,7 +89,10 @@ class Storage:
 
 
 class LegacyStorage(Storage):
-    """Copies the node and the constants that are data, too, as version 0.8.0 did."""
+    """Copies the node and the constants that are data, too, as version 0.8.0 did.
+
+    This is the storage of `--legacy-copying`, which pickles the fields after every event.
+    """
 
     def __init__(self, modules: Iterable[ModuleType]) -> None:
         super().__init__(modules)
