@@ -1,0 +1,264 @@
+import ArgumentParser
+package import Engine
+import Text
+
+/// The steps from the given settings to a scenario, which all commands share.
+extension GivenSettings {
+    /// Returns the scenario that the settings describe: the preset, or else `base`, with the other
+    /// settings applied to it.
+    ///
+    /// If `skipsInactive` is true, settings that are inactive in the scenario are left out;
+    /// otherwise they are errors. `knowsNodeCount` is false if the settings do not determine the
+    /// size of the cluster, as for a node under Maelstrom. Fan-outs and the nodes of faults are
+    /// then not checked. Throws a `ValidationError` if settings contradict each other or exceed a
+    /// limit.
+    package func scenario(
+        base: Scenario = Scenario(), knowsNodeCount: Bool = true, skipsInactive: Bool = false
+    ) throws -> Scenario {
+        if let fanout = values[Setting.fanout.name] {
+            return try spellingOut(fanout, skipsInactive: skipsInactive) {
+                try $0.scenario(
+                    base: base, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+            }
+        }
+
+        try checkExclusiveOptions()
+        let settings = try readingFiles(
+            over: base, isForNode: !knowsNodeCount, skipsInactive: skipsInactive)
+        var scenario = try applying(settings, to: base, skipsInactive: skipsInactive)
+        adjustRecovery(of: &scenario, from: base)
+        try checkConsistency(of: scenario, skipsInactive: skipsInactive)
+
+        // Faults and fan-outs depend on the number of nodes, which is known only now.
+        try applyFaults(to: &scenario, knowsNodeCount: knowsNodeCount, skipsInactive: skipsInactive)
+        if knowsNodeCount { try clampFanouts(of: &scenario) }
+        try checkSize(of: scenario, knowsNodeCount: knowsNodeCount)
+        return scenario
+    }
+
+    // MARK: Steps
+
+    /// Returns the scenario that `resolve` makes of these settings, with the protocol's own setting
+    /// in place of `fanout`.
+    ///
+    /// Only the scenario tells which setting that is, so the other settings are resolved first.
+    private func spellingOut(
+        _ fanout: GivenSetting, skipsInactive: Bool, resolve: (GivenSettings) throws -> Scenario
+    ) throws -> Scenario {
+        let others = removing([fanout.name])
+        let plain = try resolve(others)
+        guard let setting = try plain.fanoutSetting(fanout.text) else {
+            if skipsInactive { return plain }
+            throw ValidationError(
+                "'--fanout' has no use, because \(plain.broadcastProtocol.rule.name) has no "
+                    + "fan-out: \(plain.adviceInPlaceOfFanout(fanout.text)).")
+        }
+        return try resolve(others.adding(GivenSettings([setting])))
+    }
+
+    /// Returns the settings by their names, with the graph read and the protocol file loaded.
+    ///
+    /// Each of the two depends on a second option: `--topology-format` and `--set`.
+    private func readingFiles(
+        over base: Scenario, isForNode: Bool, skipsInactive: Bool
+    ) throws -> [String: GivenSetting] {
+        var settings = values
+
+        // A format without a topology applies to the topology of the base.
+        let format = values[Setting.topologyFormat.name]
+        let topology = values["topology"] ?? format.map { _ in GivenSetting(base.overlay) }
+        settings["topology"] = try topology?.topology(in: format)
+
+        let file = try protocolFile(
+            values[Setting.protocolFile.name], assignments: assignments,
+            over: loadingBase(base, isForNode: isForNode), skipsInactive: skipsInactive)
+        settings[Setting.protocolFile.name] = file.map(GivenSetting.init)
+        return settings
+    }
+
+    /// Returns `base` with `settings` applied in the order of the table, so that a setting may
+    /// depend on earlier settings.
+    private func applying(
+        _ settings: [String: GivenSetting], to base: Scenario, skipsInactive: Bool
+    ) throws -> Scenario {
+        var scenario = base
+        var settings = settings
+
+        // A challenge overrides the preset, and all other settings override the challenge.
+        if let challenge {
+            scenario = Scenario()
+            settings.removeValue(forKey: "preset")?.apply(&scenario)
+            challenge.apply(to: &scenario)
+        }
+
+        for setting in Setting.all {
+            guard let value = settings[setting.name] else { continue }
+            if let advice = setting.refusal(of: value, in: scenario) {
+                if skipsInactive { continue }
+                let remedy = scenario.protocolFile?.advice(insteadOf: value) ?? advice
+                throw ValidationError("'\(value.option)' \(remedy)")
+            }
+            value.apply(&scenario)
+        }
+        return scenario
+    }
+
+    /// Gives a protocol that may miss nodes enough time to repair that before the final reads,
+    /// unless the user or a challenge has set the recovery period.
+    private func adjustRecovery(of scenario: inout Scenario, from base: Scenario) {
+        guard !contains("recovery"), challenge == nil,
+            scenario.broadcastProtocol.traits.sending.missesNodes
+        else { return }
+
+        // The base keeps its own recovery period unless the exchanges have changed.
+        let hasSameExchanges =
+            !contains("preset") && base.broadcastProtocol.traits.sending.missesNodes
+            && base.recoveryForExchanges == scenario.recoveryForExchanges
+        if !hasSameExchanges { scenario.recovery = scenario.recoveryForExchanges }
+    }
+
+    // MARK: Checks
+
+    /// Rejects two options that set the same thing.
+    private func checkExclusiveOptions() throws {
+        for name in ["latency", "link-latency"] where contains(name) && contains("latency-map") {
+            throw ValidationError(
+                "'--\(name)' and '--latency-map' both set the latency of messages: leave one out.")
+        }
+        if contains("rest") && contains("value-interval") {
+            throw ValidationError(
+                "'--rest' and '--value-interval' both set the times of values: leave one out.")
+        }
+    }
+
+    /// Rejects settings that are valid one by one, but contradict each other in `scenario`.
+    private func checkConsistency(of scenario: Scenario, skipsInactive: Bool) throws {
+        try checkNodeCount(of: scenario, skipsInactive: skipsInactive)
+        let rule = scenario.broadcastProtocol.rule
+        if let problem = rule.traits.wording.contradiction?(rule) { throw ValidationError(problem) }
+        try checkWarmUp(of: scenario)
+        try checkLatencyMap(of: scenario)
+        try scenario.checkLinkLatencies(given: values[Setting.linkLatency.name])
+        try checkVectors(of: scenario, skipsInactive: skipsInactive)
+    }
+
+    /// Rejects a `--node-count` that contradicts a topology of a fixed size.
+    private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
+        guard let fixed = scenario.overlay.fixedNodeCount else { return }
+        var wanted = scenario
+        if !skipsInactive { values["node-count"]?.apply(&wanted) }
+        guard wanted.nodeCount != fixed else { return }
+        throw ValidationError(
+            "'--topology \(scenario.overlay.name)' has \(fixed) nodes, not \(wanted.nodeCount): "
+                + "leave '--node-count' out, or choose another topology.")
+    }
+
+    private func checkWarmUp(of scenario: Scenario) throws {
+        let warmUp = scenario.workload.warmUp
+        guard let limit = scenario.workload.timeLimit, warmUp > .zero, warmUp >= limit else {
+            return
+        }
+        throw ValidationError(
+            "'--warm-up \(warmUp)' leaves no time for requests: it must be shorter than "
+                + "'--time-limit \(limit.inSeconds.plain)'.")
+    }
+
+    private func checkLatencyMap(of scenario: Scenario) throws {
+        guard let map = scenario.network.latencyMap, map.nodeCount != scenario.nodeCount else {
+            return
+        }
+        throw ValidationError(
+            "'--latency-map \(map.name)' has n0 to n\(map.nodeCount - 1) in its groups, the "
+                + "cluster n0 to n\(scenario.nodeCount - 1): give "
+                + "'--node-count \(map.nodeCount)', or change the groups.")
+    }
+
+    private func checkVectors(of scenario: Scenario, skipsInactive: Bool) throws {
+        guard scenario.lacksOriginsForVectors, !skipsInactive else { return }
+        throw ValidationError(
+            "'--gossip-mode vectors' needs messages that name the origin of each value: choose "
+                + "'--protocol direct' or '--protocol hub', or take 'push-pull-digest'.")
+    }
+
+    /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
+    /// explicitly.
+    private func clampFanouts(of scenario: inout Scenario) throws {
+        let highest = max(1, scenario.nodeCount - 1)
+        for setting in Setting.all where setting.isFanout {
+            guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
+                continue
+            }
+            if let given = values[setting.name] {
+                throw ValidationError(
+                    "'\(given.option) \(fanout)' is more than there are other nodes: "
+                        + "with '--node-count \(scenario.nodeCount)' it is at most \(highest).")
+            }
+            try setting.read("\(highest)").apply(&scenario)
+        }
+    }
+
+    /// Limits the cluster size with version vectors: each node keeps an entry per origin, so memory
+    /// is quadratic.
+    private func checkVectorSize(of scenario: Scenario) throws {
+        let spreading = scenario.broadcastProtocol
+        guard spreading.usesVectors, scenario.nodeCount > Self.maxNodesWithVectors else { return }
+        let option =
+            spreading.antiEntropy?.usesVectors == true
+            ? "--gossip-mode vectors" : "--protocol \(spreading.rule.name)"
+        throw ValidationError(
+            "with '\(option)', "
+                + "'--node-count' is at most \(Self.maxNodesWithVectors), not "
+                + "\(scenario.nodeCount): each version vector has an entry per node.")
+    }
+
+    private static let maxNodesWithVectors = 4_000
+
+    /// Rejects values that do not fit into a packet, because the nodes would never send them.
+    private func checkValueSize(of scenario: Scenario) throws {
+        let traits = scenario.broadcastProtocol.traits
+        guard let limit = traits.messages.valueLimit else { return }
+        let isStreamed = scenario.network.opensConnections
+        let largest = isStreamed ? limit.inStream : limit.inDatagram
+        guard scenario.workload.valueSize > largest else { return }
+        throw ValidationError(
+            "with '--protocol \(traits.name)', '--value-size' is at most \(largest), not "
+                + "\(scenario.workload.valueSize): a value must fit into a packet of "
+                + (isStreamed
+                    ? "10 MiB."
+                    : "1400 bytes, or of 10 MiB with '--tcp', as in Mimir and Loki."))
+    }
+
+    private func checkSize(of scenario: Scenario, knowsNodeCount: Bool) throws {
+        let (overlay, nodeCount) = (scenario.overlay, scenario.nodeCount)
+        guard nodeCount >= overlay.nodeCounts.lowerBound else {
+            throw ValidationError(
+                "'--topology \(overlay.name)' needs '--node-count' \(overlay.nodeCounts.lowerBound) "
+                    + "or more, not \(nodeCount).")
+        }
+        if overlay.isImplicit(nodeCount: nodeCount) {
+            try scenario.checkLargeCompleteGraph()
+        } else if nodeCount > overlay.nodeCounts.upperBound {
+            throw ValidationError(
+                "'--topology \(overlay.name)' has too many links: '--node-count' is at "
+                    + "most \(overlay.nodeCounts.upperBound), not \(nodeCount).")
+        }
+        if knowsNodeCount { try checkVectorSize(of: scenario) }
+        try checkValueSize(of: scenario)
+        if scenario.endsAtConvergence { return }
+        let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
+        let operations = 2 * scenario.workload.valueRate * seconds
+        guard operations <= 1_000_000_000 else {
+            throw ValidationError(
+                "'--rate' times '--time-limit' is at most 1000000000 operations, "
+                    + "not \(Int(operations)).")
+        }
+        // Half of the operations are broadcasts.
+        let holdings = operations / 2 * Double(nodeCount)
+        guard holdings <= 1_000_000_000 else {
+            throw ValidationError(
+                "\(Int(operations / 2)) values at \(nodeCount) nodes do not fit into memory: lower "
+                    + "'--node-count', '--rate' or '--time-limit' until their product is at most "
+                    + "2000000000, not \(Int(2 * holdings)).")
+        }
+    }
+}
