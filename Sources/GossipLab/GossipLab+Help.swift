@@ -172,7 +172,10 @@ extension AdviseCommand: DocumentedCommand {
 
     /// The options of the default cluster, and the settings that the search chooses.
     private static var defaults: [String: String] {
-        var defaults = ["gossip-fanout": "the protocol's own"]
+        var defaults = [
+            "gossip-fanout": "the protocol's own",
+            "time-limit": "chosen for the goals and the rate",
+        ]
         for name in ["batch-interval", "gossip-interval", "retransmit-mult"] {
             defaults[name] = "chosen by the search"
         }

@@ -44,6 +44,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         defaults: [
             "gossip-interval": "1s in default-node, otherwise 5s",
             "gossip-fanout": "1 in default-node, otherwise 5",
+            "rate": "Maelstrom's", "time-limit": "Maelstrom's",
         ])
 
     static let configuration = CommandConfiguration(

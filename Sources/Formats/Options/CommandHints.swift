@@ -111,7 +111,8 @@ enum CommandHints {
         }
         if word.hasPrefix("list") {
             let isLesson = names.contains("solution") || names.contains("grade")
-            return BuiltInNames.list(isLesson ? "courses" : String(word.dropFirst(5)))
+            let kind = isLesson ? .courses : BuiltInNames.Kind(word: String(word.dropFirst(5)))
+            return kind?.list ?? BuiltInNames.scenarioLists
         }
         if ["paused", "start-paused"].contains(word), names.contains("speed") {
             return
@@ -171,7 +172,9 @@ enum CommandHints {
     /// `program`; nil if there is none.
     static func advice(forCommand words: [String], of program: String, names: [String]) -> String? {
         guard let word = words.first else { return nil }
-        if MemberlistNames.isProgram(word) { return BareWord.advice(for: word) }
+        if MemberlistNames.isProgram(word) || BuiltInNames.courses.contains(word) {
+            return BareWord.advice(for: word)
+        }
         if ["new", "init", "template"].contains(word) {
             return ". To write a protocol, copy docs/examples/protocols/flood.py from the manual."
         }

@@ -39,6 +39,9 @@ package protocol DocumentedCommand: ParsableCommand {
 }
 
 /// The help of a command: a short page for `--help`, and all options by subject for `--help-all`.
+///
+/// It lays out the argument parser's description of the command, because that library has no short
+/// help.
 package struct HelpPage {
     package typealias Section = (title: String, entries: [HelpEntry])
 

@@ -52,21 +52,43 @@ extension ParsableCommand {
     private static func help(requestedBy arguments: [String]) -> String? {
         let words = arguments.prefix { $0 != "--" }
         let isCommand = words.first == "help" && !commandNames.isEmpty
-        let isFull = words.contains("--help-all") || words.contains("--help-hidden")
-        guard
-            isFull || isCommand || words.contains("--help") || words.contains("-h")
-                || arguments.isEmpty && needsCommand
-        else { return nil }
-        let subject = words.dropFirst(isCommand ? 1 : 0).first { !$0.hasPrefix("-") }
-        if isCommand, !isFull, let text = subject.flatMap(BuiltInNames.description) { return text }
+        let fullOptions = ["--help-all", "--help-hidden"]
+        let helpOptions = fullOptions + ["--help", "-h"]
+        let isAsked = isCommand || words.contains(where: helpOptions.contains)
+        guard isAsked || (arguments.isEmpty && needsCommand) else { return nil }
+
+        // After 'help', even an option is a word to answer.
+        let rest = words.dropFirst(isCommand ? 1 : 0).filter { !helpOptions.contains($0) }
+        let subject = rest.first { !$0.hasPrefix("-") } ?? (isCommand ? rest.first : nil)
         if !commandNames.isEmpty,
             let entry = BuiltInNames.commands.first(where: { $0.key == subject })?.value
         {
             return "\(entry.summary)\n\nUSAGE: \(program) \(entry.label)"
         }
+        if isCommand, let subject, !commandNames.contains(subject) {
+            return BuiltInNames.answer(to: subject) ?? help(onUnknown: subject)
+        }
 
         let page = page(of: subject)
-        return isFull ? page.fullText : page.shortText
+        return words.contains(where: fullOptions.contains) ? page.fullText : page.shortText
+    }
+
+    /// Returns the answer of `help` to a `word` that names nothing: what may have been meant, and
+    /// all choices.
+    private static func help(onUnknown word: String) -> String {
+        let commands = page().subcommands.entries.map { String($0.label.prefix { $0 != " " }) }
+        let names = commands + BuiltInNames.all
+        let advice =
+            BareWord.advice(for: word)
+            ?? CommandHints.advice(forCommand: [word], of: program, names: names)
+        let command = needsCommand ? "\(program) run" : program
+        let choices = [
+            "The subcommands are \(commands.joined(separator: ", ")).",
+            BuiltInNames.allLists,
+            "'\(command) --help-all' explains the options, such as --fault.",
+        ]
+        let lines = ["There is no help on '\(word)'\(advice ?? ".")", ""] + choices
+        return lines.flatMap { $0.helpLines() }.joined(separator: "\n")
     }
 
     /// Throws an `InputFailure` if the first word was meant as a command, but is none.

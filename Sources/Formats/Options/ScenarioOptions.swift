@@ -5,6 +5,9 @@ package import Engine
 ///
 /// The argument parser finds options in the mirror of a type, and decodes their values by the same
 /// labels. Here both come from `Setting.options`.
+///
+/// The parser thus sees ordinary options. A parser of our own would lose the library's manual pages
+/// and completions.
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     /// The name of a setting, as the label of its option.
     private struct Label: CodingKey {

@@ -47,7 +47,7 @@ package enum BareWord {
         }
         return word.suggestion(
             among: names,
-            or: ".\n" + BuiltInNames.list() + "\nAny other protocol can be a Python file.")
+            or: ".\n" + BuiltInNames.scenarioLists + "\nAny other protocol can be a Python file.")
     }
 
     /// Returns `arguments` with its option before each bare word that names a topology, a protocol
@@ -76,6 +76,11 @@ package enum BareWord {
         if Int(word) != nil { return "; did you mean '--node-count \(word)'?" }
         if Setting.challenge.choices.contains(word) {
             return "; did you mean '--challenge \(word)'?"
+        }
+        if BuiltInNames.courses.contains(word) {
+            // The course 'epidemics' differs from a preset by one letter.
+            let other = word.nearest(among: names).map { "\n  Or did you mean '\($0)'?" } ?? ""
+            return ". It is a course. Try: gossip-tui lesson \(word)\(other)"
         }
         guard MemberlistNames.isProgram(word) else { return nil }
         return ". It is built on memberlist: simulate that with the preset 'memberlist-lan', or "

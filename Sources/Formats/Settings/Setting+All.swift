@@ -34,7 +34,7 @@ extension Setting {
 
     static let clients = [
         Setting(
-            "rate", .clients, "Client operations per second; 0 for no clients.",
+            "rate", .clients, "Client operations per second; 0 for no clients. (default: 100)",
             .number("a number from 0.001 to 1000000, such as 100, or 0 for no clients at all") {
                 OptionText.rate($0).flatMap { $0 == 0 || (0.001...1e6).contains($0) ? $0 : nil }
             },
@@ -54,7 +54,7 @@ extension Setting {
             set: { ($0.workload.rest, $0.workload.valueInterval) = ($1, nil) }),
         Setting(
             "time-limit", .clients, isLive: false,
-            "The duration of the workload, in seconds.",
+            "The duration of the workload, in seconds. (default: 20)",
             discussion:
                 "With memberlist's probes, later faults raise the default to 10 s after the last.",
             .seconds, example: "20, seconds",

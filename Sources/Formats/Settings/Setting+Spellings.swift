@@ -67,9 +67,14 @@ extension Setting {
 
     /// The names of all built-in protocols, each with its description.
     static let protocols: [(name: String, summary: String)] =
-        DisseminationRule.all.map { ($0.name, $0.traits.wording.summary) }
+        DisseminationRule.all.map { ($0.name, summary(of: $0)) }
         + BareWord.gossipNames.map { ($0, "only \($0) gossip, with one random peer per round") }
         + [("swim", "another name for memberlist")]
+
+    private static func summary(of rule: DisseminationRule) -> String {
+        rule.sendsNothing
+            ? "no forwarding, so only --gossip-mode spreads values" : rule.traits.wording.summary
+    }
 
     /// Returns the choice of the built-in protocol called `name`; nil if there is none.
     static func builtInProtocol(_ name: String) -> GivenSetting? {

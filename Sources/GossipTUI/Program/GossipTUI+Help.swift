@@ -42,6 +42,8 @@ extension WatchRaceCommand: DocumentedCommand {
                 "view": "The view to open with: map, spread or statistics. (default: map)",
                 "rate":
                     "Client operations per second, for the statistics that P shows. (default: 100)",
+                "time-limit":
+                    "The seconds of the workload, for the statistics that P shows. (default: 20)",
             ], defaults: ["speed": "slow motion at first, then faster", "at": "5s"])
     }
 }

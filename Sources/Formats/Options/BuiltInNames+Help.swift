@@ -1,0 +1,77 @@
+import Engine
+import Text
+
+/// The answers of the subcommands `list` and `help`.
+extension BuiltInNames {
+    /// The subcommands that print these names, as the help lists them.
+    static let commands: KeyValuePairs<String, HelpEntry> = [
+        "list": HelpEntry(
+            label: "list [<kind>]", summary: "List topologies, protocols, presets or courses."),
+        "help": HelpEntry(
+            label: "help [<name>]", summary: "Describe a listed name, or a subcommand."),
+    ]
+
+    /// Returns the lists that `words` ask for, as `presets` and `list presets` do; nil if they ask
+    /// for none.
+    static func list(requestedBy words: [String]) -> String? {
+        guard let first = words.first else { return nil }
+        let isCommand = ["list", "ls"].contains(first)
+        guard isCommand || Kind(rawValue: first) != nil, BareWord.option(for: first) == nil else {
+            return nil
+        }
+
+        let subjects = words.dropFirst(isCommand ? 1 : 0).prefix { !$0.hasPrefix("-") }
+        if subjects.isEmpty { return wrapped(allLists) }
+        return subjects.map { answer(to: $0) ?? missingList(of: $0) }.joined(separator: "\n")
+    }
+
+    /// Returns the list of the kind that `word` means, or the description of that name; nil for any
+    /// other word.
+    static func answer(to word: String) -> String? {
+        (Kind(word: word)?.list ?? description(of: word)).map(wrapped)
+    }
+
+    private static func missingList(of word: String) -> String {
+        let kinds = Kind.allCases.map(\.rawValue)
+        let advice = word.suggestion(among: kinds + all, or: ".")
+        return wrapped(
+            "There is no list of '\(word)'\(advice)\n"
+                + "The lists are \(kinds.joined(separator: ", ")).")
+    }
+
+    /// Returns a line on each meaning of `name`, with the commands that run it; nil if it has none.
+    /// For example, `gossipsub` is both a protocol and a course.
+    private static func description(of name: String) -> String? {
+        var parts: [String] = []
+        if let summary = summary(of: name) {
+            let word = name.shellWord
+            parts.append("\(name): \(summary)\n\n  gossip-tui \(word)\n  gossip-lab run \(word)")
+        }
+        if courses.contains(name) {
+            parts.append("\(name): a course\n\n  gossip-tui lesson \(name)")
+        }
+        if BroadcastChallenge.named(name) != nil {
+            parts.append("\(name): a broadcast challenge\n\n  gossip-lab run --challenge \(name)")
+        }
+        return parts.isEmpty ? nil : parts.joined(separator: "\n\n")
+    }
+
+    /// Returns what the preset, topology or protocol called `name` is, in any spelling that a bare
+    /// word may have; nil if there is none.
+    private static func summary(of name: String) -> String? {
+        if let preset = NamedScenario.all.first(where: { $0.name == name }) {
+            return preset.summary
+        }
+        if Overlay.isName(name) {
+            return "a topology, which 'gossip-lab topology \(name.shellWord)' describes"
+        }
+
+        let listed = Setting.protocols.first { $0.name.nameKey == name.nameKey }?.summary
+        let summary = listed ?? Setting.rule(called: name).map { "another name for \($0.name)" }
+        return summary.map { "a protocol (\($0))" }
+    }
+
+    private static func wrapped(_ text: String) -> String {
+        text.helpLines().joined(separator: "\n")
+    }
+}

@@ -1,0 +1,53 @@
+import CCourses
+import Engine
+
+/// The names of the built-in topologies, protocols, presets and courses, for users who ask.
+package enum BuiltInNames {
+    /// A kind of name that `list` prints.
+    enum Kind: String, CaseIterable {
+        case topologies, protocols, presets, courses
+
+        /// Creates the kind that `word` means, in the singular or the plural; nil if there is none.
+        init?(word: String) {
+            switch word.lowercased() {
+            case "topology", "topologies": self = .topologies
+            case "protocol", "protocols": self = .protocols
+            case "preset", "presets": self = .presets
+            case "course", "courses", "lesson", "lessons": self = .courses
+            default: return nil
+            }
+        }
+
+        var names: [String] {
+            switch self {
+            case .topologies: Overlay.choices
+            case .protocols: Setting.protocols.map(\.name)
+            case .presets: NamedScenario.all.map(\.name)
+            case .courses: BuiltInNames.courses
+            }
+        }
+
+        /// The names as a sentence.
+        var list: String {
+            let sentence = "The \(rawValue) are \(names.joined(separator: ", "))."
+            guard self == .courses else { return sentence }
+            return sentence
+                + "\nPlay one with 'gossip-tui lesson NAME', where c lists the chapters."
+        }
+    }
+
+    package static let courses = (0..<course_count()).map {
+        unsafe String(cString: course_name($0))
+    }
+
+    /// The names of all kinds.
+    static var all: [String] { Kind.allCases.flatMap(\.names) }
+
+    /// The lists of all kinds.
+    static var allLists: String { Kind.allCases.map(\.list).joined(separator: "\n") }
+
+    /// The lists of the names that can choose a scenario.
+    static var scenarioLists: String {
+        [Kind.topologies, .protocols, .presets].map(\.list).joined(separator: "\n")
+    }
+}
