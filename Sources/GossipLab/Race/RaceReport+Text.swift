@@ -14,7 +14,7 @@ extension RaceReport {
         lines += a.scenario.commandsFact?.lines() ?? []
         lines += Fact("seeds", seedsText).lines()
         lines += Fact(downNodesOf: heats.flatMap { [$0.a, $0.b] })?.lines() ?? []
-        lines += [""] + tableLines + [""]
+        lines += [""] + tableLines + [""] + Self.latencyLines(ofPairs: [self])
         for side in Side.allCases {
             let name = "\(Fact.outcomesName) \(side.rawValue.uppercased())"
             let runs = heats.map { $0[side] }
@@ -60,7 +60,22 @@ extension RaceReport {
                     columns.map { $0.1.mean(of: metric).mean.map(metric.cell) ?? "-" }))
         }
         lines += [SeriesReport.row("valid runs", columns.map { validCell(of: $0.1) }), ""]
+        lines += latencyLines(ofPairs: pairs)
         return (lines + commandLines(ofPairs: pairs)).joined(separator: "\n")
+    }
+
+    /// Returns the lines that say which latencies the table has. Without them, its median would
+    /// seem to contradict the lower median in the verdict on a challenge.
+    private static func latencyLines(ofPairs pairs: [RaceReport]) -> [String] {
+        let names = pairs.flatMap(\.metrics).map(\.name)
+        let meanings: [(metric: Metric, fact: Fact)] = [
+            (.latency(1), Fact("latency", "the true latency: until all nodes have a value")),
+            (
+                .stable(1),
+                Fact("stable", "until all reads show a value: the latency that challenges limit")
+            ),
+        ]
+        return meanings.filter { names.contains($0.metric.name) }.flatMap { $0.fact.lines() }
     }
 
     /// Returns the number of valid runs; a dash if all `outcomes` ended early.

@@ -104,6 +104,15 @@ import Testing
         #expect(Self.unwrapped(report.text).hasPrefix("verdict \(example.verdict)"))
     }
 
+    @Test func `the report says which latencies its table has`() {
+        let pair = Self.report(Case(verdict: ""))
+        let other = Self.report(Case(verdict: ""), names: ["grid", "tree"])
+        for text in [pair.text, RaceReport.text(ofPairs: [pair, other])] {
+            #expect(text.contains("\nlatency      the true latency: until all nodes have a value"))
+            #expect(text.contains("\nstable       until all reads show a value"))
+        }
+    }
+
     @Test func theVerdictNamesItsWinner() {
         for example in Self.cases {
             let report = Self.report(example)
