@@ -9,6 +9,9 @@ package struct QueueAhead: Hashable, Sendable {
 }
 
 /// The uplinks of a run, computed from the messages that its trace lists as sent.
+///
+/// It uses the simulation's own `BandwidthLimiter`, so traces need not store the times for queueing
+/// and uploading.
 struct UplinkReplay: Sendable {
     private struct Entry: Sendable {
         let destination: NodeID

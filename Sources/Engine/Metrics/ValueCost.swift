@@ -17,7 +17,8 @@ package struct ValueCost: Hashable, Sendable {
 }
 
 /// The message counts of the newest values. A message with several values counts towards its first
-/// value. An empty message, and a message of anti-entropy, counts towards the newest value.
+/// value, so values that travel together share their messages. An empty message, an
+/// acknowledgement and a message of anti-entropy count towards the newest value.
 struct CostLog: Sendable {
     private struct Entry: Sendable {
         var isAccepted = false

@@ -5,6 +5,9 @@ import Files
 import Formats
 
 /// The user's defaults and keys from the configuration file; nil for settings that are not in it.
+///
+/// The file is TOML, because people edit it by hand and want comments. Any error in it stops the
+/// program before it touches the terminal, because an ignored setting looks like a bug.
 struct Configuration: Hashable {
     var theme: Theme?
     var glyphs: GlyphSet?

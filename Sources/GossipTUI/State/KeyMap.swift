@@ -1,4 +1,7 @@
 /// The key bindings in effect: the defaults of `KeyTable` with the user's configuration applied.
+///
+/// The user's bindings override the defaults, so a new default key never breaks a configuration
+/// file.
 struct KeyMap: Hashable {
     static let standard = KeyMap()
 

@@ -6,6 +6,9 @@ import SystemPackage
 /// It replaces only an empty file or a file of the same kind. Until `finish` renames it, the text
 /// is in a `.part` file in the same directory. If the program is killed, that file remains, and the
 /// next write of the same path overwrites it.
+///
+/// The `.part` file is locked while it is written. `O_TMPFILE` would leave nothing behind, but
+/// needs support from Linux and the file system, and still needs a name to replace a file.
 package struct AtomicFile: ~Copyable {
     private let path: String
     private let kinds: [FileKind]

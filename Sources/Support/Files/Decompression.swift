@@ -2,6 +2,9 @@ import Platform
 import SystemPackage
 
 /// A compressed file, streamed through the system's `gzip`, `xz` or `zstd`.
+///
+/// The file's magic number chooses the program. Running these programs avoids three libraries. Data
+/// after the compressed stream is an error, because `gzip` would only warn, and drop the data.
 struct Decompression: ~Copyable, Sendable {
     /// The programs and their magic numbers. Files of pzstd start with a skippable frame, which has
     /// one of sixteen magic numbers.

@@ -40,6 +40,8 @@ package struct LineReader: ~Copyable, Sendable {
 
     /// The maximum length of a line in bytes, unless a reader needs less. It is large because the
     /// first line of a trace may contain a latency map.
+    ///
+    /// Without a limit, an input such as `/dev/zero` would fill the memory.
     package static let maxLineLength = 64 << 20
 
     private static let lineBreak = UInt8(ascii: "\n")

@@ -90,7 +90,9 @@ struct UnicodeFile: ~Copyable {
     // MARK: Characters
 
     /// Removes and returns the complete UTF-8 characters, or everything at the end of the file.
-    /// Invalid bytes are decoded as Windows-1252.
+    ///
+    /// Invalid bytes are decoded as Windows-1252, because Excel writes that encoding, and people
+    /// concatenate files. In other encodings, at least the numbers and line breaks survive.
     private mutating func removeWholeUTF8(isAtEnd: Bool) -> [UInt8] {
         let count = isAtEnd || isExact ? 0 : rest.countOfUnfinishedCharacter
         var text = Array(rest.suffix(count))

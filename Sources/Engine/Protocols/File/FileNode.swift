@@ -121,6 +121,8 @@ struct FileNode: DisseminationStrategy {
         declarations.handlers.contains(verb)
     }
 
+    /// Updates the closed connections, which the node reads when it needs them. It gets no event
+    /// for them, because a fault would then cost an event at every node.
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
         var disconnected = NodeSet()

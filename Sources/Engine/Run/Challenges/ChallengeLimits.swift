@@ -65,6 +65,9 @@ public struct ChallengeLimits: Hashable, Sendable {
 
 /// The messages per operation of an efficient hub on the challenge's cluster: 25 nodes, 100 ms
 /// apart, 100 operations per second. It is a model of three ways to use a hub, not a lower bound.
+///
+/// The curve uses the propagation latency, whereas a sweep on this cluster plots the stable
+/// latency, which the challenges limit. That favours the measured points by up to one hop.
 public enum ReferenceCurve {
     /// The shortest possible latency, one hop.
     public static let shortestLatency = TimeSpan.milliseconds(100)

@@ -99,6 +99,8 @@ package final class RunStore {
     }
 
     /// Points `latest` and `current` at this folder.
+    ///
+    /// It replaces them only if they are links to a run, because `--store` may name any folder.
     func linkAsLatest() {
         for (path, target) in links { Self.link(path, toRunAt: target) }
     }
