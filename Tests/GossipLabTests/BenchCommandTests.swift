@@ -7,7 +7,7 @@ import Testing
 @testable import GossipLab
 
 @Suite struct BenchCommandTests {
-    /// Grids with their links counted by hand: whole squares, short last rows, a single row.
+    /// Grids with known link counts: whole squares, short last rows, a single row.
     @Test(arguments: [(2, 1), (3, 2), (5, 5), (7, 8), (9, 12), (23, 36), (25, 40), (30, 49)])
     func aFloodDeliversWhatTheLinksOfItsGridDemand(nodeCount: Int, linkCount: Int) {
         let flood = BenchCommand.Flood(nodeCount: nodeCount, valueCount: 30)

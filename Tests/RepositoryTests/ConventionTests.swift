@@ -58,8 +58,10 @@ import Testing
         }
     }
 
-    @Test func theEngineUsesNothingThatDiffersFromRunToRun() throws {
-        // The order of a Set or a Dictionary differs in every process.
+    /// No result may depend on the order of a set or a dictionary, which differs in every process.
+    /// A search for words cannot prove that, and does not find a dictionary written as `[K: V]`.
+    /// The pinned digests are the evidence, since each run of the tests has another order.
+    @Test func theEngineNamesNoClockAndNoUnseededRandomness() throws {
         let banned: Set<String> = [
             "hashValue", "SystemRandomNumberGenerator", "Set", "Dictionary", "Date",
             "ContinuousClock", "SuspendingClock", "clock_gettime",
