@@ -1,6 +1,7 @@
 """The commands and pictures of the README, the guides and the reference.
 
-The commands are the lines of sh blocks. A comment such as `# exit status 1` announces a failure.
+The commands are the lines of sh blocks, and the dashboard's commands that begin a row of a table.
+A comment such as `# exit status 1` announces a failure.
 """
 
 import os
@@ -30,6 +31,7 @@ def commands():
     """Returns each command once, in order."""
     blocks = re.findall(r"^```sh\n(.*?)^```", TEXT, re.MULTILINE | re.DOTALL)
     lines = "".join(blocks).replace("\\\n", " ").splitlines()
+    lines += re.findall(r"^\| `(gossip-tui [^`]+)` \|", TEXT, re.MULTILINE)
     found = [one_line(re.sub(r"(^|\s+)# .*$", "", line)) for line in lines]
     return [command for command in dict.fromkeys(found) if command]
 
