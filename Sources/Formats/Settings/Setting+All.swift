@@ -54,7 +54,7 @@ extension Setting {
             set: { ($0.workload.rest, $0.workload.valueInterval) = ($1, nil) }),
         Setting(
             "time-limit", .clients, isLive: false,
-            "The duration of the workload, in seconds. (default: 20)",
+            "The workload's duration, in seconds. (default: 20)",
             discussion:
                 "With memberlist's probes, later faults raise the default to 10 s after the last.",
             .seconds, example: "20, seconds",
