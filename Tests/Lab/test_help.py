@@ -78,9 +78,12 @@ def test_every_listed_name_is_described(kind):
     ("help 3e", "3e: a broadcast challenge"),
     ("help heap --help-all", "heap: a topology"),
     ("help presets", "The presets are maelstrom-grid"),
-    ("help haep", "There is no help on 'haep'; did you mean 'heap'? The subcommands are"),
-    ("help faults", "There is no help on 'faults'. The subcommands are"),
-    ("help --rate", "There is no help on '--rate'. The subcommands are"),
+    ("help haep", "There is no help on 'haep'; did you mean 'heap'?"),
+    ("help heep", "There is no help on 'heep'; did you mean 'heap'?"),
+    ("help torus:abc", "'torus:abc' is not a valid topology: "),
+    ("help grid+n0-n24", "grid+n0-n24: a topology"),
+    ("help faults", "There is no help on 'faults'."),
+    ("help --rate", "There is no help on '--rate'."),
     ("help none", "none: a protocol (no forwarding"),
     ("list protocol", "The protocols are flood"),
     ("list heap", "heap: a topology"),
@@ -89,6 +92,12 @@ def test_every_listed_name_is_described(kind):
 ])
 def test_help_and_list_answer_their_word(program, line, beginning):
     assert page(program, line).startswith(beginning)
+
+
+def test_an_unknown_word_gets_the_choices():
+    text = page(LABORATORY, "help faults")
+    for kind in "subcommands", "topologies", "protocols", "presets", "courses":
+        assert f"The {kind} are" in text
 
 
 def test_a_name_with_two_meanings_has_both_described():

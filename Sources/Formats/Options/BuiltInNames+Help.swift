@@ -42,6 +42,12 @@ extension BuiltInNames {
     /// Returns a line on each meaning of `name`, with the commands that run it; nil if it has none.
     /// For example, `gossipsub` is both a protocol and a course.
     private static func description(of name: String) -> String? {
+        do {
+            if Overlay.isName(name) { _ = try Overlay.parse(name) }
+        } catch {
+            return "'\(name)' is not a valid topology: \(error)"
+        }
+
         var parts: [String] = []
         if let summary = summary(of: name) {
             let word = name.shellWord

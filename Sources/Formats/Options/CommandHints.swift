@@ -35,7 +35,7 @@ enum CommandHints {
     private static let commands: KeyValuePairs<String, String> = [
         "PROGRAM race grid heap": "compare diff vs versus race",
         "gossip-tui lesson": "tutorial learn course teach",
-        "gossip-tui lesson puzzles": "puzzle puzzles",
+        "gossip-tui lesson puzzles": "puzzle", "gossip-tui wave": "wave",
         "gossip-lab run": "run simulate sim measure predict",
         "gossip-tui": "watch show view tui dashboard demo play",
         "gossip-tui FILE for a session or a trace, or gossip-tui --replay FOLDER for a test":

@@ -77,15 +77,16 @@ extension ParsableCommand {
     /// all choices.
     private static func help(onUnknown word: String) -> String {
         let commands = page().subcommands.entries.map { String($0.label.prefix { $0 != " " }) }
-        let names = commands + BuiltInNames.all
+        // The first of two equally near words is suggested, and 'heep' hardly means 'help'.
+        let names = BuiltInNames.all + commands
         let advice =
             BareWord.advice(for: word)
             ?? CommandHints.advice(forCommand: [word], of: program, names: names)
         let command = needsCommand ? "\(program) run" : program
         let choices = [
+            "'\(command) --help-all' explains the options, such as --fault.",
             "The subcommands are \(commands.joined(separator: ", ")).",
             BuiltInNames.allLists,
-            "'\(command) --help-all' explains the options, such as --fault.",
         ]
         let lines = ["There is no help on '\(word)'\(advice ?? ".")", ""] + choices
         return lines.flatMap { $0.helpLines() }.joined(separator: "\n")
