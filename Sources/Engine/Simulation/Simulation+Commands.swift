@@ -65,7 +65,8 @@ extension Simulation {
         }
     }
 
-    /// Tells every running node about a change. Paused nodes learn of it when they resume.
+    /// Tells every running node about a change. Paused nodes learn of it when they resume, and
+    /// crashed nodes restart with the new protocol.
     private mutating func notifyNodes(_ nodes: inout some ClusterNodes) {
         for index in 0..<scenario.nodeCount {
             let node = NodeID(index)
