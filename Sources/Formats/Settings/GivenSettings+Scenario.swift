@@ -229,7 +229,8 @@ extension GivenSettings {
     }
 
     private func checkSize(of scenario: Scenario, knowsNodeCount: Bool) throws {
-        let (overlay, nodeCount) = (scenario.overlay, scenario.nodeCount)
+        let overlay = scenario.overlay
+        let nodeCount = scenario.nodeCount
         guard nodeCount >= overlay.nodeCounts.lowerBound else {
             throw ValidationError(
                 "'--topology \(overlay.name)' needs '--node-count' \(overlay.nodeCounts.lowerBound) "
