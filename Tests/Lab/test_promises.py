@@ -1,6 +1,7 @@
 """What released versions wrote gives the same results in the program."""
 
 import csv
+import gzip
 import json
 import pathlib
 import re
@@ -13,18 +14,19 @@ from laboratory import output, refusal, run
 from programs import DASHBOARD, ROOT
 
 STORED = ROOT / "Tests/PromisesTests/Stored"
-RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12)]
-V6, V7, V8, V9, V10, V11, V12 = RELEASES
+RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13)]
+V6, V7, V8, V9, V10, V11, V12, V13 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
 # Its expected.json lacks these statuses, which are those of version 0.10.0.
 EXPECTED[V10]["stores"] = {
     "store-hub": {"workload": "broadcast", "exit": 0, "exit of history.edn alone": 0}}
-# These stores have other members, and a test of their own.
+# These stores have other members, and tests of their own.
 COUNTED_STORES = EXPECTED[V12].pop("stores")
+ADVISED_STORES = EXPECTED[V13].pop("stores")
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 SERIES = [
     V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
-    V11 / "report-series-early-end.json", V12 / "report-series.json"]
+    V11 / "report-series-early-end.json", V12 / "report-series.json", V13 / "report-series.json"]
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
     "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
@@ -100,9 +102,10 @@ def test_a_report_on_many_seeds_is_the_same_again(path):
     assert without(again, "version", "engine") == without(stored, "version", "engine")
 
 
-@pytest.mark.parametrize("line, digests", EXPECTED[V12]["series"].items())
-def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(line, digests):
-    assert report(*line.split()[1:], cwd=V12)["digests"] == digests
+@pytest.mark.parametrize("release, line", [
+    (release, line) for release in (V12, V13) for line in EXPECTED[release]["series"]])
+def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(release, line):
+    assert report(*line.split()[1:], cwd=release)["digests"] == EXPECTED[release]["series"][line]
 
 
 @for_each("do")
@@ -149,8 +152,21 @@ def test_a_store_has_its_traffic_and_its_mistakes(name, expected):
     assert ("sent it only when it was read" in text) == ("no-timer" in expected["mistakes"])
 
 
+@pytest.mark.parametrize("name, expected", ADVISED_STORES.items())
+def test_a_store_has_its_verdict_and_its_recommendation(name, expected):
+    shutil.copytree(V13 / name, name)
+    for packed in pathlib.Path(name).glob("*.gz"):
+        packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
+        packed.unlink()
+
+    assert run("judge", name).returncode == expected["exit"]
+    text = " ".join(run("report", name).stdout.split())
+    assert text.startswith("VALID") == (expected["exit"] == 0)
+    assert all(words in text for words in expected["report"] + expected["traffic"]["advice"])
+
+
 @pytest.mark.parametrize(
-    "path", [V7 / "lesson", V8 / "lesson", V8 / "handout", V12 / "lesson"], ids=str)
+    "path", [V7 / "lesson", V8 / "lesson", V8 / "handout", V12 / "lesson", V13 / "lesson"], ids=str)
 def test_a_lesson_has_its_chapters_answers_and_scores(path):
     assert output("lesson", f"{path}.md") == pathlib.Path(f"{path}-check.txt").read_text()
 
@@ -167,7 +183,7 @@ def test_a_trace_is_explained_without_other_files(path):
 
 
 @pytest.mark.parametrize("release, line", [
-    (release, line) for release in (V9, V10, V11, V12) for line in EXPECTED[release]["lines"]])
+    (release, line) for release in RELEASES[3:] for line in EXPECTED[release]["lines"]])
 def test_a_command_line_gives_its_figures(release, line):
     expected = EXPECTED[release]["lines"][line]
     assert as_released(report(*shlex.split(line)[1:], cwd=release), expected) == expected
@@ -245,7 +261,7 @@ def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options
         assert ("--legacy-memberlist" in ended.stderr) == bool(options)
     assert_keeps_lines(stored, lines_of("sweep.ndjson"))
     # The tables of later versions are from other sweeps, and are among their "tables".
-    if release not in (V10, V11, V12):
+    if release not in (V10, V11, V12, V13):
         output(*words[:-1], "sweep.csv", *options)
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
@@ -260,7 +276,7 @@ def test_a_shard_or_a_sweep_with_commands_is_continued_with_the_same_runs(words)
     assert_keeps_lines(lines_of(stored), lines_of(stored.name))
 
 
-@pytest.mark.parametrize("release", [V11, V12], ids=str)
+@pytest.mark.parametrize("release", [V11, V12, V13], ids=str)
 def test_listed_jobs_print_the_lines_of_their_sweep(release):
     lines = [json.loads(run(*words).stdout) for words in commands_in(release / "jobs.txt")]
     assert_keeps_lines(lines_of(release / "sweep.ndjson"), lines)

@@ -138,7 +138,8 @@ import Testing
         "0.9.0/session-partition", "0.10.0/session-clock", "0.10.0/session-hub",
         "0.10.0/session-hub-legacy", "0.10.0/session-origin", "0.11.0/session-challenge",
         "0.11.0/session-default-node", "0.11.0/session-old-model", "0.11.0/session-version",
-        "0.12.0/session-durable", "0.12.0/session-version",
+        "0.12.0/session-durable", "0.12.0/session-version", "0.13.0/session-control",
+        "0.13.0/session-partition", "0.13.0/session-reset",
     ])
     func aSessionSinceEngine3OpensWithItsDigest(name: String) throws {
         let session = try StoredFile.session(at: StoredFile.path("\(name).json"))
@@ -216,6 +217,12 @@ import Testing
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
         #expect(scenario?.broadcastProtocol.rule.name == "hub" && scenario?.nodeCount == 9)
         #expect(!configuration.hasIntro)
+    }
+
+    @Test func aConfigurationWithAPartitionOfNodesIsRead() throws {
+        let configuration = try Configuration(path: StoredFile.path("0.13.0/config.toml"))
+        let scenario = try configuration.scenario?.scenario(with: .parse([]))
+        #expect(scenario?.faults.map { "\($0.fault)" } == ["cut n3-n4|n0-n2,n5-n8"])
     }
 
     @Test func theConfigurationIsRead() throws {
