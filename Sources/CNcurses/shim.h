@@ -71,6 +71,9 @@ static inline const char *curses_capability(const char *name) {
     return text == (const char *)-1 ? NULL : text;
 }
 
+// Keeps curses from sending a run of equal characters as one character and a count (`rep`).
+static inline void curses_disable_repetition(void) { repeat_char = NULL; }
+
 // Returns the bytes that move the cursor to the start of the last row; NULL if there are none.
 static inline const char *curses_last_row(void) {
     const char *place = curses_capability("cup");
