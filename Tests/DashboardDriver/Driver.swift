@@ -157,13 +157,16 @@ struct Driver {
             return precondition(counts[0] == counts[1], "the control has other deliveries")
         }
 
-        for side in sides.both where !hasOutages {
+        for (index, side) in sides.both.enumerated() where !hasOutages {
             let values = replay.spreads(of: side.period.values)
             let paths = values.compactMap { replay.arrivals(of: $0.value) }
             guard paths.count == values.count else { continue }
 
-            let latencies = paths.flatMap { path in
+            var latencies = paths.flatMap { path in
                 path.arrivals.dropFirst().map { $0.at - path.acceptedAt }
+            }
+            if comparison.isAboutPartition, index == 1 {
+                latencies += lateLatencies(before: side.period, in: replay)
             }
             let deliveries = side.period.deliveries
             precondition(
@@ -172,6 +175,15 @@ struct Driver {
             precondition(
                 paths.allSatisfy { $0.acceptedAt >= side.period.start },
                 "a period has a value from before its start")
+        }
+    }
+
+    /// Returns the latencies of the late deliveries during `period`, of the values before it.
+    private func lateLatencies(before period: RunPeriod, in replay: WatchedRun) -> [TimeSpan] {
+        let earlier = (0..<period.values.lowerBound).compactMap { replay.arrivals(of: ValueID($0)) }
+        return earlier.flatMap { path in
+            path.arrivals.filter { $0.at > period.start && path.lateNodes.contains($0.node) }
+                .map { $0.at - path.acceptedAt }
         }
     }
 

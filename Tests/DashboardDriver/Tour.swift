@@ -17,7 +17,7 @@ struct Tour {
         Scene(key: "t", title: "switch to a heap", tenthsOfSecond: 55),
         Scene(key: "p", title: "cut it in two", tenthsOfSecond: 50),
         Scene(key: "p", title: "heal the cut", tenthsOfSecond: 60),
-        Scene(key: "i", title: "send batches", tenthsOfSecond: 70),
+        Scene(key: "i", title: "send batches", tenthsOfSecond: 80),
     ]
 
     private var model: DashboardModel

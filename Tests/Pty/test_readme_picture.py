@@ -11,7 +11,7 @@ SCENES = {
     "heap": ["heap beats grid", "All 25 nodes", "next: p cuts"],
     "cut": ["2 parts", "15 of 15", "p heal", "┗━"],
     "agreement": ["all 25 agreed", "Repaired", "next: i"],
-    "batches": ["batches save messages", "[8]"],
+    "batches": ["batches save messages", "50 values a second", "the slowest value"],
 }
 
 

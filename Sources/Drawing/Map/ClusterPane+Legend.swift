@@ -98,7 +98,7 @@ extension ClusterPane {
 
         let followed = StyledText(ClusterGlyphs.batch(of: 3), .batch)
         let queue = StyledText.label("(3)") + .faint(" queued")
-        guard snapshot.scenario.workload.isPaced else {
+        guard snapshot.scenario.workload.isPaced, !snapshot.scenario.workload.isStream else {
             let lines = [.joining([plain[1], followed + .faint(" with value \(value)")])] + plain
             return mayShowQueues(in: layout) ? lines.map { .joining([$0, queue]) } + plain : lines
         }
@@ -237,8 +237,7 @@ extension ClusterPane {
             let cut = StyledText("━ \(signs.cut)", .cut) + .faint(" cut")
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
-        if snapshot.scenario.workload.isConcurrent, snapshot.phase == .operating, !snapshot.hasMesh
-        {
+        if snapshot.scenario.workload.isUnderLoad, snapshot.phase == .operating, !snapshot.hasMesh {
             // Under load, most marks on the map are the messages of other values.
             let useful = StyledText.sign(signs.useful, .label)
             let idle = StyledText.sign(signs.hollow, .redundant)

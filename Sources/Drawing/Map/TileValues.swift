@@ -19,7 +19,8 @@ struct TileValues {
         _ snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int, allowsSets: Bool = true
     ) {
         let workload = snapshot.scenario.workload
-        let isUnderLoad = !workload.isPaced && workload.rate > Self.maxOrderlyRate
+        let isUnderLoad =
+            workload.isStream || (!workload.isPaced && workload.rate > Self.maxOrderlyRate)
         // Gaps that come and go would change the form from frame to frame.
         let expectsGaps = isUnderLoad || (workload.rate > 0 && snapshot.sendsBatches)
         let digitCount = "\(snapshot.valueCount)".utf8.count

@@ -52,7 +52,7 @@ extension LiveChange {
 
 extension ScenarioChange {
     /// Creates the public form of a change. A topology that `Topology` lacks appears as
-    /// `Scenario.topology` shows it.
+    /// `Scenario.topology` shows it, and a pace as the highest rate that it allows.
     init(_ change: LiveChange) {
         switch change {
         case .overlay(let overlay):
@@ -62,6 +62,8 @@ extension ScenarioChange {
         case .broadcastProtocol(let newProtocol): self = .broadcastProtocol(newProtocol)
         case .network(let network): self = .network(network)
         case .rate(let rate): self = .rate(rate)
+        case .pace(.rest(let gap)), .pace(.interval(let gap)):
+            self = .rate(1 / max(gap, .microseconds(1)).inSeconds)
         case .nemesis(let nemesis): self = .nemesis(nemesis)
         }
     }

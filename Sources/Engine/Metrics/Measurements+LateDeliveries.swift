@@ -3,7 +3,7 @@ extension Measurements {
     @inline(never)
     mutating func recordHoldUps(by event: RunEvent, at instant: Instant) {
         switch event {
-        case .changed(.rate): break
+        case .changed(let change) where change.changesLoad: break
         case .changed: if periods.current.start == instant { deliveryLog?.beginPeriod() }
         case .dropped(let message, let reason):
             deliveryLog?.recordDrop(

@@ -256,7 +256,8 @@ public struct Measurements: Sendable {
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
             firstOpenValue = max(firstOpenValue, periods.firstValue)
         case .cut(let links):
-            periods.recordCut(of: links, at: instant, valueCount: ledger.valueCount)
+            let openValues = min(ledger.firstOpen, ledger.valueCount)..<ledger.valueCount
+            periods.recordCut(of: links, at: instant, openValues: openValues)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
         case .nodes(let nodes, .restarted):

@@ -16,8 +16,6 @@ struct PeriodLog: Sendable {
         var traffic: TrafficCounts
         /// The message rate at its end, as in `RunFigures`.
         let sentPerQuarterSecond: [Int]
-
-        var endsWithRate: Bool { if case .rate = change { true } else { false } }
     }
 
     /// The earlier periods, oldest first.
@@ -26,7 +24,7 @@ struct PeriodLog: Sendable {
     /// The latest partition; nil if there was none, or if the run is not watched.
     @Indirect private(set) var recovery: PartitionRecovery?
 
-    /// The number of the first value since the latest change of anything but the rate.
+    /// The number of the first value since the latest change of anything but the load.
     private(set) var firstValueOfSettings = 0
 
     private let isWatched: Bool
@@ -54,10 +52,10 @@ struct PeriodLog: Sendable {
     }
 
     /// Returns the period at `index`, joined with the periods before it that differ only in their
-    /// rate. The current period has the index `ended.count`.
+    /// load. The current period has the index `ended.count`.
     func joinedPeriod(at index: Int) -> RunPeriod {
         var joined = index < ended.count ? ended[index].period : current
-        for earlier in ended[..<index].reversed().prefix(while: \.endsWithRate) {
+        for earlier in ended[..<index].reversed().prefix(while: \.change.changesLoad) {
             joined.prepend(earlier.period)
         }
         return joined
@@ -79,7 +77,7 @@ struct PeriodLog: Sendable {
                     traffic: totals.traffic.since(endedTraffic),
                     sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
             endedTraffic = totals.traffic
-            if ended.last?.endsWithRate == false { firstValueOfSettings = totals.valueCount }
+            if !change.changesLoad { firstValueOfSettings = totals.valueCount }
             current = RunPeriod(
                 of: current.scenario, start: instant, firstValue: totals.valueCount,
                 isExact: isWatched)
@@ -90,15 +88,16 @@ struct PeriodLog: Sendable {
         recovery?.since.scenario = scenario
     }
 
-    /// Records that exactly `links` are blocked now, when the run has `valueCount` values.
-    mutating func recordCut(of links: BlockedLinks, at instant: Instant, valueCount: Int) {
+    /// Records that exactly `links` are blocked now, while the `openValues` may still spread.
+    /// Those end with the newest value.
+    mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
         guard isWatched else { return }
         let wasPartitioned = recovery != nil && recovery?.valueCount == nil
         if wasPartitioned && links.isEmpty {
-            recovery?.valueCount = valueCount
+            recovery?.valueCount = openValues.upperBound
         } else if !wasPartitioned && !links.isEmpty {
             recovery = PartitionRecovery(
-                dividing: joinedPeriod(at: ended.count), at: instant, valueCount: valueCount)
+                dividing: joinedPeriod(at: ended.count), at: instant, openValues: openValues)
         }
     }
 
@@ -113,6 +112,7 @@ struct PeriodLog: Sendable {
     /// Records how the `DeliveryLog` has judged a delivery of `value`.
     mutating func judgeDelivery(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
         updatePeriods(of: value) { $0.judgeDelivery(after: latency, isLate: isLate) }
+        if isLate { updateRecovery { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
     /// Records that a value has reached every live node at `instant`. `timelyLatencies` are those
@@ -129,7 +129,11 @@ struct PeriodLog: Sendable {
                 completion, stableLatency: stableLatency,
                 timelyLatencies: isTypical ? timelyLatencies : nil)
         }
-        updateRecovery { $0?.record(completion, at: instant) }
+        updateRecovery {
+            $0?.record(
+                completion, stableLatency: stableLatency, isLate: timelyLatencies == nil,
+                at: instant)
+        }
     }
 
     /// Returns the index of the ended period to which a message belongs; nil for the current

@@ -17,7 +17,7 @@ package struct PeriodRule: Sendable {
     package mutating func begins(with change: LiveChange) -> Bool {
         switch change {
         case .nemesis: return false
-        case .overlay, .network, .rate: return true
+        case .overlay, .network, .rate, .pace: return true
         case .broadcastProtocol(let new):
             var unrepaired = new
             unrepaired.antiEntropy = nil

@@ -45,7 +45,7 @@ extension Scenario {
             case .change(.network(var model)):
                 model.delivery = .ideal
                 return .change(.network(model))
-            case .change(.rate): return nil
+            case .change(let change) where change.changesLoad: return nil
             default: return command
             }
         })

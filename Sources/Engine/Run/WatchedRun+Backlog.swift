@@ -8,19 +8,28 @@ package struct UndisturbedValues: Hashable, Sendable {
 }
 
 extension WatchedRun {
-    /// Returns the backlog of `values`. `snapshot` must be that of this moment.
-    /// O(incomplete values).
-    package func backlog(of values: Range<Int>, in snapshot: ClusterSnapshot) -> Backlog {
+    /// Returns the backlog of `values`, and the deliveries of the `earlier` values that a fault
+    /// delays. `snapshot` must be that of this moment. O(incomplete values).
+    package func backlog(
+        of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
+    ) -> Backlog {
         let hasObstacles = snapshot.blocksDeliveries
         var backlog = Backlog()
-
-        for value in incompleteValues(among: values, in: snapshot) {
+        func add(_ value: IncompleteValue, lackingCount: Int) {
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
             backlog.add(
-                lackingCount: value.lackingCount, delayedCount: value.delayedNodes.count,
+                lackingCount: lackingCount, delayedCount: value.delayedNodes.count,
                 detourCount: value.delayedNodes.intersection(reachable).count,
                 hasStopped: value.hasStopped)
+        }
+
+        for value in incompleteValues(among: values, in: snapshot) {
+            add(value, lackingCount: value.lackingCount)
+        }
+        for value in incompleteValues(among: earlier, in: snapshot)
+        where !value.delayedNodes.isEmpty {
+            add(value, lackingCount: value.delayedNodes.count)
         }
         return backlog
     }

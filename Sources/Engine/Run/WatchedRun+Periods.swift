@@ -1,4 +1,4 @@
-/// The parts of a run between its changes of topology, protocol, network or rate.
+/// The parts of a run between its changes of topology, protocol, network or load.
 extension WatchedRun {
     private var periods: PeriodLog { cluster.measurements.periods }
 
@@ -14,14 +14,14 @@ extension WatchedRun {
         ]
     }
 
-    /// The period since the latest change of topology, protocol or network, at any rate.
+    /// The period since the latest change of topology, protocol or network, under any load.
     package var currentPeriod: RunPeriod { periods.joinedPeriod(at: periods.ended.count) }
 
     /// The time of the latest change of topology, protocol or network, and the period before it;
     /// nil if there was none.
     package var latestSettingsChange: (at: Instant, before: RunPeriod)? {
         let ended = periods.ended
-        guard let last = ended.lastIndex(where: { !$0.endsWithRate }) else { return nil }
+        guard let last = ended.lastIndex(where: { !$0.change.changesLoad }) else { return nil }
 
         // Several changes may come at the same time.
         let before = ended[...last].lastIndex { !$0.isEmpty } ?? last

@@ -213,7 +213,7 @@ public struct WatchedRun: Sendable {
     /// The time of the next value if clients send values at a fixed interval; nil if they do not,
     /// or have sent the last one.
     package var nextValueTime: Instant? {
-        guard currentScenario.workload.valueInterval != nil, phase == .operating else { return nil }
+        guard currentScenario.workload.hasSeparateValues, phase == .operating else { return nil }
         return (cluster as? SimulatedCluster)?.simulation.nextOperation
     }
 

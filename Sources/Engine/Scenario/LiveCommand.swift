@@ -20,7 +20,16 @@ package enum LiveChange: Hashable, Sendable {
     case broadcastProtocol(BroadcastProtocol)
     case network(NetworkModel)
     case rate(Double)
+    case pace(Workload.Pace)
     case nemesis(Nemesis)
+
+    /// True if the change concerns only the clients.
+    package var changesLoad: Bool {
+        switch self {
+        case .rate, .pace: true
+        case .overlay, .broadcastProtocol, .network, .nemesis: false
+        }
+    }
 
     /// The topology that the change sets; nil if it sets something else.
     package var overlay: Overlay? {
@@ -35,10 +44,9 @@ package enum LiveChange: Hashable, Sendable {
         case .network(let network): scenario.network = network
         case .rate(let rate):
             // Clients that have been silent since the start begin with one value at a time.
-            if scenario.workload.rate > 0 {
-                (scenario.workload.rest, scenario.workload.valueInterval) = (nil, nil)
-            }
+            if scenario.workload.rate > 0 { scenario.workload.pace = nil }
             scenario.workload.rate = rate
+        case .pace(let pace): scenario.workload.pace = pace
         case .nemesis(let nemesis): scenario.nemesis = nemesis
         }
     }
@@ -51,6 +59,8 @@ extension Scenario {
     /// Another number of nodes always needs a restart. Maelstrom's `init`, the measurements,
     /// version vectors and the clients' turns all assume a fixed size. A new node would also need a
     /// join protocol to get the earlier values, which a flood does not have.
+    ///
+    /// Another pace needs a restart too, because the public `ScenarioChange` cannot express it.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
         var changes: [LiveChange] = []
         if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }

@@ -121,7 +121,7 @@ public struct Workload: Hashable, Sendable {
     /// last reply.
     public var hasFinalReads = true
 
-    /// True if clients send new values while others are spreading.
+    /// True if clients send requests at the rate, without waiting for earlier values to spread.
     package var isConcurrent: Bool { rate > 0 && !isPaced && !isUntilConverged }
 
     /// True if clients broadcast single values by a schedule, and not at the rate.

@@ -53,11 +53,11 @@ extension Simulation {
                 (model.delivery == .ideal) == isIdeal,
                 "deliveries are scheduled in one way throughout a run")
             network.model = model
-        case .rate(let rate):
+        case .rate, .pace:
             pacer = ValuePacer(current)
             pacer?.postpone(at: now)
             pacer?.count(outages.states, holdings)
-            clients.setRate(rate, at: now)
+            clients.setRate(current.workload.rate, at: now)
             if phase == .operating && !isOperationOverdue { scheduleOperation() }
         case .nemesis(let nemesis):
             endFaults(&nodes, where: \.isFromNemesis)

@@ -187,6 +187,8 @@ extension TraceDigest: TraceEventWriter {
             fold(network.latency.meanMilliseconds)
             fold(network.loss.bitPattern)
         case .rate(let rate): fold(rate.bitPattern)
+        case .pace(.rest(let pause)): fold("rest \(pause.microseconds)")
+        case .pace(.interval(let gap)): fold("value-interval \(gap.microseconds)")
         case .nemesis(let nemesis):
             for family in nemesis.families { fold(family.rawValue) }
             fold(Int(nemesis.interval.microseconds))

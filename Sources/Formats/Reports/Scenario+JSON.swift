@@ -264,16 +264,16 @@ extension LiveChange {
             return
         }
         var changed = scenario
-        var group: Setting.Group?
+        var first: Setting?
         changed.broadcastProtocol.gossipsWithNeighbors = false
         changed.broadcastProtocol.batchClock = .periodic
         changed.broadcastProtocol.antiEntropy?.hasStrictRounds = false
         for member in settings.members {
             guard let setting = Setting.named(member.key), member.value != .null else { continue }
             (try? setting.read(json: member.value))?.apply(&changed)
-            group = group ?? setting.group
+            first = first ?? setting
         }
-        guard let change = group?.change(to: changed) else { return nil }
+        guard let change = first?.change(to: changed) else { return nil }
         self = change
     }
 

@@ -88,14 +88,14 @@ extension LiveCommand {
             return [.change(.overlay(edited.overlay.unseeded))]
         case .settings(let arguments):
             let settings = effect.namedSettings
-            if let fixed = settings.first(where: { !$0.isLive }) {
+            if let fixed = settings.first(where: { !$0.isLive && !$0.isPace }) {
                 throw ValidationError(
                     "'\(fixed.name)' cannot change while the cluster runs: give it as the option "
                         + "'--\(fixed.name)'")
             }
             let changed = try ScenarioOptions.parse(reading: arguments).scenario(base: scenario)
             try checkSize(of: changed, after: line, over: scenario)
-            return settings.compactMap { $0.group.change(to: changed) }
+            return settings.compactMap { $0.change(to: changed) }
                 .reduce(into: []) { changes, change in
                     if !changes.contains(change) { changes.append(change) }
                 }.map(LiveCommand.change)

@@ -51,7 +51,7 @@ extension Setting {
             .duration(in: .milliseconds), example: "250ms",
             steps: ["100ms", "250ms", "500ms", "1s", "2s"],
             get: { $0.workload.rest },
-            set: { ($0.workload.rest, $0.workload.valueInterval) = ($1, nil) }),
+            set: { $0.workload.pace = .rest($1) }),
         Setting(
             "time-limit", .clients, isLive: false,
             "The workload's duration, in seconds. (default: 20)",
@@ -77,7 +77,7 @@ extension Setting {
             .duration(in: .seconds, from: .milliseconds(1)), example: "6s",
             steps: ["100ms", "500ms", "1s", "2s", "6s", "12s"],
             get: { $0.workload.valueInterval },
-            set: { ($0.workload.rest, $0.workload.valueInterval) = (nil, $1) }),
+            set: { $0.workload.pace = .interval($1) }),
         Setting(
             "warm-up", .clients, isLive: false,
             "The time before the first request, as a part of --time-limit. (default: 0s)",

@@ -166,6 +166,20 @@ package struct Setting: Sendable {
     private static let byName = Dictionary(uniqueKeysWithValues: zip(all.map(\.name), all))
 }
 
+extension Setting {
+    /// The settings that give the clients a `Workload.Pace`. A script or a session can change them
+    /// while the cluster runs, although a user who types one gets a new run.
+    package static let paceNames = ["rest", "value-interval"]
+
+    var isPace: Bool { Self.paceNames.contains(name) }
+
+    /// Returns the change that gives a running cluster this setting's value in `scenario`; nil if
+    /// there is none.
+    func change(to scenario: Scenario) -> LiveChange? {
+        isPace ? scenario.workload.pace.map(LiveChange.pace) : group.change(to: scenario)
+    }
+}
+
 extension Setting.Group {
     /// Returns the part of `scenario` that settings of this group change while a cluster runs; nil
     /// if they need a restart.
@@ -186,6 +200,11 @@ extension LiveChange {
     package var settings: [(setting: Setting, value: SettingValue)] {
         var scenario = Scenario()
         apply(to: &scenario)
+        if case .pace = self {
+            return Setting.all.filter { $0.isPace && $0.value(scenario) != .absent }
+                .map { ($0, $0.value(scenario)) }
+        }
+
         let change = overlay.map { LiveChange.overlay($0.unseeded) } ?? self
         return Setting.all.filter { $0.isLive && $0.group.change(to: scenario) == change }
             .map { ($0, $0.value(scenario)) }

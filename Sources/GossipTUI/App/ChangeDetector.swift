@@ -173,7 +173,7 @@ struct ChangeDetector {
             baseline: recovery.before.scenario,
             sides: LatestChange.Sides(
                 before: ComparedPeriod(.undisturbed, of: recovery.before, in: run, snapshot),
-                since: ComparedPeriod(.all, of: recovery.since, in: run, snapshot)))
+                since: ComparedPeriod(since: recovery, in: run, snapshot)))
     }
 
     private func healing(_ recovery: PartitionRecovery) -> LatestChange.Healing {
@@ -184,10 +184,12 @@ struct ChangeDetector {
         let candidates = (pending.map(\.value) + [recovery.slowest?.value]).compactMap(\.self)
         let value =
             candidates.filter { recovery.since.values.contains($0.index) }.min() ?? candidates.min()
+        let oldest = pending.first.flatMap { entry in
+            run.spreads(of: entry.value.index..<entry.value.index + 1).first
+        }
         return LatestChange.Healing(
             pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
-            value: value.flatMap { run.spreads(of: $0.index..<$0.index + 1).first },
-            latency: value == recovery.slowest?.value ? recovery.slowest?.latency : nil,
+            waitingSince: oldest?.acceptedAt, value: value,
             crossing: value.flatMap(run.arrivals).flatMap(cluster.crossing))
     }
 
@@ -208,7 +210,7 @@ struct ChangeDetector {
             if shown.start == start, !isEdit { shown.readingTime = Demonstration.floodReadingTime }
             return shown
         case .healing(let healing):
-            guard latestBroadcast == nil, let value = healing.value?.value else {
+            guard latestBroadcast == nil, let value = healing.value else {
                 return latestBroadcast
             }
             return demonstration(of: healing, with: value, at: start)

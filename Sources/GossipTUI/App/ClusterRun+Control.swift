@@ -27,9 +27,3 @@ extension ClusterRun {
             since: ComparedPeriod(result.live, of: result))
     }
 }
-
-extension ClusterSnapshot {
-    fileprivate var hasActiveClients: Bool {
-        phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
-    }
-}

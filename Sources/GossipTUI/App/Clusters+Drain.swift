@@ -4,8 +4,8 @@ import Engine
 /// A copy of the clusters in which no value is spreading any more.
 struct DrainedClusters {
     @Indirect private(set) var clusters: Clusters
-    /// The commands that let the clients continue.
-    let resumption: [LiveCommand]
+    /// True if the clients were stopped, and need commands to continue.
+    private let hasStoppedClients: Bool
     /// True if stopping the clients has replaced the rest of the run.
     let isFork: Bool
 
@@ -14,8 +14,19 @@ struct DrainedClusters {
         var copy = original
         guard let result = copy.drain() else { return nil }
         clusters = copy
-        resumption = result.resumption
+        hasStoppedClients = result.hasStoppedClients
         isFork = result.isFork
+    }
+
+    /// Returns `commands`, followed by those that let the clients continue with `workload`.
+    func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
+        guard hasStoppedClients else { return commands }
+        let others = commands.filter { command in
+            if case .change(let change) = command { !change.changesLoad } else { true }
+        }
+        // Stopping the clients has also ended their pace.
+        let changes: [LiveChange?] = [workload.pace.map(LiveChange.pace), .rate(workload.rate)]
+        return others + changes.compactMap { $0.map(LiveCommand.change) }
     }
 }
 
@@ -26,35 +37,34 @@ extension Clusters {
 
     /// Runs until no value is spreading under the present settings.
     ///
-    /// Returns the commands that let the clients continue, and whether stopping them has replaced
-    /// the rest of the run. Returns nil if the cluster cannot be drained.
+    /// Returns whether it has stopped the clients, and whether that has replaced the rest of the
+    /// run. Returns nil if the cluster cannot be drained.
     ///
     /// Draining fails if the cluster has more than 2,000 nodes, if its values wait for a paused
     /// node, or if they have not arrived after 20 s.
-    mutating func drain() -> (resumption: [LiveCommand], isFork: Bool)? {
+    mutating func drain() -> (hasStoppedClients: Bool, isFork: Bool)? {
         settle()
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
         guard snapshot.scenario.broadcastProtocol.traits.goal == nil,
             !snapshot.valueStates.incomplete.isEmpty || awaitsRequest(in: snapshot)
-        else { return ([], false) }
+        else { return (false, false) }
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
-            return snapshot.isSpreading ? nil : ([], false)
+            return snapshot.isSpreading ? nil : (false, false)
         }
-        // Clients that send one value at a time wait anyway, and a rate would end an interval.
-        guard !workload.isPaced, workload.rate > 0 else {
-            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? ([], false) : nil
+        // Clients that send one value at a time wait anyway.
+        guard workload.rest == nil, workload.rate > 0 else {
+            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? (false, false) : nil
         }
         // A light load soon has a gap, which saves two commands in a shared line.
         var patient = self
         if workload.valueRate <= 1, first.history.isLive, patient.waitForValues(stepLimit: 40) {
             self = patient
-            return ([], false)
+            return (false, false)
         }
 
         let isFork = apply(.change(.rate(0)))
-        return waitForValues(stepLimit: Self.drainLimit.stepCount)
-            ? ([.change(.rate(workload.rate))], isFork) : nil
+        return waitForValues(stepLimit: Self.drainLimit.stepCount) ? (true, isFork) : nil
     }
 
     /// Runs in steps of up to 50 ms until no value is spreading. Returns false if that fails.

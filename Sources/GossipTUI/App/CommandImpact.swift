@@ -31,6 +31,11 @@ struct CommandImpact {
         scenario.broadcastProtocol.batching != previous.broadcastProtocol.batching
     }
 
+    /// The pace that the clients take up; nil if they keep theirs, or get none.
+    var newPace: Workload.Pace? {
+        scenario.workload.pace == previous.workload.pace ? nil : scenario.workload.pace
+    }
+
     /// True if the settings differ in a way that can affect latency.
     var changesSpreading: Bool {
         scenario.overlay != previous.overlay || scenario.network != previous.network

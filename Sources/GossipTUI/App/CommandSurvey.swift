@@ -61,7 +61,7 @@ struct CommandSurvey {
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             change.apply(to: &scenario)
-            if case .rate = change { continue }
+            if change.changesLoad { continue }
             if periods.begins(with: change) { changesSetting = true }
         }
 

@@ -23,6 +23,15 @@ extension ComparedPeriod {
             isBlocked: selection == .all && snapshot.blocksDeliveries)
     }
 
+    /// Measures the values since a cut, and what the cut has held up of earlier values.
+    init(since recovery: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
+        self.init(.all, of: recovery.since, in: run, snapshot)
+        let ownBacklog = backlog
+        backlog = run.backlog(
+            of: recovery.since.values, andDelaysOf: recovery.caughtValues, in: snapshot)
+        includesEarlierValues = recovery.hasLateCaughtValue || backlog != ownBacklog
+    }
+
     /// Takes one `side` of the `result` of a controlled experiment.
     init(_ side: ControlledResult.Side, of result: ControlledResult) {
         self.init(

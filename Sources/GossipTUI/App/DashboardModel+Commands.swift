@@ -26,7 +26,7 @@ extension DashboardModel {
         if needsDrain(before: impact), let result = drained ?? DrainedClusters(clusters) {
             clusters = result.clusters
             isFork = isFork || result.isFork
-            commands += result.resumption
+            commands = result.resuming(impact.scenario.workload, after: commands)
         }
 
         let previous = clusters.first.snapshot(columns: state.columns)
@@ -34,6 +34,7 @@ extension DashboardModel {
 
         var notice = notice
         notice.add(demonstrate(impact, after: previous))
+        if let pace = impact.newPace { notice.add(SteadyLoad.clause(announcing: pace)) }
         if let repair {
             // A second line would cover the row of views.
             let isTight = notice.text.columns + repair.clause.columns + 3 > state.columns
@@ -67,8 +68,10 @@ extension DashboardModel {
             return state.run.clock.playback != .paused || !impact.onlyAddsLinks
         }
 
-        // Batches lose nothing, but a value that met both intervals would be typical of neither.
-        return impact.changesBatches && !state.run.cluster.isPast && demonstratesCommands
+        // Batches lose nothing, but a value that met both intervals would be typical of neither. In
+        // a stream, such values are soon outnumbered, and a gap would empty the map.
+        return impact.changesBatches && !impact.previous.workload.isStream
+            && !state.run.cluster.isPast && demonstratesCommands
     }
 
     /// Returns the anti-entropy that commands with this `impact` switch on; nil if they do not.

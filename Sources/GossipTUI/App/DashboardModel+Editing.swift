@@ -30,7 +30,7 @@ extension DashboardModel {
 
         // The clients' first value goes first, so that the two do not overlap.
         clusters.advance(to: clusters.now + .milliseconds(50))
-        if scenario.workload.isPaced { _ = clusters.drain() }
+        if scenario.workload.rest != nil { _ = clusters.drain() }
         _ = apply([.broadcast(at: node)], notice: Notice(""))
     }
 

@@ -36,6 +36,7 @@ extension DashboardState {
         run.clock.speed = cluster.speed
         run.views.current = .map
         run.exploration.defersAntiEntropy = cluster.defersAntiEntropy
+        run.exploration.hasChosenPace = cluster.hasChosenPace
         return .open(cluster.scenario)
     }
 
@@ -74,7 +75,8 @@ extension DashboardState {
         if preferences.hasAutomaticSpeed, words.contains("preset") { run.clock.speed = .real }
 
         let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
-        let scenario = repair?.scenario ?? typed
+        var scenario = repair?.scenario ?? typed
+        if let pace = commands.pace(for: scenario) { scenario.workload.pace = pace }
         let reductions = words.contains("preset") ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),

@@ -67,3 +67,10 @@ extension DefaultScenario {
         }
     }
 }
+
+extension Scenario {
+    /// Returns true if the command line's `options` or the configuration file have set the pace.
+    func hasChosenPace(with options: ScenarioOptions) -> Bool {
+        workload.valueInterval != nil || Setting.paceNames.contains(where: options.given.contains)
+    }
+}

@@ -104,6 +104,7 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) {
             if let warning = warnings.last { $0.announce(Notice(warning)) }
             $0.state.run.exploration.defersAntiEntropy = defersAntiEntropy
+            $0.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
             $0.noteOpening()
             if hasIntro { $0.begin(with: .run(.intro), speed: .real) }
         }
@@ -136,6 +137,8 @@ struct GossipTUI: ParsableCommand {
         try screen.openDashboard(on: run, speed: speed, configuration) {
             $0.state.run.clock.playback = isExported ? .paused : .playing
             $0.state.run.clock.sessionEnd = isExported ? nil : session.end?.instant
+            // Its options do not count, because a printed command spells out the opening pace.
+            $0.state.run.exploration.hasChosenPace = session.scenario.workload.valueInterval != nil
             $0.noteOpening()
             $0.hint(session.notes)
         }

@@ -15,7 +15,7 @@ struct AutomaticSpeed {
     /// Nil if the speed is not automatic.
     init?(_ cluster: ClusterState, _ preferences: Preferences) {
         guard preferences.hasAutomaticSpeed, cluster.realNodes == nil,
-            cluster.snapshot.scenario.workload.valueInterval != nil
+            cluster.snapshot.scenario.workload.hasSeparateValues
         else { return nil }
         self.cluster = cluster
     }

@@ -23,11 +23,13 @@ struct ComparedPeriod: Hashable {
     let origin: NodeID?
     /// The latencies of the deliveries that were not late.
     let deliveries: LatencyHistogram
-    let backlog: Backlog
+    var backlog: Backlog
     /// False if the plans of the nodes are unknown, so that the backlog may never arrive.
     let isForeseeable: Bool
     /// True if a fault that holds deliveries up still lasts.
     let isBlocked: Bool
+    /// True if some deliveries that are held up belong to values from before the period.
+    var includesEarlierValues = false
 
     var scenario: Scenario { period.scenario }
 

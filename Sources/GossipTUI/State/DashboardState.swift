@@ -41,7 +41,10 @@ struct DashboardState: Hashable {
     // MARK: Facts that need several parts
 
     var context: ActionContext { ActionContext(mode: run.mode, cluster: run.cluster, keys: keys) }
-    var commands: ClusterCommands { ClusterCommands(context: context, hasOutcome: hasOutcome) }
+    var commands: ClusterCommands {
+        ClusterCommands(
+            context: context, hasOutcome: hasOutcome, hasChosenPace: run.exploration.hasChosenPace)
+    }
     var menu: ParameterMenu { ParameterMenu(self) }
     var latencyMeasure: LatencyMeasure { preferences.measure(of: run.cluster, in: run.mode) }
 

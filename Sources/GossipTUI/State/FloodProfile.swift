@@ -53,19 +53,6 @@ struct FloodProfile: Hashable {
 
     /// Entry i is the number of hops from node i to the farthest node; empty unless `isExact`.
     var eccentricities: [Int] { isExact ? floods.map(\.hopCount) : [] }
-
-    /// Returns the flood from `origin` in the topology of `scenario`, and the number of nodes that
-    /// each hop reaches for the first time. O(links log n).
-    static func front(from origin: NodeID, in scenario: Scenario) -> (flood: Flood, sizes: [Int]) {
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
-        let hops = RouteCache.times(from: origin, nodeCount: neighbors.count) { node, relax in
-            for next in neighbors[node.index] { relax(next, 1) }
-        }.filter { $0 < .max }
-        var sizes = [Int](repeating: 0, count: Int(hops.max() ?? 0))
-        for hop in hops where hop > 0 { sizes[Int(hop) - 1] += 1 }
-        let times = FloodTimes(over: neighbors, in: scenario)
-        return (times.flood(from: origin, hopCount: sizes.count), sizes)
-    }
 }
 
 /// The time of each hop of a flood: the mean latency, and the longest wait for a batch.

@@ -45,8 +45,6 @@ extension LatestChange.Demonstration {
     /// The wall times for which a finished picture stays. A partition takes longer to read.
     static let floodReadingTime = TimeSpan.seconds(6)
     static let partitionReadingTime = TimeSpan.seconds(9)
-    /// The wall time for which the first batches stay on their links.
-    static let batchReadingTime = Duration.seconds(3)
     /// The longest time for which the picture waits for the value, or turns to it.
     static let timeout = TimeSpan.seconds(1)
 }

@@ -29,6 +29,15 @@ struct LatestChange: Hashable {
         @Indirect var since: ComparedPeriod
 
         var both: [ComparedPeriod] { [before, since] }
+
+        /// Returns the maxima as the screen shows them, in the order of `both`; empty until both
+        /// are known.
+        func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> [TimeSpan] {
+            let times = both.compactMap { side in
+                side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) }
+            }
+            return times.count == 2 ? times : []
+        }
     }
 
     /// The kind of change, and what was measured with and without it.
@@ -56,10 +65,10 @@ struct LatestChange: Hashable {
         let pending: ValueStates
         /// The time at which the last of them reached its last node; nil if none has.
         let latestCompletion: Instant?
-        /// The value that has waited longest; nil if none was missing.
-        let value: ValueSpread?
-        /// Its time to the last node; nil while some node lacks it.
-        let latency: TimeSpan?
+        /// The start of the oldest pending value; nil if there is none.
+        let waitingSince: Instant?
+        /// The value that shows the repair; nil if none was missing.
+        let value: ValueID?
         /// The arrival with which it got across the healed cut; nil if there is none.
         let crossing: ValueArrivals.Arrival?
     }

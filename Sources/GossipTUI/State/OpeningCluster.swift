@@ -8,4 +8,6 @@ struct OpeningCluster: Hashable {
     var speed = Speed.opening
     /// True if its first fault switches anti-entropy on.
     var defersAntiEntropy = true
+    /// True if its load stays when the batch interval changes.
+    var hasChosenPace = false
 }

@@ -57,39 +57,11 @@ struct Pacing {
     private static func readingStop(in run: RunState) -> PlaybackStop? {
         guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil,
             let shown = run.cluster.latestChange.demonstration,
-            let margin = run.cluster.snapshot.settlingTime
+            let margin = run.cluster.snapshot.settlingTime,
+            let time = shown.readingTime, let end = end(of: shown, in: run),
+            run.cluster.snapshot.now < end + margin
         else { return nil }
-
-        let stop: PlaybackStop?
-        if run.cluster.latestChange.comparesBatches {
-            stop = stopAmongBatches(of: shown, in: run)
-        } else if let time = shown.readingTime, let end = end(of: shown, in: run) {
-            stop = PlaybackStop(
-                instant: end + margin, readingTime: .microseconds(time.microseconds))
-        } else {
-            stop = nil
-        }
-        return stop.flatMap { run.cluster.snapshot.now < $0.instant ? $0 : nil }
-    }
-
-    /// Returns the moment at which a quarter of the nodes have sent their first batches, since a
-    /// finished picture has none. Nil if the interval is so long that few would be in flight
-    /// together.
-    private static func stopAmongBatches(
-        of shown: LatestChange.Demonstration, in run: RunState
-    ) -> PlaybackStop? {
-        let scenario = run.cluster.snapshot.scenario
-        let hop = scenario.network.meanLatencies.lowerBound
-        guard shown.start == run.cluster.latestChange.comparison?.id.start,
-            let interval = scenario.broadcastProtocol.batching.interval, interval < hop,
-            let path = run.cluster.details.arrivals, path.value == shown.value,
-            let arrival = path.arrivals.dropFirst(scenario.nodeCount / 4).first
-        else { return nil }
-
-        // The last batch should have left its node, and the first not yet have arrived.
-        return PlaybackStop(
-            instant: arrival.at + .microseconds((interval + hop).microseconds / 2),
-            readingTime: LatestChange.Demonstration.batchReadingTime)
+        return PlaybackStop(instant: end + margin, readingTime: .microseconds(time.microseconds))
     }
 
     /// Returns the time at which the picture of a demonstration was finished; nil before.
@@ -104,6 +76,11 @@ struct Pacing {
 }
 
 extension ClusterSnapshot {
+    /// True if clients will broadcast further values.
+    var hasActiveClients: Bool {
+        phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
+    }
+
     /// The time after a value's last arrival in which its redundant copies arrive, but the next
     /// value does not begin yet; nil unless clients send one value at a time.
     var settlingTime: TimeSpan? {

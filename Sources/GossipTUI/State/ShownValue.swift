@@ -42,7 +42,7 @@ struct ShownValue {
     /// value is spreading.
     var explainedValue: ValueID? {
         let followsValues =
-            selection.followedValue != nil || !snapshot.scenario.workload.isConcurrent
+            selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
         if followsValues, let finishedValue { return finishedValue }
 
         let statistics = snapshot.statistics

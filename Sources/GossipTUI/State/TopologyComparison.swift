@@ -4,14 +4,10 @@ import Engine
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
-    /// One of the two topologies, with a flood from the comparison's origin.
+    /// One of the two topologies.
     struct Side: Hashable {
         let overlay: Overlay
         let profile: FloodProfile
-        /// Nil unless both topologies are connected.
-        fileprivate(set) var flood: FloodProfile.Flood?
-        /// The number of nodes that each hop of `flood` reaches for the first time.
-        fileprivate(set) var newNodesPerHop: [Int] = []
 
         /// The slowest flood; nil if the topology is not connected.
         var worstFlood: Flood? { profile.floods.max { $0.length < $1.length } }
@@ -24,38 +20,31 @@ struct TopologyComparison: Hashable {
         }
     }
 
-    private(set) var winner: Side
-    private(set) var loser: Side
+    let winner: Side
+    let loser: Side
+    /// The loser's slowest flood from a usable origin; nil unless both have the same nodes, and the
+    /// loser is connected.
+    private let slowestFlood: Flood?
 
-    /// Compares two rows under the settings of `scenario`. The floods start at the loser's worst
-    /// origin among those that are `usable`. O(n + links).
-    init(
-        _ one: TopologyTable.Row, _ other: TopologyTable.Row, in scenario: Scenario,
-        usable: (NodeID) -> Bool
-    ) {
+    /// Compares two rows. Only the origins that are `usable` can show the difference. O(n).
+    init(_ one: TopologyTable.Row, _ other: TopologyTable.Row, usable: (NodeID) -> Bool) {
         let sides = [one, other].map { Side(overlay: $0.overlay, profile: $0.profile) }
-        (winner, loser) =
-            sides[0].rank <= sides[1].rank ? (sides[0], sides[1]) : (sides[1], sides[0])
-        guard one.nodeCount == other.nodeCount, let origin = worstOrigins(where: usable).first,
-            origin.index < one.nodeCount, !loser.profile.floods.isEmpty
-        else { return }
-        let front = { (overlay: Overlay) -> (FloodProfile.Flood?, [Int]) in
-            var variant = scenario
-            (variant.overlay, variant.nodeCount) = (overlay, one.nodeCount)
-            return FloodProfile.front(from: origin, in: variant)
-        }
-        (winner.flood, winner.newNodesPerHop) = front(winner.overlay)
-        (loser.flood, loser.newNodesPerHop) = front(loser.overlay)
+        let isFirstBetter = sides[0].rank <= sides[1].rank
+        winner = sides[isFirstBetter ? 0 : 1]
+        loser = sides[isFirstBetter ? 1 : 0]
+
+        let floods = one.nodeCount == other.nodeCount ? loser.profile.floods : []
+        slowestFlood = floods.filter { usable($0.origin) }.max { $0.length < $1.length }
     }
 
     /// The winner and the loser.
     var sides: [Side] { [winner, loser] }
 
-    /// The node at which the floods of both sides start; nil if there are none.
-    var origin: NodeID? { loser.flood?.origin }
+    /// The node from which a value shows the difference best; nil if there is none.
+    var origin: NodeID? { slowestFlood?.origin }
 
     /// True if no origin is worse for the loser than `origin`.
-    var isFromWorstOrigin: Bool { loser.flood?.length == loser.rank.0 }
+    var isFromWorstOrigin: Bool { slowestFlood?.length == loser.rank.0 }
 
     /// The words for such an origin: `grid's worst origin`.
     var worstOriginPhrase: String {
@@ -67,19 +56,10 @@ struct TopologyComparison: Hashable {
     /// True if the topologies are equally fast at worst.
     var isTie: Bool { winner.rank.0 == loser.rank.0 }
 
-    /// Returns the origins from which the loser is slowest, of those that are `usable`; ascending.
-    private func worstOrigins(where usable: (NodeID) -> Bool) -> [NodeID] {
-        let floods = loser.profile.floods.filter { usable($0.origin) }
-        let longest = floods.map(\.length).max()
-        return floods.filter { $0.length == longest }.map(\.origin)
-    }
-
     /// Returns the floods in which the loser is faster than the winner is from the same origin.
-    /// With `isReversed`, returns those in which the winner is faster.
-    func exceptions(isReversed: Bool = false) -> [(own: Flood, other: Flood)] {
-        let (own, other) = isReversed ? (winner, loser) : (loser, winner)
-        let others = Dictionary(other.profile.floods.map { ($0.origin, $0) }) { first, _ in first }
-        return own.profile.floods.compactMap { flood in
+    func exceptions() -> [(own: Flood, other: Flood)] {
+        let others = Dictionary(winner.profile.floods.map { ($0.origin, $0) }) { first, _ in first }
+        return loser.profile.floods.compactMap { flood in
             others[flood.origin].flatMap { flood.length < $0.length ? (flood, $0) : nil }
         }
     }

@@ -86,7 +86,6 @@ struct TopologyTable: Hashable {
 
     private struct Pairing: Equatable {
         let rows: [Row]
-        let scenario: Scenario
         let nodeStates: [NodeState]
     }
 
@@ -99,10 +98,9 @@ struct TopologyTable: Hashable {
         guard let current, let other, other != current else { return nil }
 
         let states = snapshot.nodeStates
-        let pairing = Pairing(
-            rows: [rows[current], rows[other]], scenario: snapshot.scenario, nodeStates: states)
+        let pairing = Pairing(rows: [rows[current], rows[other]], nodeStates: states)
         return Self.comparisons.value(for: pairing) {
-            TopologyComparison(rows[current], rows[other], in: snapshot.scenario) {
+            TopologyComparison(rows[current], rows[other]) {
                 $0.index < states.count && states[$0.index] == .running
             }
         }

@@ -57,7 +57,7 @@ struct ControlRunTests {
             player.press("i")
             player.play(for: 1_000)
             let text = try player.text(of: .comparison)
-            #expect(text.contains("batches save messages") && text.contains("Gossip costs"))
+            #expect(text.contains("batches save messages"))
         }
     }
 
@@ -72,14 +72,14 @@ struct ControlRunTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `A shortcut by gossip takes the place of the hops`() throws {
+    func `A shortcut by gossip takes the place of the reason`() throws {
         var shortcutCount = 0
         for seed in 0..<12 {
             let player = try player(pressing: "t", "p", "p", "T", options: "--seed \(seed)")
             let text = try player.text(of: .comparison)
-            let hasShortcut = text.contains("Gossip took a shortcut")
-            #expect(hasShortcut != text.contains("per hop"))
-            #expect(hasShortcut || text.contains("heap 400 ms grid 800 ms"))
+            let hasShortcut = text.contains("gossip skipped some hops")
+            #expect(hasShortcut != text.contains("twice as many"), "\(text)")
+            #expect(hasShortcut != text.contains("heap 400 ms grid 800 ms"), "\(text)")
             if hasShortcut { shortcutCount += 1 }
         }
         #expect(shortcutCount > 0)

@@ -25,7 +25,7 @@ struct LatestChangeTests {
         var player = Self.player(columns: columns, rows: rows)
         let frames = ScreenLayout(player.state).slots.map(\.frame)
         player.press("t")
-        try Self.expect("heap against grid", rows > 24 ? "2 4 8 10" : "can double", on: player)
+        try Self.expect("heap against grid", rows > 24 ? "twice as many" : "can double", on: player)
         player.press("p")
         player.play(to: player.now + .milliseconds(1_400))
         try Self.expect(
@@ -36,11 +36,11 @@ struct LatestChangeTests {
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
-        try Self.expect("agreed after", "by gossip (anti-entropy)", on: player)
+        try Self.expect("agreed after", "got across by gossip", on: player)
         player.press("i")
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
-        try Self.expect(rows > 24 ? "8 values at a time" : "8 at once", on: player)
+        try Self.expect(rows > 24 ? "at 50 values a second" : "at 50/s", on: player)
         let header = render(player.state).text.prefix { $0 != "\n" }
         #expect(header.contains("heap · batches every 50 ms"))
         player.press(.escape)

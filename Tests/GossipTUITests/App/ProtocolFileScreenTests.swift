@@ -192,6 +192,6 @@ import Testing
             options: "--protocol retry.py --rate 0",
             doing: "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2.5 end@5")
         #expect(!render(player.state).text.contains("forward"))
-        #expect(try player.text(of: .comparison).contains("Value 1 got across from n"))
+        #expect(try player.text(of: .comparison).contains(/Value 1 .*got across, from n/))
     }
 }

@@ -125,13 +125,20 @@ private struct LatenessAudit {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
             if comparison.result != nil { values = values.prefix(side.valueCount) }
-            let figure = checkHeading(
-                headings[index], of: paths.filter { values.contains($0.value.index) }, side, note)
+
+            // A cut also answers for the earlier values that were still spreading.
+            let isSinceCut = comparison.isAboutPartition && index == 1
+            let caught = paths.filter {
+                isSinceCut && $0.value.index < side.period.values.lowerBound
+            }
+            .compactMap { $0.caught(at: side.period.start) }
+            let own = paths.filter { values.contains($0.value.index) }
+            let figure = checkHeading(headings[index], of: (own, caught), side, note)
             if let figure {
                 figures.append(
                     Figure(
                         values: values, maximum: figure,
-                        includesLate: comparison.isAboutPartition && index == 1, note: note))
+                        includesLate: isSinceCut, note: note))
             }
         }
     }
@@ -184,14 +191,16 @@ private struct LatenessAudit {
 
     /// Checks the numbers above a histogram, and returns its maximum if that is finished.
     private mutating func checkHeading(
-        _ heading: String, of paths: [ValueArrivals], _ side: ComparedPeriod, _ note: Comment
+        _ heading: String, of values: (own: [ValueArrivals], caught: [ValueArrivals]),
+        _ side: ComparedPeriod, _ note: Comment
     ) -> Double? {
+        let paths = values.own
         func count(_ words: String) -> Int {
             heading.matches(of: /(\d+) ([a-z]+(?: up)?)/)
                 .filter { words.split(separator: "|").contains($0.2) }
                 .reduce(0) { $0 + (Int($1.1) ?? 0) }
         }
-        let lateCount = paths.reduce(0) { $0 + $1.lateNodes.count }
+        let lateCount = (paths + values.caught).reduce(0) { $0 + $1.lateNodes.count }
         let absentCount = paths.reduce(0) { $0 + 25 - $1.arrivals.count }
         let maximum = heading.firstMatch(of: /max (\d+)/).flatMap { Double($0.1) }
         if maximum == nil, count("pending|unfinished") > 0 { cases.insert(.unfinishedPeriod) }
@@ -211,7 +220,11 @@ private struct LatenessAudit {
             return absentCount + lateCount > 0 ? nil : maximum
         }
 
-        let heldUpCount = lateCount + absentCount - side.backlog.pending.deliveries
+        // Of a caught value, only the nodes that the cut affects are counted.
+        let least = lateCount + absentCount - side.backlog.pending.deliveries
+        let most = values.caught.reduce(least) { $0 + 25 - $1.arrivals.count }
+        let heldUpCount = side.heldUpCount(.delivery)
+        #expect((least...most).contains(heldUpCount), note)
         #expect(count("late") == lateCount || count("held up") > 0, note)
         if heldUpCount > 0 {
             #expect(count("late|blocked|overdue|unfinished|missing|held up") == heldUpCount, note)
@@ -219,7 +232,11 @@ private struct LatenessAudit {
         if count("blocked|missing") > 0 { cases.insert(.blocked) }
 
         guard let maximum else { return nil }
-        let longest = Self.longest(in: paths, includesLate: true)
+        let caughtLatencies = values.caught.flatMap { path in
+            path.arrivals.filter { path.lateNodes.contains($0.node) }
+                .map { ($0.at - path.acceptedAt).inMilliseconds }
+        }
+        let longest = caughtLatencies.reduce(Self.longest(in: paths, includesLate: true), max)
         #expect(abs(maximum - longest) <= Self.rounding(of: maximum), note)
         #expect(heldUpCount == lateCount, note)
         return side.backlog.pending.deliveries > 0 ? nil : maximum

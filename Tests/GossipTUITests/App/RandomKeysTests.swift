@@ -103,7 +103,7 @@ private struct Audit {
         if key == "p" {
             let cut = try #require(replay.cut)
             try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark).undisturbed)
-            try checkHistogram(1, of: replay.part(from: cut.mark), includesLate: true)
+            try checkHistogram(1, of: replay.part(sinceCut: cut.mark), includesLate: true)
             return try player.state.run.cluster.snapshot.blockedLinks.isEmpty
                 ? checkHealing() : checkPartition(cut.links)
         }
@@ -111,10 +111,9 @@ private struct Audit {
         if replay.previous == nil { outcomes.append("new run") }
         let parts = [replay.previous ?? ReplayedRun(earlier).present, replay.present]
         guard let sides = change.comparison?.sides else {
-            #expect(answer.contains("waits for a value that meets no fault"), note)
-            #expect(
-                !player.state.run.cluster.snapshot.blockedLinks.isEmpty
-                    || change.comparison?.result?.hasOmissions == true, note)
+            let isCut = !player.state.run.cluster.snapshot.blockedLinks.isEmpty
+            #expect(answer.contains("Heal the cut with p") == isCut, note)
+            #expect(isCut || change.comparison?.result?.hasOmissions == true, note)
             return outcomes.append("waits for a value")
         }
 
@@ -175,7 +174,7 @@ private struct Audit {
         let heading = text(in: area)
         let maximum = number(/max (\d+)/, in: heading)
         let longest = includesLate ? part.latencies.max() : timely.last
-        let isBlocked = !part.heldUpValues.isDisjoint(with: part.paths.map(\.value))
+        let isBlocked = !part.heldUpValues.isEmpty
         let hasWholeValue = (includesLate ? part : part.undisturbed).paths.contains {
             $0.arrivals.count == 25
         }
@@ -201,7 +200,10 @@ private struct Audit {
             /max \d+ (?:\+ )?(\d+)$/,
         ].reduce(0) { $0 + Int(number($1, in: heading) ?? 0) }
         let pendingCount = shown.backlog.pending.deliveries
-        #expect(heldUpCount + pendingCount == late.count + part.missingCount, note)
+        // Of an earlier value, the nodes that the cut does not affect belong to neither side.
+        let caughtCount = heldUpCount + pendingCount - late.count - part.missingCount
+        let lackingCount = part.caughtPaths.reduce(0) { $0 + 25 - $1.arrivals.count }
+        #expect((0...lackingCount).contains(caughtCount), note)
         if maximum == nil, heldUpCount == 0, pendingCount > 0 {
             #expect(
                 number(/(\d+) (?:pending|unfinished)/, in: heading) == Double(pendingCount), note)
@@ -262,11 +264,23 @@ private struct Audit {
     // MARK: Answers
 
     /// `ComparisonLawTests` checks the title and the bars.
-    private mutating func checkTopologies(_ parts: [ReplayedRun.Part]) {
+    private mutating func checkTopologies(_ parts: [ReplayedRun.Part]) throws {
         outcomes.append("topologies")
         let titles = parts.map(\.scenario.overlay.title)
-        let hops = "\(titles[0]) \(parts[0].diameter) hops \(titles[1]) \(parts[1].diameter)."
-        #expect(answer.contains(hops) || answer.contains("Gossip took a shortcut"), note)
+        let (old, new) = (parts[0].diameter, parts[1].diameter)
+        let forms = [
+            "\(titles[0]) \(old) hops \(titles[1]) \(new).",
+            "\(old) hops apart on \(titles[0]) and \(new) on \(titles[1]).",
+        ]
+        let plain = answer.replacing("the ", with: "")
+        if let origin = number(/(?:Hops f|F)rom n(\d+)/, in: answer) {
+            let hops = parts.map { FloodProfile($0.scenario).eccentricities[Int(origin)] }
+            let own = try Regex(
+                "\(titles[0]) (needs )?\(hops[0]) (hops? and )?\(titles[1]) \(hops[1])")
+            #expect(plain.contains(own), note)
+        } else {
+            #expect(forms.contains(where: plain.contains) || plain.contains("gossip"), note)
+        }
 
         // The key lets a value arrive first, unless it has met the cut or the run has restarted.
         guard replay.previous != nil, player.state.run.cluster.snapshot.blockedLinks.isEmpty else {
@@ -281,6 +295,11 @@ private struct Audit {
 
     private mutating func checkBatches(_ parts: [ReplayedRun.Part]) throws {
         outcomes.append("batches")
+        let scenario = replay.run.currentScenario
+        if scenario.workload.rest != nil, scenario.broadcastProtocol.batching == .eager {
+            return #expect(answer.hasPrefix("no batches") && !answer.contains("per value"), note)
+        }
+
         let bars = try player.lines(of: .comparison)[2...3]
         for (part, bar) in zip(parts, bars) {
             let interval = part.scenario.broadcastProtocol.batching.interval
@@ -297,7 +316,7 @@ private struct Audit {
             #expect((counts.lowerBound...counts.upperBound + extra).contains(Int(cost)), note)
         }
         #expect(
-            answer.contains(/same load|at once|at a time/) && !answer.contains("orst"),
+            answer.contains(/same load|values a second|\d\/s/) && !answer.contains("hops"),
             note)
         #expect(!canvas.text.contains(/\d (messages )?per value/), note)
     }
@@ -331,9 +350,13 @@ private struct Audit {
             answer.contains(" ago") == (earlier.missingCount > 0) && !answer.contains("usually"),
             note)
 
-        for bar in answer.matches(of: /value (\d+) (\d+) ms/) {
-            let path = replay.run.arrivals(of: ValueID(Int(bar.1) ?? 0))
-            #expect(path?.arrivals.count == 25 && isClose(Double(bar.2), to: path?.duration), note)
+        // Once the repair is over, the bar is the slowest value that the cut has met.
+        guard let cut = replay.cut, let bar = number(/with cut (\d+) ms/, in: answer) else {
+            return
         }
+        let since = replay.part(sinceCut: cut.mark)
+        let paths = since.paths + since.caughtPaths.filter { !$0.lateNodes.isEmpty }
+        let durations = paths.filter { $0.arrivals.count == 25 }.compactMap(\.duration)
+        #expect(isClose(bar, to: durations.max()), note)
     }
 }

@@ -10,6 +10,8 @@ struct ReplayedRun {
         let paths: [ValueArrivals]
         /// The values that some node lacks because of a fault.
         var heldUpValues = Set<ValueID>()
+        /// Earlier values, of which only the deliveries that a cut has held up belong to the part.
+        var caughtPaths: [ValueArrivals] = []
 
         /// The same values, without those that have met a fault.
         var undisturbed: Part {
@@ -19,13 +21,13 @@ struct ReplayedRun {
         }
 
         var latencies: [TimeSpan] {
-            paths.flatMap { path in path.arrivals.dropFirst().map { $0.at - path.acceptedAt } }
+            latencies(late: false) + latencies(late: true)
         }
 
         /// Returns the latencies of the nodes that the map shows as late, or of the others,
         /// ascending.
         func latencies(late: Bool) -> [TimeSpan] {
-            paths.flatMap { path in
+            (late ? paths + caughtPaths : paths).flatMap { path in
                 path.arrivals.dropFirst().filter { path.lateNodes.contains($0.node) == late }
                     .map { $0.at - path.acceptedAt }
             }.sorted()
@@ -96,9 +98,29 @@ struct ReplayedRun {
             heldUpValues: Set(heldUp))
     }
 
+    /// Returns the values since `cut`, and the earlier values that were still spreading then.
+    func part(sinceCut cut: Mark) -> Part {
+        let earlier = part(from: settings[0], to: cut)
+        var since = part(from: cut)
+        since.caughtPaths = earlier.paths.compactMap { $0.caught(at: cut.instant) }
+        since.heldUpValues.formUnion(earlier.heldUpValues)
+        return since
+    }
+
     /// The values under the present settings.
     var present: Part { part(from: settings[settings.count - 1]) }
 
     /// The values under the settings before those; nil if the settings have not changed.
     var previous: Part? { settings.dropLast().last.map { part(from: $0, to: settings.last) } }
+}
+
+extension ValueArrivals {
+    /// Returns the path with only the late nodes after `instant`; nil if all 25 nodes had the value
+    /// by then.
+    func caught(at instant: Instant) -> ValueArrivals? {
+        let reached = NodeSet(arrivals.filter { $0.at <= instant }.map(\.node))
+        var path = self
+        path.lateNodes = lateNodes.subtracting(reached)
+        return reached.count < 25 ? path : nil
+    }
 }

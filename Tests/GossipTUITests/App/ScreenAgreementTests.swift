@@ -23,7 +23,7 @@ struct ScreenAgreementTests {
     }
 
     @Test(arguments: [
-        ("\(cutHeap) heal@3.69 end@4.33", "value 2 400 ms"),
+        ("\(cutHeap) heal@3.69 end@4.33", "no cut 400 ms"),
         ("\(halves)@0.66 end@0.7", "a message already under way still arrives"),
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
         (
@@ -31,7 +31,7 @@ struct ScreenAgreementTests {
             "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
         ),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
-        ("batch-interval 20ms@1 heap@3 end@5", "grid 8 hops, heap 5."),
+        ("batch-interval 20ms@1 heap@3 end@5", "8 hops apart on the grid, and 5 on the heap."),
     ])
     func `The answer follows from the state of the values`(line: String, words: String) throws {
         let text = try Self.player(line).text(of: .comparison)
@@ -127,10 +127,11 @@ struct ScreenAgreementTests {
     }
 
     @Test(.needsOptimizedEngine)
-    func `A small screen has a line on the article's figure`() throws {
-        var player = Player(Preset.maelstromGrid.scenario, columns: 80, rows: 24)
-        for key: Key in ["t", "i"] { player.press(key) }
-        #expect(try player.text(of: .comparison).contains("article: 16"))
+    func `The statistics have a line on the article's figure`() throws {
+        var player = Player(Preset.maelstromGrid.scenario)
+        for key: Key in ["t", "i", .escape] { player.press(key) }
+        player.play(for: 5_000)
+        #expect(try player.text(of: .statistics).contains("article: 16"))
     }
 
     @Test func `A cut between a list and all nodes says that it isolates each`() {

@@ -75,10 +75,12 @@ struct TopologyComparisonTests {
                 $0.overlay == player.state.run.cluster.snapshot.scenario.overlay
             })
         #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
-        #expect(abs(time.inMilliseconds - 100 * Double(present.newNodesPerHop.count)) < 30)
-        #expect(comparison.sides.allSatisfy { $0.newNodesPerHop.reduce(1, +) == 16 })
-        #expect(comparison.winner.newNodesPerHop.count <= comparison.loser.newNodesPerHop.count)
-        #expect(try player.text(of: .comparison).contains("orst"))
+        let hopCount = { (side: TopologyComparison.Side) in
+            side.profile.eccentricities[origin.index]
+        }
+        #expect(abs(time.inMilliseconds - 100 * Double(hopCount(present))) < 30)
+        #expect(hopCount(comparison.winner) <= hopCount(comparison.loser))
+        #expect(try player.text(of: .comparison).contains(/\b[Hh]ops?\b/))
 
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
         player.state.display.columns = 200
@@ -154,16 +156,14 @@ struct TopologyComparisonTests {
 
     @Test(
         .needsOptimizedEngine,
-        arguments: [
-            ("batch-interval 50ms", false), ("gossip-mode push", false), ("kill n0", true),
-            ("latency-dist uniform", false),
-        ])
-    func `Only a fault qualifies the computed hops`(line: String, isFault: Bool) throws {
+        arguments: ["batch-interval 50ms", "gossip-mode push", "kill n0", "latency-dist uniform"])
+    func `The hops of the graphs need no qualification`(line: String) throws {
         var player = Self.player(size: (80, 24))
         player.type(line)
         player.press("t")
         let text = try player.text(of: .comparison)
-        #expect(text.contains("Computed without faults") == isFault, "\(text)")
+        #expect(
+            text.contains(/grid 8( hops)?, heap [45]\./) && !text.contains("Computed"), "\(text)")
         #expect(
             player.state.run.cluster.latestChange.topologies?.origin
                 == NodeID(line == "kill n0" ? 4 : 0))

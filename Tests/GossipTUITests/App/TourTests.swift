@@ -43,7 +43,7 @@ struct TourTests {
 
         let steps: [(Key, [String])] = [
             ("t", ["next: p cuts", "All 25 nodes"]), ("p", ["next: p heals", "15 of 15"]),
-            ("p", ["next: i sends", "agreed after", "Repaired"]), ("i", ["next: r races", "[8]"]),
+            ("p", ["next: i sends", "agreed after", "Repaired"]),
         ]
         for (key, phrases) in steps {
             try finish(key, &player)
@@ -54,6 +54,12 @@ struct TourTests {
                 player.now == time && (phrases + ["auto-paused"]).allSatisfy(text.contains),
                 "\(text)")
         }
+
+        // Batches need no rest, because they are in every frame.
+        player.takeTurn(pressing: "i")
+        for _ in 0..<20 { player.takeTurn() }
+        let text = render(player.state).text
+        #expect(["next: r races", "batches save messages", "[2]"].allSatisfy(text.contains))
     }
 
     @Test(arguments: LongTests.sample(UInt64(0)..<8, oneIn: 3))

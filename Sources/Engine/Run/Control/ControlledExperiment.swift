@@ -46,9 +46,10 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// `countsMessages` asks for the costs. A single burst costs about 6 or 12 messages per value
-    /// at any interval, depending on whether a timer splits it, so a few bursts show no trend. The
-    /// costs therefore cover a few hundred values, even if the clock has not reached them yet.
+    /// `countsMessages` asks for the costs. They cover a few hundred values, even if the clock has
+    /// not reached those yet. The values so far would not do: in slow motion, the first of them
+    /// takes ten seconds with long batches, and the share of anti-entropy settles only after a
+    /// whole gossip interval.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
@@ -68,7 +69,8 @@ package struct ControlledExperiment: Sendable {
 
         let countedSamples = max(min(1, result.valueCount), sampleCount, runs.forecastCount)
         if countsMessages, !isBehind(change.start, true), countedSamples > 0 {
-            result.costs = runs.samples[countedSamples - 1].totals
+            let totals = runs.samples[countedSamples - 1].totals
+            if totals.live.valueCount > 0 { result.costs = totals }
         }
         return result
     }

@@ -5,8 +5,10 @@ package struct ControlledResult: Hashable, Sendable {
         package fileprivate(set) var period: RunPeriod
         /// The deliveries that have not happened. Those of a stalled value are `heldUp`.
         package fileprivate(set) var backlog = Backlog()
-        /// True if anti-entropy has brought a node a value before the dissemination did.
+        /// True if anti-entropy has brought a node a finished value before the dissemination did.
         package fileprivate(set) var hasShortcut = false
+        /// True if the slowest value has reached its last node by way of anti-entropy.
+        package fileprivate(set) var isSlowestByGossip = false
     }
 
     package struct Costs: Hashable, Sendable {
@@ -17,8 +19,8 @@ package struct ControlledResult: Hashable, Sendable {
     @Indirect package private(set) var control: Side
     @Indirect package private(set) var live: Side
     package private(set) var valueCount = 0
-    /// The node at which all values began; nil if there are several.
-    package private(set) var origin: NodeID?
+    /// The nodes at which the values began.
+    package private(set) var origins = NodeSet()
     /// True if a node was down, on both sides, while some value spread.
     package private(set) var hasDownNodes = false
 
@@ -43,12 +45,15 @@ package struct ControlledResult: Hashable, Sendable {
         live = side(scenario)
     }
 
+    /// The node at which all values began; nil if there are several.
+    package var origin: NodeID? { origins.count == 1 ? origins.first { _ in true } : nil }
+
     /// Adds the values of `sample` that have begun by `now`. The control gets all their deliveries,
     /// and the live side those up to `now`.
     mutating func add(_ sample: PairedRun.Sample, at now: Instant) {
         let nodeCount = live.period.scenario.nodeCount
         for (own, other) in zip(sample.live, sample.control) where own.requestedAt <= now {
-            origin = valueCount == 0 || origin == own.origin ? own.origin : nil
+            origins.insert(own.origin)
             valueCount += 1
             hasDownNodes = hasDownNodes || own.receiverCount < nodeCount - 1
             live.add(own, until: now)
@@ -63,12 +68,13 @@ extension ControlledResult.Side {
         let isOver = record.progressAt <= now
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
-        if let shortcutAt = record.shortcutAt, shortcutAt <= now { hasShortcut = true }
+        if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
 
         if isOver, record.outcome == .complete {
             period.record(
                 RunPeriod.Completion(value: record.value, latency: latencies.last ?? .zero),
                 stableLatency: record.stableLatency, timelyLatencies: [])
+            if period.slowest?.value == record.value { isSlowestByGossip = record.isLastByGossip }
         } else {
             let lackingCount = record.receiverCount - latencies.count
             backlog.add(

@@ -70,7 +70,8 @@ struct ExperimentArm: Sendable {
             nodeStates: cluster.simulation.outages.states,
             hasFault: cluster.simulation.faults.contains { $0.killed == nil }
                 || !cluster.simulation.pendingCommands.isEmpty,
-            gossip: spreading.rule.sendsNothing ? nil : spreading.antiEntropy)
+            gossip: spreading.rule.sendsNothing ? nil : spreading.antiEntropy,
+            isStream: cluster.simulation.current.workload.isStream)
     }
 
     /// Gives an outcome to the values that have stopped short of some node by `now`.

@@ -9,7 +9,7 @@ struct PairedRun: Sendable {
     struct Sample: Sendable {
         let live: [ValueRecord]
         let control: [ValueRecord]
-        /// The cost of these and all earlier values.
+        /// The cost of these and all earlier values, except those of the warm-up.
         let totals: ControlledResult.Costs
 
         var start: Instant { live[0].requestedAt }
@@ -24,8 +24,9 @@ struct PairedRun: Sendable {
     /// The values and the work, in events and messages, after which the comparison stays as it is.
     /// They bound its memory, and the time that it takes after a seek.
     private static let limit = (valueCount: 2_000, work: 4_000_000)
-    /// The same for the values whose messages are counted ahead of the clock.
-    private static let forecastLimit = (valueCount: 400, work: 40_000)
+    /// The same for the values whose messages are counted ahead of the clock. Under the article's
+    /// load, they span one whole interval of the usual anti-entropy.
+    private static let forecastLimit = (valueCount: 250, work: 40_000)
 
     let change: SettingChange
     @Indirect private var live: ExperimentArm
@@ -49,6 +50,8 @@ struct PairedRun: Sendable {
     private(set) var settledUntil = Instant.zero
     /// True if `forecastCount` stays as it is, unless there are further commands.
     private(set) var hasForecast = false
+    /// The number of values in `samples`.
+    private var valueCount = 0
     private var workAtChange = 0
     private var workAtForecastStart = 0
 
@@ -122,7 +125,7 @@ struct PairedRun: Sendable {
         switch command {
         case .broadcast: return
         // The control has other messages, and it has no clients.
-        case .message, .change(.rate), .change(.overlay), .change(.network): break
+        case .message, .change(.rate), .change(.pace), .change(.overlay), .change(.network): break
         case .change(.broadcastProtocol):
             let spreading = change.undone(in: live.cluster.current).broadcastProtocol
             if spreading != control.cluster.current.broadcastProtocol {
@@ -169,11 +172,9 @@ struct PairedRun: Sendable {
         hasForecast = !isWithinForecast || (oldest == nil && !expectsRequests)
     }
 
-    private var valueCount: Int { samples.last?.totals.live.valueCount ?? 0 }
-
     private var isWithinForecast: Bool {
         mutating get {
-            valueCount < Self.forecastLimit.valueCount
+            samples.last?.totals.live.valueCount ?? 0 < Self.forecastLimit.valueCount
                 && work - workAtForecastStart < Self.forecastLimit.work
         }
     }
@@ -194,8 +195,11 @@ struct PairedRun: Sendable {
     private var sampleSpan: TimeSpan {
         mutating get {
             let workload = live.cluster.simulation.current.workload
-            let isLong = samples.isEmpty && workload.isConcurrent && workload.valueRate >= 10
-            return isLong ? .milliseconds(500) : ValuePacer.burst.gap * Int64(Workload.burstSize)
+            guard samples.isEmpty, workload.isUnderLoad, workload.valueRate >= 10 else {
+                return ValuePacer.burst.gap * Int64(Workload.burstSize)
+            }
+            // Clients at a rate take turns, so all origins need longer to come up.
+            return .milliseconds(workload.isConcurrent ? 500 : 200)
         }
     }
 
@@ -219,12 +223,26 @@ struct PairedRun: Sendable {
         }
 
         var totals = samples.last?.totals ?? ControlledResult.Costs()
-        for record in records.live { totals.live.add(record.cost) }
-        for record in records.control { totals.control.add(record.cost) }
+        if isInWarmUp(start) {
+            workAtForecastStart = work
+        } else {
+            for record in records.live { totals.live.add(record.cost) }
+            for record in records.control { totals.control.add(record.cost) }
+        }
+
         if isWithinForecast { forecastCount = samples.count + 1 }
         samples.append(Sample(live: records.live, control: records.control, totals: totals))
+        valueCount += count
         isCutShort = valueCount >= Self.limit.valueCount
         return true
+    }
+
+    /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
+    /// stream reaches its steady rate of messages only once its first values have finished.
+    private mutating func isInWarmUp(_ start: Instant) -> Bool {
+        guard live.recorder.conditions.isStream else { return false }
+        guard let first = samples.first else { return true }
+        return (first.live + first.control).contains { start < $0.progressAt }
     }
 }
 

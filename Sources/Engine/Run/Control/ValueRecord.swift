@@ -24,8 +24,10 @@ struct ValueRecord: Sendable {
     var latencies: [TimeSpan] = []
     /// Maelstrom's estimate of the last of them, once the value is complete.
     var stableLatency = TimeSpan.zero
-    /// The time of its first delivery by anti-entropy; nil if there was none.
-    var shortcutAt: Instant?
+    /// The nodes whose path from the origin includes a message of anti-entropy.
+    var reachedByGossip = NodeSet()
+    /// True if the latest node to get the value is one of them.
+    var isLastByGossip = false
     var cost = SpreadingCost(valueCount: 1)
 
     /// The time at which it reached its latest node.
@@ -36,23 +38,20 @@ struct ValueRecord: Sendable {
 /// newest value, and so does a read.
 package struct SpreadingCost: Hashable, Sendable {
     package internal(set) var valueCount = 0
-    /// The messages other than those of anti-entropy.
+    /// All messages between nodes, including those of anti-entropy.
     var messageCount = 0
-    var gossipCount = 0
     var operationCount = 0
 
     package var messagesPerValue: Double { Double(messageCount) / Double(max(1, valueCount)) }
-    package var gossipPerValue: Double { Double(gossipCount) / Double(max(1, valueCount)) }
 
-    /// Maelstrom's msgs/op, which includes anti-entropy.
+    /// Maelstrom's msgs/op.
     package var messagesPerOperation: Double {
-        Double(messageCount + gossipCount) / Double(max(1, operationCount))
+        Double(messageCount) / Double(max(1, operationCount))
     }
 
     mutating func add(_ other: SpreadingCost) {
         valueCount += other.valueCount
         messageCount += other.messageCount
-        gossipCount += other.gossipCount
         operationCount += other.operationCount
     }
 }

@@ -8,6 +8,8 @@ struct ValueRecorder: Sendable {
         var hasFault = false
         /// The anti-entropy beside the dissemination; nil if there is none, or no dissemination.
         var gossip: AntiEntropy?
+        /// True if the clients send a stream of values.
+        var isStream = false
     }
 
     var conditions = Conditions()
@@ -32,9 +34,9 @@ struct ValueRecorder: Sendable {
         switch event {
         case .sent(let message): count(message.content)
         case .delivered(let message): isCarrierGossip = isGossip(message.content)
-        case .learned(let node, let value, _):
+        case .learned(let node, let value, let source):
             checker.learn(value, at: node)
-            learn(value, at: instant)
+            learn(value, at: node, from: source, instant: instant)
         case .invoked(let operation):
             checker.invoke(operation, at: instant)
             if isRecording { invoke(operation, at: instant) }
@@ -78,13 +80,16 @@ struct ValueRecorder: Sendable {
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
     }
 
-    private mutating func learn(_ value: ValueID, at instant: Instant) {
+    private mutating func learn(
+        _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
+    ) {
         guard let index = index(of: value), case .spreading = records[index].outcome else { return }
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
-            if isCarrierGossip, records[index].shortcutAt == nil {
-                records[index].shortcutAt = instant
-            }
+            let isByGossip =
+                isCarrierGossip || records[index].reachedByGossip.contains(source ?? node)
+            if isByGossip { records[index].reachedByGossip.insert(node) }
+            records[index].isLastByGossip = isByGossip
         } else {
             records[index].acceptedAt = instant
         }
@@ -98,13 +103,14 @@ struct ValueRecorder: Sendable {
         let newest = records.count - 1
         guard newest >= 0 else { return }
 
-        if isGossip(content) {
-            records[newest].cost.gossipCount += 1
-        } else if let value = content.chargedValue {
-            if let index = index(of: value) { records[index].cost.messageCount += 1 }
-        } else {
-            records[newest].cost.messageCount += 1
+        guard let value = content.chargedValue else {
+            return records[newest].cost.messageCount += 1
         }
+        guard let index = index(of: value) else { return }
+
+        // In a stream, a few values happen to lead most batches, so their costs would be erratic.
+        // Counting by the time of sending gives the steady rate of messages instead.
+        records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 
     private mutating func isGossip(_ content: Message.Content) -> Bool {

@@ -7,6 +7,8 @@ struct ClusterCommands {
     let context: ActionContext
     /// True if the run ends in a verdict.
     let hasOutcome: Bool
+    /// True if the user has chosen the clients' pace.
+    let hasChosenPace: Bool
 
     var snapshot: ClusterSnapshot { cluster.snapshot }
     private var cluster: ClusterState { context.cluster }
@@ -24,7 +26,19 @@ struct ClusterCommands {
                 notice: reason,
                 advice: mayMeanRun ? "to restart the run, type \(context.typing("again"))" : nil)
         }
-        return context.whileRunning(.commands(effective), notice: notice)
+
+        var next = snapshot.scenario
+        for case .change(let change) in effective { change.apply(to: &next) }
+        let load = pace(for: next).map { [LiveCommand.change(.pace($0))] } ?? []
+        return context.whileRunning(.commands(effective + load), notice: notice)
+    }
+
+    /// Returns the pace that goes with the `next` settings; nil if the clients go on as they are.
+    func pace(for next: Scenario) -> Workload.Pace? {
+        let mayChoose =
+            !hasChosenPace && context.mode.traits.isUserRun && cluster.isSingleSimulation
+        guard mayChoose, next != snapshot.scenario else { return nil }
+        return SteadyLoad.pace(for: next, after: snapshot.scenario)
     }
 
     // MARK: Nodes

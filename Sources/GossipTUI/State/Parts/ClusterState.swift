@@ -99,7 +99,7 @@ struct ClusterState: Hashable {
     var measuresDeliveries: Bool {
         let scenario = snapshot.scenario
         guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
-        return showsHopTimes || scenario.workload.valueInterval != nil
+        return showsHopTimes || scenario.workload.hasSeparateValues
             || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
 

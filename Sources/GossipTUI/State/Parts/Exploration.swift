@@ -10,9 +10,14 @@ struct Exploration: Hashable {
     var defersAntiEntropy = false
     /// True if empty batches were on when the user last switched batches off.
     var sendsEmptyBatches = false
+    /// True if the user has chosen the clients' pace, which the `SteadyLoad` must then not replace
+    /// even if it is the usual pace.
+    var hasChosenPace = false
 
     /// Returns the part for a run of an unrelated cluster.
-    func next() -> Exploration { Exploration(sendsEmptyBatches: sendsEmptyBatches) }
+    func next() -> Exploration {
+        Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
+    }
 
     /// Returns true if the next fault that loses values switches anti-entropy on.
     func awaitsAntiEntropy(in context: ActionContext) -> Bool {
@@ -31,9 +36,10 @@ struct Exploration: Hashable {
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
-    /// Ends the deferral if the `words` of a command make a choice about anti-entropy.
+    /// Records the choices that the `words` of a command make about anti-entropy and the pace.
     mutating func noteCommand(_ words: [String]) {
         if Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+        if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
 

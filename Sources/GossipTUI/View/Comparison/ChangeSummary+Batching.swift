@@ -3,134 +3,78 @@ import Engine
 import Formats
 import Text
 
-/// The summary of a change of the batch interval. The bars are its gain, in messages per value, and
-/// the histograms its cost. The messages include those of up to 400 values that are simulated
-/// ahead. Gossip is counted separately, except in a challenge.
+/// The summary of a change of the batch interval. Batching is a trade: the bars and the first
+/// sentence show its gain in messages, and the histograms and the second sentence its price
+/// in time.
 extension ChangeSummary {
     mutating func compareBatches(
-        after change: LatestChange.Comparison, in snapshot: ClusterSnapshot
+        after change: LatestChange.Comparison, by measure: LatencyMeasure,
+        with commands: ClusterCommands
     ) {
+        let snapshot = commands.snapshot
         let scenario = snapshot.scenario
-        describeBatches(of: scenario.broadcastProtocol)
-        reasons.append(change.obstacle(in: snapshot))
-        guard change.sides != nil, let outcome = change.result else { return }
+        let trade = BatchingTrade(change, measure: measure, snapshot: snapshot)
+        titles = [trade.title]
 
+        if change.sides != nil, let outcome = change.result, !trade.hasLoadEnded {
+            let names = SettingName.pair(change.baseline, scenario)
+            show(outcome.costs, named: names, in: scenario)
+        }
+
+        let remark = remark(on: trade)
+        reason = remark.isEmpty ? trade.gain : remark
+
+        let step = change.requiredStep(to: ["see what batches save", "compare"], with: commands)
+        consequence = step.isEmpty ? trade.price(followsGain: remark.isEmpty) : step
+    }
+
+    /// Shows the `costs` as bars, which are empty while those are nil.
+    private mutating func show(
+        _ costs: ControlledResult.Costs?, named names: [SettingName], in scenario: Scenario
+    ) {
         let isChallenge = ChallengeLimits.areMeant(for: scenario)
-        let names = SettingName.pair(change.baseline, scenario)
-        headings = Self.costHeadings(in: scenario)
-        reasons += [change.shortcut(names, in: snapshot), change.sharedFault]
-        guard let costs = outcome.costs else {
+        headings =
+            isChallenge
+            ? ["messages per operation, under the same load", "msgs/op, under the same load"]
+            : Self.costHeadings(under: scenario.workload)
+        guard let costs else {
             return bars = names.map { Bar(label: $0.short, length: 0, number: "pending") }
         }
 
         func bar(_ cost: SpreadingCost, _ name: SettingName, style: Style) -> Bar {
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
-            let number = isChallenge ? count.withOneDecimal : Self.text(ofCount: count)
+            let number = isChallenge || count < 9.95 ? count.withOneDecimal : count.whole
             return Bar(label: name.short, length: count, number: number, style: style)
         }
         bars = [
             bar(costs.control, names[0], style: .faint), bar(costs.live, names[1], style: .bar),
         ]
         result = (bars[1].number, "messages, not \(bars[0].number)")
-        if !names[0].isCombination { claimSaving(between: [change.baseline, scenario]) }
-
-        // A challenge limits all messages, so there the bars include gossip.
-        if !isChallenge { reasons.append(Self.gossipCost(costs)) }
-        if bars[0].number == bars[1].number, !names[0].isCombination {
-            reasons.append([
-                "A longer wait saves messages only if more values arrive during it.",
-                "No further values to batch.",
-            ])
-        }
-        if !scenario.broadcastProtocol.batching.sendsEmpty || snapshot.phase == .operating {
-            reasons.append(scenario.remarkOnArticle)
-        }
-        if case let aheadCount = costs.live.valueCount - outcome.valueCount, aheadCount > 0 {
-            remarks = [["Both bars also count \(aheadCount.grouped("value")) to come."]]
-        }
     }
 
-    private mutating func describeBatches(of spreading: BroadcastProtocol) {
-        guard let interval = spreading.batching.interval?.spaced else {
-            titles = ["no batches"]
-            let fact = "Each value leaves at once"
-            return reasons = [["\(fact), in messages of its own.", "\(fact)."]]
+    private static func costHeadings(under workload: Workload) -> [String] {
+        let plain = "messages per value"
+        if workload.rate > 0, workload.rest != nil {
+            return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
+                .map { "\(plain), \($0)" }
+        }
+        guard workload.valueRate > 1 else { return [plain] }
+
+        let rate = workload.valueRateText
+        return ["\(plain), at \(rate) values a second", "\(plain), at \(rate)/s", plain]
+    }
+
+    /// Puts the saving into the title if the bars show one. Returns the remark that must take the
+    /// place of the reason; empty if the bars need none.
+    private mutating func remark(on trade: BatchingTrade) -> [String] {
+        guard result != nil, !trade.hasOtherChanges else { return [] }
+        let shorter = bars[trade.waitsLonger ? 0 : 1]
+        let longer = bars[trade.waitsLonger ? 1 : 0]
+        guard longer.length < shorter.length, longer.number != shorter.number else {
+            return trade.lackOfGain
         }
 
-        let isMean = spreading.hasPoissonBatches
-        let wait = isMean ? "\(interval) on average" : "up to \(interval)"
-        titles = ["batches \(isMean ? "about " : "")every \(interval)"]
-        reasons = [
-            ["Values wait \(wait) at each hop, and leave together.", "Each hop waits \(wait)."]
-        ]
-    }
-
-    /// Puts the saving into the title, if the bar of the longer interval shows one.
-    private mutating func claimSaving(between scenarios: [Scenario]) {
-        let intervals = scenarios.map { $0.broadcastProtocol.batching.interval ?? .zero }
-        let (shorter, longer) =
-            intervals[0] < intervals[1] ? (bars[0], bars[1]) : (bars[1], bars[0])
-        guard longer.length < shorter.length, longer.number != shorter.number else { return }
-        titles = [
-            intervals.contains(.zero) ? "batches save messages" : "longer batches save messages"
-        ]
-    }
-
-    private static func costHeadings(in scenario: Scenario) -> [String] {
-        if ChallengeLimits.areMeant(for: scenario) {
-            return ["messages per operation, under the same load", "msgs/op, under the same load"]
-        }
-        guard scenario.workload.rest != nil, scenario.workload.valueInterval == nil,
-            scenario.workload.rate > 0
-        else {
-            return ["under the same load", "same load"].map { "messages per value, \($0)" }
-        }
-
-        // These clients send bursts only while the live nodes batch.
-        let size = scenario.broadcastProtocol.batching == .eager ? 1 : Workload.burstSize
-        return ["\(size.grouped("value")) at a time", "\(size) at once"].map {
-            "messages per value, \($0)"
-        }
-    }
-
-    private static func text(ofCount count: Double) -> String {
-        count < 9.95 ? count.withOneDecimal : count.whole
-    }
-
-    /// Returns the messages of anti-entropy, which the bars leave out; nothing if there are none.
-    private static func gossipCost(_ costs: ControlledResult.Costs) -> [String] {
-        let counts = [costs.control.gossipPerValue, costs.live.gossipPerValue]
-        guard counts.contains(where: { $0 >= 0.05 }) else { return [] }
-
-        let texts = counts.map(text(ofCount:))
-        return texts[0] == texts[1]
-            ? [
-                "Gossip costs another \(texts[0]) on each side.",
-                "Gossip costs another \(texts[0]).",
-            ]
-            : ["Gossip costs another \(texts[0]) and \(texts[1])."]
-    }
-}
-
-extension Scenario {
-    /// The reason why the article's batched heap has another cost than the screen, in several
-    /// lengths; empty for any other cluster.
-    var remarkOnArticle: [String] {
-        let article = NamedScenario.blogHeapBatched.scenario
-        let batching = broadcastProtocol.batching
-        guard overlay == article.overlay, broadcastProtocol.rule.floods,
-            batching.interval == article.broadcastProtocol.batching.interval,
-            ChallengeLimits.areMeant(for: self)
-        else { return [] }
-
-        return batching.sendsEmpty
-            ? [
-                "Empty batches after the last request will raise it to about 16.",
-                "rises to about 16 once the clients stop", "will rise to about 16",
-            ]
-            : [
-                "The article has 16, because it also sends empty batches.",
-                "article: 16, as it sends empty batches too", "article: 16 with empty batches",
-            ]
+        titles = [trade.hasUnbatchedSide ? "batches save messages" : "longer batches save messages"]
+        return []
     }
 }

@@ -9,7 +9,8 @@ extension ChangeSummary {
 
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(
-        _ change: LatestChange.Comparison, of shown: ShownValue, map: Rect?
+        _ change: LatestChange.Comparison, of shown: ShownValue, map: Rect?,
+        in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
         guard let since = change.sides?.since else { return }
@@ -20,17 +21,11 @@ extension ChangeSummary {
             shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
-        reasons = [Self.rule(of: sides, in: snapshot)]
+        reason = Self.rule(of: sides, in: snapshot)
         if since.backlog.isDisturbed
             || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
         {
-            remarks = [Self.remedy(in: snapshot)]
-        }
-        if since.lateCount(.delivery) > 0 {
-            remarks.append([
-                "Late deliveries have arrived, but a fault has delayed them.",
-                "Late: arrived, but delayed.",
-            ])
+            consequence = Self.remedy(in: context)
         }
         guard let spread else { return }
 
@@ -45,7 +40,7 @@ extension ChangeSummary {
         }
         if let exception = Self.exception(for: spread, on: sides, cutAt: change.id.start, of: shown)
         {
-            reasons[0] = exception
+            reason = exception
         }
     }
 
@@ -56,10 +51,13 @@ extension ChangeSummary {
         }
 
         let parts = sides.count == 2 ? "the sides" : "\(sides.count.grouped) sides"
-        let drops = "The cut drops messages between \(parts)."
-        let floods = snapshot.scenario.broadcastProtocol.rule.floods
-        return (floods ? ["\(drops) The flood does not send them again."] : []) + [
-            drops, "The cut drops messages.",
+        let drops = "The cut drops messages"
+        guard snapshot.scenario.broadcastProtocol.rule.floods else {
+            return ["\(drops) between \(parts).", "\(drops)."]
+        }
+        return [
+            "\(drops) between \(parts), and a flood never resends them.",
+            "\(drops), and a flood never resends them.", "\(drops).",
         ]
     }
 
@@ -84,7 +82,7 @@ extension ChangeSummary {
                 ]
                 : [
                     "Value \(spread.value) was broadcast before the cut, so it got across.",
-                    "It is older than the cut.",
+                    "Value \(spread.value) is older than the cut.",
                 ]
         }
 
@@ -95,36 +93,50 @@ extension ChangeSummary {
             spread.acceptedAt >= start, snapshot.scenario.broadcastProtocol.rule.floods
         else { return nil }
         let fact = "The flood also misses \(missedCount.grouped("node")) on the origin's side"
-        return ["\(fact), because every route crosses the cut.", "\(fact)."]
+        return ["\(fact), because all paths to them cross the cut.", "\(fact)."]
     }
 
-    private static func remedy(in snapshot: ClusterSnapshot) -> [String] {
-        let spreading = snapshot.scenario.broadcastProtocol
+    /// Returns what will become of the missing values after the healing.
+    private static func remedy(in context: ActionContext) -> [String] {
+        let spreading = context.cluster.snapshot.scenario.broadcastProtocol
         guard let survives = spreading.survivesPartitions else { return [] }
-        guard survives, let name = spreading.repair?.explainedName else {
+        guard survives, let repair = spreading.repair else { return gossipAdvice(in: context) }
+        guard repair == .antiEntropy else {
             return [
-                "Healing alone may not repair this; :gossip-mode push would.",
-                "To repair: :gossip-mode push",
+                "After healing, \(repair.name) will bring each side what it has missed.",
+                "After healing, the nodes will repair that.",
             ]
         }
-        return ["After healing, \(name) will bring each side what it has missed."]
+        return [
+            "After healing, gossip with random peers (anti-entropy) will repair the loss.",
+            spreading.rule.floods
+                ? "A flood never retries, but gossip will after healing."
+                : "After healing, gossip will repair that.",
+        ]
+    }
+
+    private static func gossipAdvice(in context: ActionContext) -> [String] {
+        let command = context.typing("gossip-mode push")
+        return [
+            "Type \(command), so that gossip brings nodes the values that they missed.",
+            "Fix it with \(command)",
+        ]
     }
 
     // MARK: The healing
 
-    /// Compares the value that has waited longest with the slowest value that was not late.
+    /// Shows how the repair goes, and what the cut has cost.
     mutating func explain(
         _ healing: LatestChange.Healing, after change: LatestChange.Comparison,
-        in snapshot: ClusterSnapshot
+        in context: ActionContext
     ) {
+        let snapshot = context.cluster.snapshot
+        let story = Self.story(of: healing, in: snapshot)
+
         if !healing.pending.incomplete.isEmpty {
             titles = ["healed \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s ago"]
-            let groups = healing.pending.groups.map { "\($0.text)." }
-            let count = healing.pending.incomplete.count.grouped("value is", plural: "values are")
-            reasons = [[groups.joined(separator: " "), "\(count) held up."]]
-            if let advice = snapshot.repairAdvice {
-                reasons.append([advice, "To repair: :gossip-mode push"])
-            }
+            reason = Self.fate(of: healing.pending)
+            consequence = snapshot.repairAdvice == nil ? story : Self.gossipAdvice(in: context)
         } else if let end = healing.latestCompletion {
             let time = end - change.id.start
             let agreed = "agreed after \(time.readingText)"
@@ -132,71 +144,91 @@ extension ChangeSummary {
                 "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
             ]
             result = (time.reading.number, "\(time.reading.unit) to agree")
+            reason = story
         } else {
             titles = ["healed"]
-            reasons = [["No node had missed a value."]]
+            reason = ["No node had missed a value."]
         }
-        reasons.append(Self.story(of: healing, in: snapshot))
 
-        // The time of an earlier value is in neither maximum, since it is late.
-        guard let spread = healing.value, let sides = change.sides,
-            sides.since.period.values.contains(spread.value.index)
-        else { return }
-        headings = ["time to the last node"]
-        let undisturbed = sides.both.lazy.compactMap { side -> Bar? in
-            guard let usual = side.period.timely.slowest, usual.value != spread.value else {
-                return nil
-            }
-            return Self.bar(
-                of: usual.value, snapshot.nominalTime(usual.latency, under: side.scenario),
-                style: .faint)
+        if healing.value != nil, let sides = change.sides {
+            showCost(of: healing, sides, in: snapshot)
         }
-        bars = Array(undisturbed.prefix(1)) + [Self.bar(of: spread, in: healing, snapshot)]
-        if bars.count > 1 { remarks = [["For comparison, no fault delayed \(bars[0].label)."]] }
     }
 
-    private static func bar(of value: ValueID, _ time: TimeSpan, style: Style) -> Bar {
+    /// Returns the state of the values that some node still lacks.
+    private static func fate(of pending: ValueStates) -> [String] {
+        if let lost = pending.groups.first(where: \.state.hasStopped) {
+            let pronoun = lost.count == 1 ? "it" : "them"
+            return ["\(lost.text), so some nodes never got \(pronoun).", "\(lost.text)."]
+        }
+
+        let count = pending.incomplete.count
+        let values = "\(count.grouped("value")) from the cut"
+        return [
+            "\(values) \(count == 1 ? "has" : "have") not reached every node yet.",
+            "\(count.grouped("value is", plural: "values are")) still overdue.",
+        ]
+    }
+
+    /// Compares the slowest value that met no fault with the slowest that the cut has held up.
+    private mutating func showCost(
+        of healing: LatestChange.Healing, _ sides: LatestChange.Sides, in snapshot: ClusterSnapshot
+    ) {
+        headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
+
+        // If a setting has changed during the cut, the earlier values say nothing about the cut.
+        let scenario = snapshot.scenario
+        let hasSameSettings =
+            SettingChange(from: sides.before.scenario).undone(in: scenario) == scenario
+        let comparable = hasSameSettings ? sides.both : [sides.since]
+        let usual = comparable.compactMap { side in
+            side.timely(.lastNode).maximum.map { snapshot.shownTime($0, .lastNode, of: side) }
+        }
+        if let time = usual.first { bars = [Self.bar("no cut", time, style: .faint)] }
+
+        let label = "with cut"
+        let longest = sides.since.period.propagation.maximum ?? .zero
+        guard let start = healing.waitingSince else {
+            let time = snapshot.shownTime(longest, .lastNode, of: sides.since)
+            return bars.append(Self.bar(label, time, style: .lagging))
+        }
+
+        // The bar grows while a value waits.
+        let age = max(longest, snapshot.now - start)
+        let isLost = healing.pending.incomplete.contains(where: \.state.hasStopped)
+        let number = isLost ? "never" : "> \(age.wholeMilliseconds) ms"
+        bars.append(Bar(label: label, length: age.inSeconds, number: number, style: .lagging))
+    }
+
+    private static func bar(_ label: String, _ time: TimeSpan, style: Style) -> Bar {
         Bar(
-            label: "value \(value)", length: time.inSeconds, number: time.wholeMilliseconds,
-            unit: "ms", style: style)
+            label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms",
+            style: style)
     }
 
-    /// Returns the bar of the value that was held up. It grows while the value waits.
-    private static func bar(
-        of spread: ValueSpread, in healing: LatestChange.Healing, _ snapshot: ClusterSnapshot
-    ) -> Bar {
-        if let latency = healing.latency {
-            return bar(of: spread.value, snapshot.nominalTime(latency), style: .lagging)
-        }
-        let age = snapshot.now - spread.acceptedAt
-        let isLost = healing.pending.state(of: spread.value).hasStopped
-        return Bar(
-            label: "value \(spread.value)", length: age.inSeconds,
-            number: isLost ? "never" : "> \(age.wholeMilliseconds) ms", style: .lagging)
-    }
-
-    /// Returns how the value got across; nothing if it has not yet.
+    /// Returns how the value got across, or will.
     private static func story(of healing: LatestChange.Healing, in snapshot: ClusterSnapshot)
         -> [String]
     {
-        guard let value = healing.value?.value else { return [] }
+        guard let value = healing.value else { return [] }
         guard let crossing = healing.crossing, let source = crossing.source else {
-            return healing.latency == nil
-                ? [] : ["Value \(value) reached its last node after the healing."]
+            if healing.pending.state(of: value) == .complete {
+                return ["Value \(value) reached its last node only after the healing."]
+            }
+            return snapshot.scenario.broadcastProtocol.repair == .antiEntropy
+                ? [
+                    "Gossip will bring the missing values, once it picks the right peer.",
+                    "Gossip will repair that.",
+                ] : []
         }
 
         let repair =
             crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
-        let means = repair.map { " by \($0.explainedName)," } ?? ""
-        let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
+        let means = repair.map { " by \($0 == .antiEntropy ? "gossip" : $0.name)" } ?? ""
+        let route = "from \(snapshot.names[source]) to \(snapshot.names[crossing.node])"
         return [
-            "Value \(value) got across\(means) from \(ends).",
-            ends + (repair.map { " by \($0.name)" } ?? " got it across") + ".",
+            "Value \(value) had to wait for the healing, and then got across\(means), \(route).",
+            "Value \(value) got across\(means), \(route).", "Value \(value) got across.",
         ]
     }
-}
-
-extension Repair {
-    /// The name, with the word that the header and the map have for it.
-    fileprivate var explainedName: String { self == .antiEntropy ? "gossip (\(name))" : name }
 }

@@ -1,8 +1,12 @@
 import Drawing
 import Engine
 
-/// The effect of a change in words: two bars and a reason. Every text comes in several lengths,
-/// longest first.
+/// The answer to a change: two bars, and at most two sentences. Every text comes in several
+/// lengths, longest first.
+///
+/// A student must understand each sentence alone, so none is about the way in which a figure was
+/// obtained; the manual has that. If a figure would lead to a wrong conclusion, a remark that names
+/// the figure takes the place of the reason.
 struct ChangeSummary {
     struct Bar {
         let label: String
@@ -22,69 +26,57 @@ struct ChangeSummary {
     var fullLength: Double?
     /// The result for large digits; nil while there is none.
     var result: (number: String, unit: String)?
-    /// The reason and what must be said with it. They are shortened until all fit.
-    var reasons: [[String]] = []
-    /// Further facts for a large screen, most important first.
-    var remarks: [[String]] = []
+    /// The first sentence: why the bars are as they are.
+    var reason: [String] = []
+    /// The second sentence: the price, what happens next, or what the user must do.
+    var consequence: [String] = []
 }
 
 extension ChangeSummary {
     /// Creates the summary of the latest change; an empty summary if it has none. `map` is the
     /// frame of the map, after which the sides of a partition are named.
-    init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?) {
+    init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let change = shown.cluster.latestChange.comparison else { return }
         switch change.kind {
         case .topology(let topologies):
-            compare(topologies, after: change, by: measure, in: shown.cluster.snapshot)
-        case .partition: explainPartition(change, of: shown, map: map)
-        case .healing(let healing): explain(healing, after: change, in: shown.cluster.snapshot)
-        case .batching: compareBatches(after: change, in: shown.cluster.snapshot)
+            compare(topologies, after: change, by: measure, with: commands)
+        case .partition: explainPartition(change, of: shown, map: map, in: commands.context)
+        case .healing(let healing): explain(healing, after: change, in: commands.context)
+        case .batching: compareBatches(after: change, by: measure, with: commands)
         case .settings: break
         }
     }
 }
 
-/// The sentences that all summaries of a setting share, each in several lengths.
 extension LatestChange.Comparison {
-    /// Returns the reason why nothing is compared; empty if something is.
-    func obstacle(in snapshot: ClusterSnapshot) -> [String] {
-        guard sides == nil else { return [] }
-        if baseline.nodeCount != snapshot.scenario.nodeCount {
-            return ["No times are compared, because the nodes differ.", "The nodes differ."]
+    /// Returns what the user must do before the setting is compared, once for each of the
+    /// `purposes`, such as "compare heap and grid". Empty if nothing is needed, or nothing helps.
+    func requiredStep(to purposes: [String], with commands: ClusterCommands) -> [String] {
+        guard sides == nil, let result, !result.isFull, let step = commands.stepToComparison else {
+            return []
         }
-        guard let result, !result.isFull else {
-            return [
-                "Nothing is compared, because this cluster cannot run the same values twice.",
-                "There is no control run.",
-            ]
+        return purposes.map { "\(step) to \($0)." }
+    }
+}
+
+extension ClusterCommands {
+    /// The instruction that leads to a new value that meets no fault; nil if such a value will come
+    /// by itself, or the run is over.
+    fileprivate var stepToComparison: String? {
+        guard !context.cluster.isOver else { return nil }
+        if toggleHeals {
+            return "Heal the cut with \(context.keys.label(for: .cluster(.toggleCut)))"
         }
-        if result.isBehind, snapshot.faults.isEmpty { return ["Running the control…"] }
-        return result.hasOmissions || snapshot.blocksDeliveries
-            ? ["The comparison waits for a value that meets no fault."]
-            : ["No value has been broadcast since the change.", "No new value yet."]
-    }
+        if snapshot.isHealable { return "End the fault with \(context.typing("heal"))" }
+        if snapshot.faults.contains(where: \.isOfLinks) { return "Wait for the fault to end" }
 
-    /// Returns where gossip has delivered a value; empty if it has not. `names` are those of the
-    /// grey and the coloured side.
-    func shortcut(_ names: [SettingName], in snapshot: ClusterSnapshot) -> [String] {
-        guard let result else { return [] }
-        let places = zip([result.control, result.live], names).filter(\.0.hasShortcut).map(
-            \.1.phrase)
-        guard let first = places.first else { return [] }
+        if snapshot.nodeStates.contains(.paused) {
+            return "End the pause with \(context.typing("resume"))"
+        }
+        if snapshot.blocksDeliveries { return "End the crash with \(context.typing("restart"))" }
 
-        let place = places.count > 1 ? "on both sides" : first
-        let hasLosses =
-            result.hasDownNodes || max(baseline.network.loss, snapshot.scenario.network.loss) > 0
-        let fact = hasLosses ? "Gossip delivered some values" : "Gossip took a shortcut"
-        // The live values may yet take the same shortcut.
-        let isFinal = result.live.backlog.pending.values == 0
-        return (isFinal ? ["\(fact) \(place)."] : []) + ["\(fact)."]
-    }
-
-    /// The crashes that both sides share; empty if there are none.
-    var sharedFault: [String] {
-        result?.hasDownNodes == true
-            ? ["The same nodes were down on both sides.", "Both sides had nodes down."] : []
+        guard !snapshot.hasActiveClients else { return nil }
+        return "Broadcast a value with \(context.keys.label(for: .cluster(.broadcast(at: nil))))"
     }
 }

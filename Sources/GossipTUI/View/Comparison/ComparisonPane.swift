@@ -18,7 +18,7 @@ struct ComparisonPane: Pane {
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
-    /// True if the large digits matter more than the length of the reasons.
+    /// True if the large digits matter more than the length of the sentences.
     private let prefersLargeDigits: Bool
 
     init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
@@ -55,30 +55,20 @@ struct ComparisonPane: Pane {
 
         let large = largeDigits(columns: area.columns)
         var digits = prefersLargeDigits ? take([large], reserve: 1) : []
-        var reasons: [StyledText] = []
-        let choices = content.reasons.map { lengths in
-            lengths.map { lines(of: $0, columns: area.columns) }
-        }
-        for (index, lengths) in choices.enumerated() {
-            let needed = choices.dropFirst(index + 1).compactMap(\.last).joined().count
-            let fitting = take(lengths, reserve: needed)
-            reasons += fitting.isEmpty ? take(lengths) : fitting
-        }
+        let reasons = content.reason.map { $0.wrapped(to: area.columns, style: .label) }
+        let consequences = content.consequence.map { $0.wrapped(to: area.columns, style: .label) }
+
+        // The reason leaves room for the shortest consequence, unless both can never fit.
+        var sentences = take(reasons, reserve: consequences.last?.count ?? 0)
+        if sentences.isEmpty { sentences = take(reasons) }
+        sentences += take(consequences)
         let gap = bars.isEmpty ? [] : take([[.empty]])
 
-        // Only a high pane has more, so that nothing comes and goes with the length of a reason.
+        // Only a high pane has more, so that nothing comes and goes with the length of a sentence.
         let isHigh = area.rows > 12
         let plot = isHigh ? take(originPlots(columns: area.columns)) : []
-        var remarks: [StyledText] = []
-        for lengths in content.remarks where spare > 0 {
-            remarks += take(lengths.map { lines(of: $0, columns: area.columns) })
-        }
         if isHigh, digits.isEmpty { digits = take([[.empty] + large]) }
-        canvas.write(Array([bars, gap, reasons, plot, remarks, digits].joined()), in: area)
-    }
-
-    private func lines(of text: String, columns: Int) -> [StyledText] {
-        text.split(separator: "\n").flatMap { String($0).wrapped(to: columns, style: .label) }
+        canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
     }
 
     private func barLines(columns: Int) -> [StyledText] {

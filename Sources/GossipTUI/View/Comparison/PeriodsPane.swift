@@ -36,11 +36,16 @@ struct PeriodsPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        // Other changes have a summary that names the shortcut.
-        guard comparison.kind == .settings, let result = comparison.result,
+        // Other changes have a summary that explains a shortcut. If only one side has gossip, its
+        // heading says so.
+        let hasSameGossip =
+            comparison.baseline.broadcastProtocol.antiEntropy
+            == snapshot.scenario.broadcastProtocol.antiEntropy
+        guard comparison.kind == .settings, hasSameGossip, let result = comparison.result,
             result.control.hasShortcut || result.live.hasShortcut
         else { return measure.title(within: columns) }
-        let note = result.live.hasShortcut ? ", gossip helped" : ", gossip helped grey"
+
+        let note = ", with gossip"
         return measure.title(within: columns - note.columns) + note
     }
 
@@ -92,8 +97,7 @@ struct PeriodsPane: Pane {
 
         if let result = comparison.result {
             if !isNow {
-                period.placeholder =
-                    result.isBehind ? "Running the control…" : "Waiting for a value."
+                period.placeholder = result.isBehind ? "Simulating…" : "Waiting for a value."
             }
         } else if side.omittedCount > 0 {
             period.placeholder = "No value had finished undisturbed."
@@ -137,7 +141,7 @@ struct PeriodsPane: Pane {
         if isAboutPartition {
             let word = isNow ? "since" : "before"
             let plain = ["\(word) the cut", word]
-            guard side.valueCount > 0 else { return plain }
+            guard side.valueCount > 0, !side.includesEarlierValues else { return plain }
             guard let place else { return ["\(plain[0]), \(values)"] + plain }
             return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
         }

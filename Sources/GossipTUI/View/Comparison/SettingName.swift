@@ -41,8 +41,7 @@ struct SettingName: Hashable {
         var names: [SettingName] = []
         if scenario.overlay != other.overlay {
             let title = scenario.overlay.title
-            let takesArticle = [.grid, .heap, .ring, .line].contains(scenario.overlay.base.unseeded)
-            let phrase = takesArticle ? "on the \(title)" : "on \(title)"
+            let phrase = "on \(scenario.overlay.nameInSentence)"
             names.append(SettingName(long: title, short: title, phrase: phrase))
         }
 
@@ -70,13 +69,16 @@ struct SettingName: Hashable {
         if own.batching != .eager, own.batching.interval != other.batching.interval {
             extras.append("batch-interval")
         }
-        if own.antiEntropy != nil, own.antiEntropy != other.antiEntropy {
+        // Nodes that only gossip have no rule to name, so their gossip is their protocol.
+        let onlyGossips = own.rule.sendsNothing
+        if onlyGossips || (own.antiEntropy != nil && own.antiEntropy != other.antiEntropy) {
             extras.append("gossip-mode")
         }
 
         let rule = own.rule.name
-        return [SettingName(long: rule, short: rule, phrase: "with \(rule)")]
-            + extras.compactMap(Setting.named).map { name(of: $0, in: scenario) }
+        let ruleNames =
+            onlyGossips ? [] : [SettingName(long: rule, short: rule, phrase: "with \(rule)")]
+        return ruleNames + extras.compactMap(Setting.named).map { name(of: $0, in: scenario) }
     }
 
     private static func name(of setting: Setting, in scenario: Scenario) -> SettingName {
@@ -104,5 +106,12 @@ struct SettingName: Hashable {
             return plain("\(parameter.label) \(state)", short: state)
         default: return plain("\(parameter.label) \(value)", short: value)
         }
+    }
+}
+
+extension Overlay {
+    /// The title within a sentence: `the grid`, but `tree4`.
+    var nameInSentence: String {
+        [.grid, .heap, .ring, .line, .star].contains(base.unseeded) ? "the \(title)" : title
     }
 }

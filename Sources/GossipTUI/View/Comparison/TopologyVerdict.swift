@@ -8,15 +8,11 @@ struct TopologyVerdict: Equatable {
     let comparison: TopologyComparison
     let scenario: Scenario
     let names: NodeNames
-    private let hasFaults: Bool
-    /// False beside measured times, which alone may name a winner.
-    var namesWinner = true
 
     init(comparison: TopologyComparison, snapshot: ClusterSnapshot) {
-        (self.comparison, scenario, names) = (comparison, snapshot.scenario, snapshot.names)
-        hasFaults =
-            scenario.network.loss > 0 || !snapshot.faults.isEmpty || !snapshot.blockedLinks.isEmpty
-            || snapshot.liveCount < scenario.nodeCount
+        self.comparison = comparison
+        scenario = snapshot.scenario
+        names = snapshot.names
     }
 
     private var winner: TopologyComparison.Side { comparison.winner }
@@ -31,16 +27,13 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// True if the topology with the shorter paths is called faster. That holds only for a flood.
-    private var hasWinner: Bool { isAboutFlood && namesWinner }
-
-    /// The result without its reason, unless it is a tie.
+    /// The result without its reason, unless it is a tie. Shorter paths win only in a flood.
     private var title: String {
-        hasWinner ? "\(first) beats \(second)" : "\(first) has shorter paths"
+        isAboutFlood ? "\(first) beats \(second)" : "\(first) has shorter paths"
     }
 
     /// The start of a short result.
-    private var winning: String { hasWinner ? "\(first) wins" : first }
+    private var winning: String { isAboutFlood ? "\(first) wins" : first }
 
     /// The result with its reason, and the exceptions if there is room.
     var texts: [String] {
@@ -112,7 +105,7 @@ struct TopologyVerdict: Equatable {
     }
 
     /// The origins from which the loser is faster.
-    var exception: [String] {
+    private var exception: [String] {
         let floods = loser.profile.floods
         let exceptions = comparison.exceptions()
         guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
@@ -139,70 +132,8 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// In a tie, the origins from which the topology with the better mean is faster.
-    var advantage: [String] {
-        let count = comparison.isTie ? comparison.exceptions(isReversed: true).count : 0
-        return count == 0
-            ? [] : ["\(first) wins from \(count.grouped) of \(originCount(of: winner))."]
-    }
-
     private func originCount(of side: TopologyComparison.Side) -> String {
         side.profile.floods.count.grouped(side.profile.isExact ? "origin" : "sampled origin")
-    }
-
-    /// The topology that sends fewer messages.
-    var cost: [String] {
-        // The result of a tie has the cost already.
-        guard !comparison.isTie, !scenario.broadcastProtocol.batching.sendsEmpty,
-            let own = winner.profile.hops?.floodMessageCounts,
-            let other = loser.profile.hops?.floodMessageCounts
-        else { return [] }
-        if own.upperBound < other.lowerBound {
-            return ["\(first) also sends fewer messages."]
-        }
-        guard other.upperBound < own.lowerBound else { return [] }
-        let counts = "\(own.grouped) against \(other.grouped)"
-        return [
-            "\(first) sends more messages per value: \(counts).", "\(first) sends more messages.",
-        ]
-    }
-
-    /// The distance to an average node, unless the winner is clearly better there too. The median
-    /// of the histogram follows that distance, and not the verdict.
-    var average: [String] {
-        guard countsHops, !comparison.isTie, let own = winner.profile.hops?.meanHops,
-            let other = loser.profile.hops?.meanHops, own > other * 0.95
-        else { return [] }
-        let hops = "\(own.withOneDecimal) hops against \(other.withOneDecimal)"
-        let start = "An average node is \(own > other * 1.05 ? "farther" : "about as far")"
-        return ["\(start) (\(hops)), so the gain is at the last node.", "\(start)."]
-    }
-
-    /// The parts of the run that the computed figures leave out.
-    var caveat: [String] {
-        let (spreading, network) = (scenario.broadcastProtocol, scenario.network)
-        guard isAboutFlood else {
-            let gossip = spreading.rule.sendsNothing ? spreading.repairMode?.name : nil
-            return [
-                "Computed for a flood, not for \(gossip ?? spreading.rule.name).",
-                "Computed for a flood.",
-            ]
-        }
-
-        // Only faults change the number of hops.
-        guard !countsHops else { return hasFaults ? ["Computed without faults."] : [] }
-
-        let causes: [(isPresent: Bool, name: String)] = [
-            (hasFaults, "faults"), (spreading.antiEntropy != nil, "anti-entropy"),
-            (network.latency.distribution != .constant, "random latencies"),
-            (network.delivery == .maelstrom, "head-of-line blocking"),
-            (network.hasBandwidthLimit, "bandwidth"),
-        ]
-        let present = causes.filter(\.isPresent).map(\.name)
-        guard let main = present.first else { return [] }
-        return [
-            "Computed without \(present.joined(separator: " or ")).", "Computed without \(main).",
-        ]
     }
 }
 

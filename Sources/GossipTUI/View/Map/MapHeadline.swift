@@ -35,7 +35,7 @@ struct MapHeadline {
     /// The time of the latest finished value; nil under load, where it would change too fast to
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
-        guard selection.followedValue != nil || !snapshot.scenario.workload.isConcurrent,
+        guard selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad,
             !snapshot.hasHiddenValues,
             let arrivals = cluster.details.finishedArrivals,
             case let path = snapshot.deliveries(among: arrivals),
@@ -45,15 +45,29 @@ struct MapHeadline {
         let time = snapshot.nominalDuration(of: path)
         let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
         let heading = "time to the last node, value \(path.value)"
-        let route = "\(path.lastHopCount.grouped("hop")) from \(snapshot.label(of: path.origin))"
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(path.value)",
-            time.reading.number, time.reading.unit + rounds, notes: [route])
+            time.reading.number, time.reading.unit + rounds, notes: [route(of: path)])
         if path.arrivals.count < arrivals.arrivals.count {
             headline.notes.append("Recoveries after a crash do not count.")
         }
         headline.value = path.value
         return headline
+    }
+
+    /// Returns the way to the last node, which explains its time: the hops, and any wait for
+    /// gossip or another repair.
+    private func route(of path: ValueArrivals) -> String {
+        let hops = path.lastHopCount.grouped("hop")
+        let route = "\(hops) from \(snapshot.label(of: path.origin))"
+        guard let last = path.arrivals.last,
+            path.path(to: last.node, validationTime: .zero)
+                .contains(where: { $0.arrival.kind != .dissemination })
+        else { return route }
+
+        let means = snapshot.scenario.broadcastProtocol.repair == .antiEntropy ? "gossip" : "repair"
+        let long = "\(route), and a wait for \(means)"
+        return long.columns <= columns ? long : "\(hops) and a wait for \(means)"
     }
 
     /// Returns the maximum since the last change, as the histogram shows it.

@@ -29,7 +29,8 @@ enum MapView: DashboardView {
         },
         PaneSource(.comparison) { state, layout in
             let summary = ChangeSummary(
-                state.run.shownValue, measure: state.latencyMeasure, map: layout.mapFrame)
+                state.run.shownValue, measure: state.latencyMeasure, map: layout.mapFrame,
+                commands: state.commands)
             return ComparisonPane(summary, of: state.run.cluster, state.preferences)
         },
         PaneSource(.minimalRun) { state, _ in

@@ -77,11 +77,29 @@ struct MetricsPane: Pane {
         guard let cost = Cost(snapshot) else {
             return (.label("messages per operation: –"), [limits])
         }
-        return (
-            .metric(cost.text) + .label(" messages per operation"),
-            (snapshot.phase == .finished && snapshot.scenario.broadcastProtocol.batching.sendsEmpty
-                ? [] : snapshot.scenario.remarkOnArticle) + [limits]
-        )
+        return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
+    }
+
+    /// The reason why the article's batched heap has another cost, in several lengths; empty for
+    /// any other cluster.
+    private var remarkOnArticle: [String] {
+        let article = NamedScenario.blogHeapBatched.scenario
+        let spreading = snapshot.scenario.broadcastProtocol
+        guard snapshot.scenario.overlay == article.overlay, spreading.rule.floods,
+            spreading.batching.interval == article.broadcastProtocol.batching.interval
+        else { return [] }
+
+        guard spreading.batching.sendsEmpty else {
+            return [
+                "The article has 16, because it also sends empty batches.",
+                "article: 16, as it sends empty batches too", "article: 16 with empty batches",
+            ]
+        }
+        guard snapshot.phase != .finished else { return [] }
+        return [
+            "Empty batches after the last request will raise it to about 16.",
+            "rises to about 16 once the clients stop", "will rise to about 16",
+        ]
     }
 
     private var duplicateCost: (total: StyledText, parts: [String]) {

@@ -115,6 +115,14 @@ struct Header {
         {
             phrases.insert(phrases.remove(at: loss), at: latency)
         }
+        // The dashboard may have started a stream by itself, so the user must see that it has.
+        if scenario.workload.isStream, let load = phrases.firstIndex(where: { $0.topic == .load }),
+            let spreading = phrases[..<load].firstIndex(where: { $0.topic == .dissemination })
+        {
+            phrases.remove(at: load)
+            let text = "\(scenario.workload.valueRateText) values/s"
+            phrases.insert(ScenarioPhrase(.load, text), at: spreading + 1)
+        }
         return (scenario.legacyPhrase.map { [ScenarioPhrase(.legacyModel, $0)] } ?? []) + phrases
     }
 

@@ -69,8 +69,8 @@ struct TimelineBar {
         var batching = timeline.firstBatching
         for mark in timeline.marks {
             switch mark.event {
-            // The dashboard itself changes the rate, to let values arrive before `t` and `i`.
-            case .changed(.rate): break
+            // The dashboard itself changes the load, as a part of `t` and `i`.
+            case .changed(let change) where change.changesLoad: break
             case .changed(.broadcastProtocol(let next)) where next.batching != batching:
                 batching = next.batching
                 marks.append((mark.instant, key(of: .cluster(.cycleBatchInterval))))

@@ -123,7 +123,12 @@ struct LatencyPane: Pane {
             let late = StyledText("\(snapshot.statistics.lateCount.grouped) late", .lagging)
             lines[0] = .joining([lines[0], late], by: ", ", within: max(width, lines[0].columns))
         }
-        if measure == .delivery, let firstBacklog { lines = [firstBacklog] }
+        let warning = warning(within: width)
+        if measure == .delivery, let firstBacklog {
+            // The warning counts the same deliveries as values, and includes earlier values.
+            let isRepeated = warning != nil && firstValues?.backlog.heldUp.deliveries != 0
+            lines = isRepeated ? [] : [firstBacklog]
+        }
         if let comparison {
             let title = Self.outline("earlier")
             let hint = StyledText.label(", Esc hides")
@@ -142,7 +147,7 @@ struct LatencyPane: Pane {
                         width: width))
             }
         }
-        if let warning = warning(within: width) { lines.insert(warning, at: min(2, lines.count)) }
+        if let warning { lines.insert(warning, at: min(2, lines.count)) }
         return lines
     }
 

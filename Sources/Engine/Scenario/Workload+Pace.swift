@@ -1,0 +1,35 @@
+/// Clients that broadcast by a schedule, and not at the rate.
+extension Workload {
+    /// The schedule of such clients.
+    package enum Pace: Hashable, Sendable {
+        /// One value at a time, as in `Workload.rest`.
+        case rest(TimeSpan)
+        /// Values at a fixed interval, as in `Workload.valueInterval`.
+        case interval(TimeSpan)
+    }
+
+    /// The longest interval that counts as a stream. A value takes several hops of 100 ms, so the
+    /// next value then begins while the previous value is still spreading.
+    private static let longestStreamInterval = TimeSpan.milliseconds(200)
+
+    /// Nil for requests at random times.
+    package var pace: Pace? {
+        get { valueInterval.map(Pace.interval) ?? rest.map(Pace.rest) }
+        set {
+            rest = if case .rest(let pause)? = newValue { pause } else { nil }
+            valueInterval = if case .interval(let gap)? = newValue { gap } else { nil }
+        }
+    }
+
+    /// True if clients broadcast at a fixed interval that is too short to watch each value.
+    package var isStream: Bool {
+        guard rate > 0, let valueInterval else { return false }
+        return valueInterval <= Self.longestStreamInterval
+    }
+
+    /// True if clients broadcast at a fixed interval that is long enough to watch each value.
+    package var hasSeparateValues: Bool { valueInterval != nil && !isStream }
+
+    /// True if values overlap, because they come at a rate or in a stream.
+    package var isUnderLoad: Bool { isConcurrent || isStream }
+}
