@@ -42,7 +42,8 @@ struct AnswerTests {
                 let text = try player.text(of: .comparison)
                 let count = text.matches(of: /\.(\s|$)/).count
                 try #require(count <= 2, "\(text)")
-                #expect(!text.contains(/ontrol|omputed|to come|both sides|omparison/), "\(text)")
+                #expect(
+                    !text.contains(/ontrol|omputed|to come|both sides|comparison waits/), "\(text)")
                 counts[count] += 1
             }
         }

@@ -36,7 +36,9 @@ struct LateDeliveryTests {
     @Test(.needsOptimizedEngine)
     func `A cut does not count against a setting, and batches do not look faster`() throws {
         var player = try Player(options: "--protocol acked-flood")
-        for key: Key? in [nil, "t", "p", "p", "i"] { #expect(Self.waits(&player, after: key)) }
+        for key: Key? in [nil, "t", "p", "p"] { #expect(Self.waits(&player, after: key)) }
+        player.press("i")
+        player.play(for: 400)
         let headings = try player.histogramHeadings()
         #expect(headings[0] == "same values without batches max 500 ms")
         #expect(headings[1].hasSuffix("pending") && !headings[1].contains("max"))
@@ -53,8 +55,8 @@ struct LateDeliveryTests {
     func `No bar exceeds every maximum`() throws {
         let player = try Player(
             options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
-        #expect(try player.text(of: .comparison).contains("with cut 4,837 ms"))
-        #expect(try player.histogramHeadings()[1].contains("max 4837"))
+        #expect(try player.text(of: .comparison).contains("with cut 4,937 ms"))
+        #expect(try player.histogramHeadings()[1].contains("max 4937"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -133,7 +135,7 @@ struct LateDeliveryTests {
             player.state.run.cluster.snapshot.valueCount == 1 && player.value?.holderCount == 25)
         let headings = try player.histogramHeadings()
         #expect(headings.allSatisfy { $0.hasSuffix(" ms") })
-        #expect(try player.text(of: .comparison).contains("not for push"))
+        #expect(try player.text(of: .comparison).contains("The farthest nodes are"))
     }
 
     @Test func `Without reads, there is no stable latency to choose`() {

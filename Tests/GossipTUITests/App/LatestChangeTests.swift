@@ -42,7 +42,8 @@ struct LatestChangeTests {
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)
         try Self.expect(rows > 24 ? "at 50 values a second" : "at 50/s", on: player)
         let header = render(player.state).text.prefix { $0 != "\n" }
-        #expect(header.contains("heap · batches every 50 ms"))
+        #expect(
+            header.contains(/heap · (batches every 50 ms|50 ms batches) · 50 values.s · gossip/))
         player.press(.escape)
         #expect(!ScreenLayout(player.state).includes(.comparison))
     }

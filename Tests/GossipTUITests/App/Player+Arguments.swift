@@ -19,6 +19,7 @@ extension Player {
         let defers = DefaultScenario.standard.defersAntiEntropy(in: scenario, with: options)
         self.init(defers ? scenario.withoutAntiEntropy : scenario, columns: columns, rows: rows)
         state.run.exploration.defersAntiEntropy = defers
+        state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
     }
 
     /// Opens the dashboard at the end of a `--do` line.

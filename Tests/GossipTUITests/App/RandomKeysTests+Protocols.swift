@@ -132,7 +132,13 @@ private struct LatenessAudit {
                 isSinceCut && $0.value.index < side.period.values.lowerBound
             }
             .compactMap { $0.caught(at: side.period.start) }
-            let own = paths.filter { values.contains($0.value.index) }
+            // Before a cut, a value that was still spreading at a later change is left out.
+            let change = run.latestSettingsChange.map(\.at).flatMap {
+                index == 0 && $0 > side.period.start ? $0 : nil
+            }
+            let own = paths.filter { path in
+                values.contains(path.value.index) && change.flatMap(path.caught(at:)) == nil
+            }
             let figure = checkHeading(headings[index], of: (own, caught), side, note)
             if let figure {
                 figures.append(

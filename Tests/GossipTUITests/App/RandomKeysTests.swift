@@ -102,7 +102,7 @@ private struct Audit {
 
         if key == "p" {
             let cut = try #require(replay.cut)
-            try checkHistogram(0, of: replay.part(from: cut.settings, to: cut.mark).undisturbed)
+            try checkHistogram(0, of: replay.undisturbedPart(from: cut.settings, to: cut.mark))
             try checkHistogram(1, of: replay.part(sinceCut: cut.mark), includesLate: true)
             return try player.state.run.cluster.snapshot.blockedLinks.isEmpty
                 ? checkHealing() : checkPartition(cut.links)

@@ -98,6 +98,16 @@ struct ReplayedRun {
             heldUpValues: Set(heldUp))
     }
 
+    /// Returns the values between two commands that have met neither a fault nor a new setting.
+    func undisturbedPart(from start: Mark, to end: Mark) -> Part {
+        let part = part(from: start, to: end).undisturbed
+        let change = settings.first { $0.valueCount >= end.valueCount && $0.instant >= end.instant }
+        let paths = part.paths.filter { path in
+            change.flatMap { path.caught(at: $0.instant) } == nil
+        }
+        return Part(scenario: part.scenario, paths: paths)
+    }
+
     /// Returns the values since `cut`, and the earlier values that were still spreading then.
     func part(sinceCut cut: Mark) -> Part {
         let earlier = part(from: settings[0], to: cut)

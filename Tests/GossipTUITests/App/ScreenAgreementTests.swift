@@ -31,7 +31,7 @@ struct ScreenAgreementTests {
             "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
         ),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
-        ("batch-interval 20ms@1 heap@3 end@5", "8 hops apart on the grid, and 5 on the heap."),
+        ("batch-interval 20ms@1 heap@3 end@5", "from their worst origins, 8 and 5."),
     ])
     func `The answer follows from the state of the values`(line: String, words: String) throws {
         let text = try Self.player(line).text(of: .comparison)

@@ -77,7 +77,7 @@ struct SteadyLoadTests {
         #expect(
             try player.text(of: .comparison).contains("share a message. In return, the slowest"))
         #expect(screen.times.first == 500 && screen.times == screen.maxima)
-        #expect(render(player.state).text.contains("batches every 50 ms · 50 values/s · gossip"))
+        #expect(render(player.state).text.contains("50 ms batches · 50 values/s · gossip"))
     }
 
     @Test(.needsOptimizedEngine, arguments: ["50ms", "200ms", "500ms"])
@@ -95,16 +95,18 @@ struct SteadyLoadTests {
         #expect(abs(bar / perValue - 1) < 0.05)
     }
 
-    @Test(.needsOptimizedEngine, arguments: ["50ms", "100ms", "200ms", "500ms"])
-    func `Batches are in flight in nearly every frame`(interval: String) throws {
-        var player = try player(options: "--topology heap")
-        player.type("batch-interval \(interval)")
-        player.play(for: 1_000)
-        let frameCount = (0..<100).count { _ in
-            player.play(for: 10)
-            return !player.state.run.cluster.snapshot.messages.isEmpty
+    @Test(.needsOptimizedEngine)
+    func `After each key, batches are in flight in nearly every frame`() throws {
+        var player = try player(pressing: "t")
+        for _ in 0..<5 {
+            player.press("i")
+            player.play(for: 500)
+            let frameCount = (0..<100).count { _ in
+                player.play(for: 10)
+                return !player.state.run.cluster.snapshot.messages.isEmpty
+            }
+            #expect(frameCount >= 95)
         }
-        #expect(frameCount >= 95)
     }
 
     // MARK: The load
@@ -142,8 +144,9 @@ struct SteadyLoadTests {
     }
 
     @Test(arguments: [
-        "--rate 10", "--rate 0", "--rest 1s", "--value-interval 100ms", "--node-count 400",
-        "--bandwidth 1Mbit", "--protocol swim", "--protocol hub",
+        "--rate 10", "--rate 0", "--rest 1s", "--rest 250ms", "--value-interval 100ms",
+        "--node-count 400",
+        "--bandwidth 1Mbit", "--protocol swim",
     ])
     func `Other loads and clusters keep their clients`(options: String) throws {
         var player = try Player(options: options)

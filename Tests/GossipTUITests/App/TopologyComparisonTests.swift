@@ -40,9 +40,14 @@ struct TopologyComparisonTests {
         // The argument stays while values from other origins spread.
         for _ in 0..<3 {
             let text = try player.text(of: .comparison)
-            let reason =
-                trial % 2 == 0 ? "can double" : "from n0: grid 2 3 4 5 4 3 2 1 heap 2 4 8 10"
-            for words in ["heap beats grid", "grid 800 ms heap", "grid 8 hops, heap 5.", reason] {
+            // The hops are those of the bars: from n0 at first, and then from the worst origins.
+            let hops =
+                text.contains("node, from n0")
+                ? ["grid 8, heap 4.", "grid needs 8 hops and the heap 4"]
+                : ["grid 8 hops, heap 5.", "8 hops apart on the grid, and 5 on the heap."]
+            #expect(text.contains(hops[trial % 2]), "\(text)")
+            let reason = trial % 2 == 0 ? "can double" : "twice as many nodes"
+            for words in ["heap beats grid", "grid 800 ms heap", reason] {
                 #expect(text.contains(words), "\(text)")
             }
             let histograms = try player.text(of: .latency)

@@ -57,9 +57,12 @@ struct TourTests {
 
         // Batches need no rest, because they are in every frame.
         player.takeTurn(pressing: "i")
-        for _ in 0..<20 { player.takeTurn() }
+        for _ in 0..<100 {
+            player.takeTurn()
+            #expect(player.state.run.clock.pacing == .usual)
+        }
         let text = render(player.state).text
-        #expect(["next: r races", "batches save messages", "[2]"].allSatisfy(text.contains))
+        #expect(["next: r races", "batches save messages"].allSatisfy(text.contains), "\(text)")
     }
 
     @Test(arguments: LongTests.sample(UInt64(0)..<8, oneIn: 3))

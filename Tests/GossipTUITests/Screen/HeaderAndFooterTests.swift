@@ -51,7 +51,7 @@ import Text
     @Test func `A narrow header loses the scenario from its end, then the speed, then the name`() {
         #expect(Self.header(80).contains("gossip to 5 peers every 5 s  "))
         #expect(!Self.header(80).contains("seed"))
-        #expect(Self.header(60).hasPrefix(" GossipTUI  grid · flood · anti-entropy  "))
+        #expect(Self.header(60).hasPrefix(" GossipTUI  grid · flood · gossip  "))
         #expect(Self.header(60).contains("▶ x0.25"))
         #expect(Self.header(36) == " GossipTUI  grid   ▶ x0.25  0:12.34")
         #expect(Self.header(30) == " GossipTUI  grid      0:12.34")

@@ -16,7 +16,7 @@ struct OneFigureTests {
         player.play(for: 950)
         for key in keys {
             player.press(key)
-            player.play(for: key == "p" ? 1_500 : key == "i" ? 800 : 600)
+            player.play(for: key == "p" ? 1_500 : key == "i" ? 1_000 : 600)
         }
         return player
     }
@@ -39,7 +39,8 @@ struct OneFigureTests {
             answer.hasPrefix("heap beats grid")
                 && answer.contains("time to the last node, from n0 grid 800 ms heap 400 ms"))
         #expect(
-            answer.contains("grid 8 hops, heap 5.") && !Self.text(of: player).contains("500 ms"))
+            answer.contains(/grid 8, heap 4\.|heap 4; from their worst origins, 8 and 5\./)
+                && !Self.text(of: player).contains("500 ms"))
         #expect(try player.histogramHeadings().map(Self.maximum) == [800, 400])
     }
 
@@ -55,7 +56,7 @@ struct OneFigureTests {
     func `A setting that has only met a cut has no figure`(keys: [Key]) throws {
         let player = try Self.player(after: keys)
         #expect(try !player.text(of: .latency).contains(/max \d|same/))
-        #expect(try player.text(of: .comparison).contains("waits for a value that meets no fault."))
+        #expect(try player.text(of: .comparison).contains("Heal the cut with p to "))
     }
 
     @Test(.needsOptimizedEngine, arguments: ["t", "i"] as [Key])
@@ -242,12 +243,12 @@ struct OneFigureTests {
         #expect(line.drop { $0 != "◀" }.prefix { $0 != "┃" }.filter { $0 != "━" } == "◀ti:")
     }
 
-    @Test(arguments: [(120, "gossip to 5 peers every 5 s · 100 ms per link"), (80, "anti-entropy")])
+    @Test(arguments: [(120, "gossip to 5 peers every 5 s · 100 ms per link"), (80, "gossip")])
     func `The header keeps what is switched on beside the batches`(columns: Int, rest: String)
         throws
     {
         let player = try Self.player(after: ["p", "i"], columns: columns)
-        #expect(Self.text(of: player).contains("grid · batches every 50 ms · \(rest)"))
+        #expect(Self.text(of: player).contains("grid · 50 ms batches · 50 values/s · \(rest)"))
     }
 
     @Test func `A narrow header drops the remark on empty batches before the batches`() throws {

@@ -24,7 +24,8 @@ extension ChangeSummary {
         let remark = remark(on: trade)
         reason = remark.isEmpty ? trade.gain : remark
 
-        let step = change.requiredStep(to: ["see what batches save", "compare"], with: commands)
+        let step = change.requiredStep(
+            to: ["see the effect of batches", "compare"], with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: remark.isEmpty) : step
     }
 

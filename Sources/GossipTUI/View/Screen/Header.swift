@@ -20,9 +20,10 @@ struct Header {
     private var cluster: ClusterState { context.cluster }
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// The width from which the speed is called so.
-    private static let minLabelledColumns = 80
     private static let defaultSeed = Scenario().seed
+
+    /// The width from which the speed is called so. A stream of values needs that room to be named.
+    private var minLabelledColumns: Int { snapshot.scenario.workload.isStream ? 90 : 80 }
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
@@ -34,7 +35,7 @@ struct Header {
         let gap = StyledText.label("  ")
         let fits = { (line: StyledText) in line.columns + 2 <= width }
 
-        let pace = pace(isLabelled: width >= Self.minLabelledColumns && cluster.rivals.isEmpty)
+        let pace = pace(isLabelled: width >= minLabelledColumns && cluster.rivals.isEmpty)
         var right = time
         if fits(title + gap + essential + gap + pace + gap + time) {
             right = pace + gap + time
@@ -62,7 +63,7 @@ struct Header {
             selections.append(Array(phrases[...index]))
             if [.antiEntropy, .other].contains(phrases[index].topic), !rule.sendsNothing {
                 // That anti-entropy or a fault is on matters more than the settings of the gossip.
-                let name = ScenarioPhrase(.antiEntropy, "anti-entropy")
+                let name = ScenarioPhrase(.antiEntropy, "gossip")
                 selections.append(phrases[...index].map { $0.topic == .antiEntropy ? name : $0 })
             }
             guard phrases[index].topic == .dissemination, !rule.sendsNothing else { continue }
@@ -115,15 +116,29 @@ struct Header {
         {
             phrases.insert(phrases.remove(at: loss), at: latency)
         }
-        // The dashboard may have started a stream by itself, so the user must see that it has.
-        if scenario.workload.isStream, let load = phrases.firstIndex(where: { $0.topic == .load }),
-            let spreading = phrases[..<load].firstIndex(where: { $0.topic == .dissemination })
-        {
-            phrases.remove(at: load)
-            let text = "\(scenario.workload.valueRateText) values/s"
-            phrases.insert(ScenarioPhrase(.load, text), at: spreading + 1)
-        }
+        if scenario.workload.isStream { phrases = emphasizingLoad(in: phrases, isBrief: isBrief) }
         return (scenario.legacyPhrase.map { [ScenarioPhrase(.legacyModel, $0)] } ?? []) + phrases
+    }
+
+    /// Moves the load next to the batches, because the dashboard may have started it by itself. If
+    /// `isBrief`, plain batches get a shorter phrase to make room.
+    private func emphasizingLoad(in original: [ScenarioPhrase], isBrief: Bool) -> [ScenarioPhrase] {
+        guard let load = original.firstIndex(where: { $0.topic == .load }),
+            let place = original[..<load].firstIndex(where: { $0.topic == .dissemination })
+        else { return original }
+
+        var phrases = original
+        phrases.remove(at: load)
+        let rate = snapshot.scenario.workload.valueRateText
+        phrases.insert(ScenarioPhrase(.load, "\(rate) values/s"), at: place + 1)
+
+        let spreading = snapshot.scenario.broadcastProtocol
+        if isBrief, spreading.rule.floods, spreading.batchClock == .periodic,
+            case .every(let interval, sendsEmpty: false) = spreading.batching
+        {
+            phrases[place].text = "\(interval.spaced) batches"
+        }
+        return phrases
     }
 
     /// Returns the phrases with an explanation of flooding; nil unless the cluster is as simple as
