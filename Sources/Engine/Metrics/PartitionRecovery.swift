@@ -17,8 +17,8 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// partition counts only if there is no other.
     package private(set) var slowest: RunPeriod.Completion?
 
-    /// Divides `period` at a partition that begins while the `open` values are spreading. Those
-    /// end with the newest value.
+    /// Divides `period` at a partition that begins while the `open` values are spreading. Their
+    /// upper bound is the run's value count.
     init(dividing period: RunPeriod, at instant: Instant, openValues open: Range<Int>) {
         before = period
         before.end(valueCount: open.upperBound)

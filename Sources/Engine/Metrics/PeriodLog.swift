@@ -89,7 +89,7 @@ struct PeriodLog: Sendable {
     }
 
     /// Records that exactly `links` are blocked now, while the `openValues` may still spread.
-    /// Those end with the newest value.
+    /// Their upper bound is the run's value count.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
         guard isWatched else { return }
         let wasPartitioned = recovery != nil && recovery?.valueCount == nil

@@ -21,9 +21,7 @@ struct DrainedClusters {
     /// Returns `commands`, followed by those that let the clients continue with `workload`.
     func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
         guard hasStoppedClients else { return commands }
-        let others = commands.filter { command in
-            if case .change(let change) = command { !change.changesLoad } else { true }
-        }
+        let others = commands.filter { !$0.changesLoad }
         // Stopping the clients has also ended their pace.
         let changes: [LiveChange?] = [workload.pace.map(LiveChange.pace), .rate(workload.rate)]
         return others + changes.compactMap { $0.map(LiveCommand.change) }
@@ -83,6 +81,27 @@ extension Clusters {
     /// Returns true if a request is about to reach its node. A stopped node may never take it.
     private func awaitsRequest(in snapshot: ClusterSnapshot) -> Bool {
         first.history.run.hasOpenRequests && snapshot.nodeStates.allSatisfy { $0 == .running }
+    }
+}
+
+extension RunHistory {
+    /// The commands that would end the drain in which the moment shown lies; empty outside a drain.
+    /// A branch from there must repeat them, or the clients would stay silent.
+    ///
+    /// A drain begins with `rate 0`, and ends with a setting and a load at the same instant.
+    var pendingResumption: [LiveCommand] {
+        let later = entries.dropFirst(appliedEntries.count)
+        guard appliedEntries.last?.liveCommand == .change(.rate(0)), let end = later.first?.moment
+        else { return [] }
+
+        let commands = later.prefix { $0.moment.instant == end.instant }.map(\.liveCommand)
+        return commands.first?.changesLoad == false ? commands.filter(\.changesLoad) : []
+    }
+}
+
+extension LiveCommand {
+    fileprivate var changesLoad: Bool {
+        if case .change(let change) = self { change.changesLoad } else { false }
     }
 }
 

@@ -14,12 +14,16 @@ extension DashboardModel {
         clusters.reachRoundTime(of: state)
         var commands = commands
         var drained = drained
-        let impact = CommandImpact(of: commands, on: clusters.first.scenario)
-
         var isFork = false
+        for command in clusters.first.history.pendingResumption {
+            if clusters.apply(command) { isFork = true }
+            drained = nil
+        }
+
+        let impact = CommandImpact(of: commands, on: clusters.first.scenario)
         let repair = deferredAntiEntropy(for: impact)
         if let repair {
-            isFork = start(repair, for: &commands, impact)
+            if start(repair, for: &commands, impact) { isFork = true }
             drained = nil
         }
 

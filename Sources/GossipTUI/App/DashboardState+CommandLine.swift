@@ -59,6 +59,7 @@ extension DashboardState {
             run.exploration.defersAntiEntropy = false
             return .notice("anti-entropy stays off, also after a fault")
         }
+        if let result = keepPace(namedBy: words) { return result }
         if let result = try replay(setting: words) { return result }
         // Real nodes have no protocol settings, so no file is started for them.
         if words.contains(Setting.protocolFile.name),
@@ -83,6 +84,19 @@ extension DashboardState {
         var result = try apply(action, typed: line)
         if repair != nil { result.add(DeferredAntiEntropy.fact) }
         return result
+    }
+
+    /// Makes the clients' present pace the user's choice, if the `words` only repeat it. Returns
+    /// nil for any other words.
+    private mutating func keepPace(namedBy words: [String]) -> ActionResult? {
+        let scenario = run.cluster.snapshot.scenario
+        guard !run.exploration.hasChosenPace, words.count == 2,
+            Setting.paceNames.contains(words[0]),
+            (try? scenario.changed(by: words)) == scenario
+        else { return nil }
+
+        run.exploration.hasChosenPace = true
+        return .notice("this load now stays when the batch interval changes")
     }
 
     /// Applies the `action` that `line` stands for.

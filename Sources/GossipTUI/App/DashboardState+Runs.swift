@@ -76,13 +76,16 @@ extension DashboardState {
 
         let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
         var scenario = repair?.scenario ?? typed
-        if let pace = commands.pace(for: scenario) { scenario.workload.pace = pace }
+        let pace = commands.pace(for: scenario)
+        if let pace { scenario.workload.pace = pace }
+
         let reductions = words.contains("preset") ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),
             notice: "new run: \(line)" + reductions
                 + run.cluster.snapshot.topologyWarning(in: scenario))
         result.add(repair?.clause)
+        result.add(pace.map(SteadyLoad.clause))
         return result
     }
 

@@ -69,7 +69,8 @@ extension DefaultScenario {
 }
 
 extension Scenario {
-    /// Returns true if the command line's `options` or the configuration file have set the pace.
+    /// Returns true if the command line's `options` set the pace, or if the scenario has a value
+    /// interval, which the dashboard never opens with by itself.
     func hasChosenPace(with options: ScenarioOptions) -> Bool {
         workload.valueInterval != nil || Setting.paceNames.contains(where: options.given.contains)
     }

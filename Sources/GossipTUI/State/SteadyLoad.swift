@@ -8,7 +8,8 @@ import Text
 /// Batching pays only if values keep coming. The opening load of one value at a time becomes bursts
 /// of eight when nodes batch, but a burst fits into one or two batches at any interval, so bursts
 /// cannot show what a longer interval saves. A new batch interval therefore also switches the
-/// steady load on, with a recorded command. The opening load returns when batches are off.
+/// steady load on, with a recorded command. The opening load returns when batches are off, or
+/// when the cluster no longer suits the steady load.
 enum SteadyLoad {
     private static let opening = Scenario.playground.workload
     private static let steady: Workload = {

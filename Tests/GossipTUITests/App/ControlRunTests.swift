@@ -77,7 +77,7 @@ struct ControlRunTests {
         for seed in 0..<12 {
             let player = try player(pressing: "t", "p", "p", "T", options: "--seed \(seed)")
             let text = try player.text(of: .comparison)
-            let hasShortcut = text.contains("gossip skipped some hops")
+            let hasShortcut = text.contains("gossip found")
             #expect(hasShortcut != text.contains("twice as many"), "\(text)")
             #expect(hasShortcut != text.contains("heap 400 ms grid 800 ms"), "\(text)")
             if hasShortcut { shortcutCount += 1 }

@@ -36,7 +36,7 @@ struct LatestChangeTests {
         player.press("p")
         #expect(try #require(player.value).holderCount < 25)
         player.play(to: player.now + .seconds(6))
-        try Self.expect("agreed after", "got across by gossip", on: player)
+        try Self.expect("ms later", "got across by gossip", on: player)
         player.press("i")
         try Self.expect("batches save messages", "messages per value", "50 ms", on: player)
         #expect(ScreenLayout(player.state).slots.map(\.frame) == frames)

@@ -344,7 +344,7 @@ private struct Audit {
         outcomes.append(hasAgreed ? "agreed" : "healing")
         #expect(
             isClose(
-                number(/agreed after (\d+) ms/, in: answer),
+                number(/agreed (\d+) ms later/, in: answer),
                 to: hasAgreed ? last - healing.instant : nil), note)
         #expect(
             answer.contains(" ago") == (earlier.missingCount > 0) && !answer.contains("usually"),

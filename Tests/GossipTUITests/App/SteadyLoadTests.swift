@@ -167,6 +167,29 @@ struct SteadyLoadTests {
         }
     }
 
+    @Test func `Typing the present pace keeps it`() throws {
+        var player = try player(pressing: " ", "i")
+        for line in ["value-interval 20ms", "batch-interval 0ms"] { player.type(line) }
+        #expect(player.pace == .interval(.milliseconds(20)))
+        #expect(try player.text(of: .comparison).contains("at 50 values a second"))
+    }
+
+    @Test(arguments: ["--value-interval 20ms", "--rate 30"], ["p", "i"] as [Key])
+    func `A branch from the pause before a new topology keeps the load`(options: String, key: Key)
+        throws
+    {
+        var player = try player(options: "\(options) --node-count 9")
+        let (time, workload) = (player.now, player.clusters.first.scenario.workload)
+        player.model.press("t")
+        player.model.perform(.time(.togglePause))
+        player.clusters.seek(to: time + .milliseconds(60))
+        player.model.updateState()
+        try #require(player.clusters.first.scenario.workload.rate == 0)
+
+        player.model.press(key)
+        #expect(player.clusters.first.scenario.workload == workload)
+    }
+
     @Test func `Under a stream, another interval takes effect at once`() throws {
         var player = try player(pressing: " ", options: "--value-interval 20ms --node-count 9")
         let time = player.now

@@ -43,7 +43,7 @@ struct TourTests {
 
         let steps: [(Key, [String])] = [
             ("t", ["next: p cuts", "All 25 nodes"]), ("p", ["next: p heals", "15 of 15"]),
-            ("p", ["next: i sends", "agreed after", "Repaired"]),
+            ("p", ["next: i sends", "ms later", "Repaired"]),
         ]
         for (key, phrases) in steps {
             try finish(key, &player)

@@ -14,7 +14,8 @@ struct Exploration: Hashable {
     /// even if it is the usual pace.
     var hasChosenPace = false
 
-    /// Returns the part for a run of an unrelated cluster.
+    /// Returns the part for a run of an unrelated cluster. That may still have the user's load and
+    /// batches, so the choices about those stay.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }

@@ -49,7 +49,7 @@ struct BatchingTrade {
             return ["Each value needs messages of its own.", "No values share a message."]
         }
         if oldInterval == .zero {
-            return ["Values that wait together share a message.", "Values now share messages."]
+            return ["Values that wait together share a message.", "Values wait to share messages."]
         }
         return waitsLonger
             ? [

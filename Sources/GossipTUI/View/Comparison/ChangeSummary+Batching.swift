@@ -68,7 +68,9 @@ extension ChangeSummary {
     /// Puts the saving into the title if the bars show one. Returns the remark that must take the
     /// place of the reason; empty if the bars need none.
     private mutating func remark(on trade: BatchingTrade) -> [String] {
-        guard result != nil, !trade.hasOtherChanges else { return [] }
+        // A single node sends nothing, so no bar needs explaining.
+        guard bars.contains(where: { $0.length > 0 }), !trade.hasOtherChanges else { return [] }
+
         let shorter = bars[trade.waitsLonger ? 0 : 1]
         let longer = bars[trade.waitsLonger ? 1 : 0]
         guard longer.length < shorter.length, longer.number != shorter.number else {

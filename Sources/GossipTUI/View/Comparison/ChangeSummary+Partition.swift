@@ -139,12 +139,13 @@ extension ChangeSummary {
             consequence = snapshot.repairAdvice == nil ? story : Self.gossipAdvice(in: context)
         } else if let end = healing.latestCompletion {
             let time = end - change.id.start
-            let agreed = "agreed after \(time.readingText)"
+            let agreed = "agreed \(time.readingText) later"
             titles = [
                 "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
             ]
             result = (time.reading.number, "\(time.reading.unit) to agree")
             reason = story
+            consequence = Self.explanation(of: healing.crossing, in: snapshot)
         } else {
             titles = ["healed"]
             reason = ["No node had missed a value."]
@@ -204,6 +205,17 @@ extension ChangeSummary {
         Bar(
             label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms",
             style: style)
+    }
+
+    /// Returns why a `crossing` can join two nodes without a link; empty if it has followed one.
+    private static func explanation(
+        of crossing: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
+    ) -> [String] {
+        guard let crossing, let source = crossing.source, crossing.kind != .dissemination,
+            snapshot.followsTopology, snapshot.scenario.broadcastProtocol.repair == .antiEntropy,
+            !snapshot.neighbors[source.index].contains(crossing.node)
+        else { return [] }
+        return ["Gossip picks random peers, linked or not.", "Gossip needs no link."]
     }
 
     /// Returns how the value got across, or will.

@@ -174,13 +174,13 @@ struct TopologyExplanation {
         guard let side = shortened.first else { return [] }
         guard shortened.count == 1 else {
             return [
-                "Both take only \(times[0]) and \(times[1]) because gossip skipped some hops.",
-                "Gossip skipped hops on both.",
+                "The \(times[0]) and the \(times[1]) are luck: gossip found shortcuts.",
+                "Both are luck: gossip found shortcuts.",
             ]
         }
         return [
-            "The \(times[side]) on \(names[side]) is luck: gossip skipped some hops.",
-            "\(times[side]) is luck: gossip skipped some hops.",
+            "The \(times[side]) on \(names[side]) is luck: gossip found a shortcut.",
+            "\(times[side]) is luck: gossip found a shortcut.",
         ]
     }
 
@@ -253,7 +253,7 @@ struct TopologyExplanation {
         guard graphs.allSatisfy({ $0.profile.diameter != nil }) else { return verdict.result }
         guard let fault, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
-            "That is because \(fault), and no gossip makes up for it.", "That is because \(fault).",
+            "That is because \(fault), and gossip is off.", "That is because \(fault).",
         ]
     }
 }

@@ -22,7 +22,7 @@ struct Header {
 
     private static let defaultSeed = Scenario().seed
 
-    /// The width from which the speed is called so. A stream of values needs that room to be named.
+    /// The width from which the header adds the word "speed". The rate of a stream takes its room.
     private var minLabelledColumns: Int { snapshot.scenario.workload.isStream ? 90 : 80 }
 
     func draw(on canvas: inout Canvas) {
