@@ -119,7 +119,7 @@ struct AnswerTests {
         let time = try Int(#require(path.duration).inMilliseconds.rounded())
         #expect(time > 1_700)
         #expect(try healed.histogramHeadings()[1] == "since the cut max \(time) ms, 5 late")
-        #expect(try healed.text(of: .comparison).contains("with cut \(time.grouped) ms"))
+        #expect(try healed.text(of: .comparison).contains("since cut \(time.grouped) ms"))
     }
 }
 

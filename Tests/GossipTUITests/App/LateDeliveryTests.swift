@@ -55,7 +55,7 @@ struct LateDeliveryTests {
     func `No bar exceeds every maximum`() throws {
         let player = try Player(
             options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
-        #expect(try player.text(of: .comparison).contains("with cut 4,937 ms"))
+        #expect(try player.text(of: .comparison).contains("since cut 4,937 ms"))
         #expect(try player.histogramHeadings()[1].contains("max 4937"))
     }
 

@@ -272,7 +272,7 @@ private struct Audit {
             "\(titles[0]) \(old) hops \(titles[1]) \(new).",
             "\(old) hops apart on \(titles[0]) and \(new) on \(titles[1]).",
         ]
-        let plain = answer.replacing("the ", with: "")
+        let plain = answer.replacing("the ", with: "").replacing(/ \(up to .*?\)/, with: "")
         if let origin = number(/(?:Hops f|F)rom n(\d+)/, in: answer) {
             let hops = parts.map { FloodProfile($0.scenario).eccentricities[Int(origin)] }
             let own = try Regex(
@@ -351,7 +351,7 @@ private struct Audit {
             note)
 
         // Once the repair is over, the bar is the slowest value that the cut has met.
-        guard let cut = replay.cut, let bar = number(/with cut (\d+) ms/, in: answer) else {
+        guard let cut = replay.cut, let bar = number(/since cut (\d+) ms/, in: answer) else {
             return
         }
         let since = replay.part(sinceCut: cut.mark)

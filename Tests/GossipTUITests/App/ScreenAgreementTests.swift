@@ -23,7 +23,7 @@ struct ScreenAgreementTests {
     }
 
     @Test(arguments: [
-        ("\(cutHeap) heal@3.69 end@4.33", "no cut 400 ms"),
+        ("\(cutHeap) heal@3.69 end@4.33", "before cut 400 ms"),
         ("\(halves)@0.66 end@0.7", "a message already under way still arrives"),
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
         (
@@ -31,7 +31,7 @@ struct ScreenAgreementTests {
             "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
         ),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),
-        ("batch-interval 20ms@1 heap@3 end@5", "from their worst origins, 8 and 5."),
+        ("batch-interval 20ms@1 heap@3 end@5", "the heap 4 (up to 5 from other nodes)."),
     ])
     func `The answer follows from the state of the values`(line: String, words: String) throws {
         let text = try Self.player(line).text(of: .comparison)

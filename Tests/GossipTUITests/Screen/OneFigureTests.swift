@@ -39,7 +39,7 @@ struct OneFigureTests {
             answer.hasPrefix("heap beats grid")
                 && answer.contains("time to the last node, from n0 grid 800 ms heap 400 ms"))
         #expect(
-            answer.contains(/grid 8, heap 4\.|heap 4; from their worst origins, 8 and 5\./)
+            answer.contains(/grid 8, heap 4\.|heap 4 \(up to 5 from other nodes\)\./)
                 && !Self.text(of: player).contains("500 ms"))
         #expect(try player.histogramHeadings().map(Self.maximum) == [800, 400])
     }

@@ -171,7 +171,7 @@ extension ChangeSummary {
         ]
     }
 
-    /// Compares the slowest value that met no fault with the slowest that the cut has held up.
+    /// Shows the maxima of the two histograms: the slowest values before and since the cut.
     private mutating func showCost(
         of healing: LatestChange.Healing, _ sides: LatestChange.Sides, in snapshot: ClusterSnapshot
     ) {
@@ -181,13 +181,12 @@ extension ChangeSummary {
         let scenario = snapshot.scenario
         let hasSameSettings =
             SettingChange(from: sides.before.scenario).undone(in: scenario) == scenario
-        let comparable = hasSameSettings ? sides.both : [sides.since]
-        let usual = comparable.compactMap { side in
-            side.timely(.lastNode).maximum.map { snapshot.shownTime($0, .lastNode, of: side) }
+        if hasSameSettings, let usual = sides.before.timely(.lastNode).maximum {
+            let time = snapshot.shownTime(usual, .lastNode, of: sides.before)
+            bars = [Self.bar("before cut", time, style: .faint)]
         }
-        if let time = usual.first { bars = [Self.bar("no cut", time, style: .faint)] }
 
-        let label = "with cut"
+        let label = "since cut"
         let longest = sides.since.period.propagation.maximum ?? .zero
         guard let start = healing.waitingSince else {
             let time = snapshot.shownTime(longest, .lastNode, of: sides.since)
@@ -215,7 +214,7 @@ extension ChangeSummary {
             snapshot.followsTopology, snapshot.scenario.broadcastProtocol.repair == .antiEntropy,
             !snapshot.neighbors[source.index].contains(crossing.node)
         else { return [] }
-        return ["Gossip picks random peers, linked or not.", "Gossip needs no link."]
+        return ["Gossip picks random peers, linked or not.", "Gossip picks random peers."]
     }
 
     /// Returns how the value got across, or will.
@@ -237,10 +236,11 @@ extension ChangeSummary {
         let repair =
             crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
         let means = repair.map { " by \($0 == .antiEntropy ? "gossip" : $0.name)" } ?? ""
-        let route = "from \(snapshot.names[source]) to \(snapshot.names[crossing.node])"
+        let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
         return [
-            "Value \(value) had to wait for the healing, and then got across\(means), \(route).",
-            "Value \(value) got across\(means), \(route).", "Value \(value) got across.",
+            "Value \(value) had to wait for the healing, and then got across\(means), from \(ends).",
+            "After healing, value \(value) got across\(means): \(ends).",
+            "Value \(value) has got across.",
         ]
     }
 }

@@ -112,6 +112,8 @@ struct SettingName: Hashable {
 extension Overlay {
     /// The title within a sentence: `the grid`, but `tree4`.
     var nameInSentence: String {
-        [.grid, .heap, .ring, .line, .star].contains(base.unseeded) ? "the \(title)" : title
+        if self == .total { return "the everyone-to-everyone topology" }
+        let takesArticle = [.grid, .heap, .ring, .line, .star].contains(base.unseeded)
+        return takesArticle ? "the \(title)" : title
     }
 }

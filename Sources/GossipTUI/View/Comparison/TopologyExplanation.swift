@@ -44,20 +44,18 @@ struct TopologyExplanation {
     var distances: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
         let titles = graphs.map(\.overlay.title)
-        let fact =
-            "From \(origin), \(names[0]) needs \(hops[0].grouped("hop")) and \(names[1]) "
-            + hops[1].grouped
         let short = "Hops from \(origin): \(titles[0]) \(hops[0]), \(titles[1]) \(hops[1])."
+        let old = "From \(origin), \(names[0]) needs \(hops[0].grouped("hop"))"
+        let new = "and \(names[1]) \(hops[1].grouped)"
 
         // One origin must not be taken for the worst case.
-        let worst = graphs.compactMap(\.profile.diameter)
-        guard worst != hops, graphs.allSatisfy(\.profile.isExact) else {
-            return ["\(fact).", short]
+        let worstCases = zip(graphs, hops).map { graph, own -> String in
+            guard graph.profile.isExact, let worst = graph.profile.diameter, worst > own else {
+                return ""
+            }
+            return " (up to \(worst.grouped) from other nodes)"
         }
-        return [
-            "\(fact); from their worst origins, \(worst[0].grouped) and \(worst[1].grouped).",
-            "\(fact).", short,
-        ]
+        return ["\(old)\(worstCases[0]) \(new)\(worstCases[1]).", "\(old) \(new).", short]
     }
 
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
@@ -127,7 +125,7 @@ struct TopologyExplanation {
 
         let winner = comparison.winner.overlay.nameInSentence
         return [
-            "Short paths have a price: \(winner) sends \(own.grouped) messages per value instead "
+            "More links have a price: \(winner) sends \(own.grouped) messages per value instead "
                 + "of \(other.grouped).", "But \(winner) sends more messages.",
         ]
     }
