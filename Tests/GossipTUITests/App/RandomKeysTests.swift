@@ -272,7 +272,7 @@ private struct Audit {
             "\(titles[0]) \(old) hops \(titles[1]) \(new).",
             "\(old) hops apart on \(titles[0]) and \(new) on \(titles[1]).",
         ]
-        let plain = answer.replacing("the ", with: "").replacing(/ \(up to .*?\)/, with: "")
+        let plain = answer.replacing("the ", with: "").replacing(/\s\(up to .*?\)/, with: "")
         if let origin = number(/(?:Hops f|F)rom n(\d+)/, in: answer) {
             let hops = parts.map { FloodProfile($0.scenario).eccentricities[Int(origin)] }
             let own = try Regex(
