@@ -5,8 +5,9 @@ import JSON
 
 /// The command that repeats a run, for a message.
 extension ClusterRun {
-    /// The length of the longest command that still fits into a message.
-    private static let maxCommandLength = 300
+    /// The length of the longest command that still fits into a message. The README's four keys
+    /// need over 300 characters.
+    private static let maxCommandLength = 350
     /// The same limit for a command with an inline graph, which saves sending a file.
     private static let maxLengthWithGraph = 3_000
 

@@ -51,7 +51,7 @@ struct AnswerTests {
     }
 
     @Test(arguments: [
-        (["p", "t"], "Heal the cut with p to compare heap and grid.", "p"),
+        (["p", "t"], "Heal the cut with p to compare heap and grid after the repair.", "p"),
         (["z", "t"], "End the pause with :resume to compare heap and grid.", "resume"),
         (["clog 1s n0|*", "t"], "End the fault with :heal to compare heap and grid.", "heal"),
     ])

@@ -98,7 +98,7 @@ private struct LatenessAudit {
 
     /// A maximum that stood on the screen without any pending delivery.
     private struct Figure {
-        let values: Range<Int>
+        let values: [Int]
         let maximum: Double
         let includesLate: Bool
         let note: Comment
@@ -143,7 +143,7 @@ private struct LatenessAudit {
             if let figure {
                 figures.append(
                     Figure(
-                        values: values, maximum: figure,
+                        values: own.map(\.value.index), maximum: figure,
                         includesLate: isSinceCut, note: note))
             }
         }

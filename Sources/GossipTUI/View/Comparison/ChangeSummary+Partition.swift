@@ -110,7 +110,7 @@ extension ChangeSummary {
         return [
             "After healing, gossip with random peers (anti-entropy) will repair the loss.",
             spreading.rule.floods
-                ? "A flood never retries, but gossip will after healing."
+                ? "A flood never retries; gossip resends after healing."
                 : "After healing, gossip will repair that.",
         ]
     }

@@ -56,7 +56,9 @@ extension LatestChange.Comparison {
         guard sides == nil, let result, !result.isFull, let step = commands.stepToComparison else {
             return []
         }
-        return purposes.map { "\(step) to \($0)." }
+        // The repair of a cut is shown first.
+        let later = commands.toggleHeals ? ["\(step) to \(purposes[0]) after the repair."] : []
+        return later + purposes.map { "\(step) to \($0)." }
     }
 }
 

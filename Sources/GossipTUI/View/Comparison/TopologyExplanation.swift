@@ -125,7 +125,7 @@ struct TopologyExplanation {
 
         let winner = comparison.winner.overlay.nameInSentence
         return [
-            "More links have a price: \(winner) sends \(own.grouped) messages per value instead "
+            "However, \(winner) sends \(own.grouped) messages per value instead "
                 + "of \(other.grouped).", "But \(winner) sends more messages.",
         ]
     }
