@@ -3,7 +3,6 @@
 import pathlib
 import random
 import re
-import shutil
 import signal
 import subprocess
 
@@ -86,26 +85,6 @@ def test_it_sends_ascii_where_symbols_would_be_garbled(dashboard, environment):
     session.wait_for("All 25 nodes")
     session.assert_quits()
     assert session.output.isascii()
-
-
-def test_it_never_asks_the_terminal_to_repeat_a_character(dashboard):
-    """The ncurses of macOS garbles repeated symbols. Newer ones repeat only in an 8-bit locale."""
-    environment = {}
-    if shutil.which("localedef"):
-        characters = "".join(f"<U{code:04X}> /x{code:02x}\n" for code in range(256))
-        pathlib.Path("map").write_text(
-            f"<code_set_name> ISO-8859-1\n<escape_char> /\nCHARMAP\n{characters}END CHARMAP\n")
-        pathlib.Path("source").write_text("LC_CTYPE\nEND LC_CTYPE\n")
-        # Its status is 1, because the other categories are missing.
-        subprocess.run(["localedef", "-c", "-f", "./map", "-i", "./source", "./latin"], check=False)
-        assert pathlib.Path("latin/LC_CTYPE").exists()
-        environment = {"LOCPATH": str(pathlib.Path.cwd()), "LC_ALL": None, "LC_CTYPE": "latin"}
-
-    session = dashboard(environment=environment)
-    session.wait_for("All 25 nodes")
-    session.assert_quits()
-    assert session.output.isascii() == bool(environment)
-    assert not re.search(rb"\x1b\[\d+b", session.output)
 
 
 def test_a_multiplexer_with_a_locale_gets_all_symbols(dashboard):

@@ -1,7 +1,9 @@
 """The unoptimized dashboard without the tester, with which scripts/run starts."""
 
 import pathlib
+import shutil
 import subprocess
+import sys
 
 import pytest
 
@@ -56,6 +58,36 @@ def test_it_says_how_to_get_a_faster_program_when_the_user_waits(start_in_termin
         QUICK, "--batch-interval", "1us", "--speed", "1000", columns=160,
         environment={"GOSSIP_TUI_COMMAND": "scripts/run"})
     session.wait_for("this build is not optimized: 'scripts/run --optimized' is much faster")
+
+
+# Takes the place of a function that the dashboard calls while it sets curses up.
+REPETITION_PROBE = """
+#include <ncurses.h>
+#include <term.h>
+
+int typeahead(int file) {
+    FILE *result = fopen("repetition", "w");
+    fprintf(result, "terminal %d, term.h %d", tigetstr("rep") != NULL, repeat_char != NULL);
+    return fclose(result);
+}
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="it needs LD_PRELOAD")
+def test_the_ncurses_of_macos_would_not_repeat_characters(start_in_terminal):
+    """That version garbles repeated symbols, unless `repeat_char` of term.h is cleared.
+
+    Newer versions repeat only single bytes, and use a private copy of that capability. Their output
+    cannot show the difference, so the probe looks at the capability itself.
+    """
+    pathlib.Path("probe.c").write_text(REPETITION_PROBE)
+    compiler = shutil.which("cc") or "clang"
+    subprocess.run([compiler, "-shared", "-fPIC", "probe.c", "-o", "probe.so"], check=True)
+
+    session = start_in_terminal(
+        QUICK, environment={"LD_PRELOAD": str(pathlib.Path("probe.so").resolve())})
+    session.wait_for("GossipTUI")
+    assert pathlib.Path("repetition").read_text() == "terminal 1, term.h 0"
 
 
 def test_a_chapter_that_is_slow_to_open_keeps_its_numbers(start_in_terminal):
