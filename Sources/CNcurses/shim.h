@@ -72,6 +72,7 @@ static inline const char *curses_capability(const char *name) {
 }
 
 // Keeps curses from sending a run of equal characters as one character and a count (`rep`).
+// This affects ncurses up to 6.0. Later versions have a private copy, and repeat only single bytes.
 static inline void curses_disable_repetition(void) { repeat_char = NULL; }
 
 // Returns the bytes that move the cursor to the start of the last row; NULL if there are none.
