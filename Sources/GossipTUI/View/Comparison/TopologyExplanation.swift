@@ -75,7 +75,8 @@ struct TopologyExplanation {
         }
         guard verdict.countsHops else {
             guard !comparison.isTie else { return [] }
-            let (winner, loser) = (comparison.winner.overlay, comparison.loser.overlay)
+            let winner = comparison.winner.overlay
+            let loser = comparison.loser.overlay
             return [
                 "The slowest path is shorter on \(winner.nameInSentence) than on "
                     + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
