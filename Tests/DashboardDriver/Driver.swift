@@ -145,19 +145,16 @@ struct Driver {
         let hasOutages = (0..<replay.scenario.nodeCount).contains {
             !replay.faultLog.outages(of: NodeID($0)).isEmpty
         }
-        guard let comparison = shown.run.cluster.latestChange.comparison,
+        guard let comparison = shown.run.cluster.comparison,
             let sides = comparison.sides
         else { return }
 
-        guard comparison.result == nil else {
-            let counts = sides.both.map { side in
-                let absent = [side.backlog.pending, side.backlog.heldUp, side.backlog.missing]
-                return absent.reduce(side.deliveries.count) { $0 + $1.deliveries }
-            }
-            return precondition(counts[0] == counts[1], "the control has other deliveries")
+        guard !hasOutages else { return }
+        if let result = comparison.result {
+            return auditControl(of: sides, with: result.values, in: replay)
         }
 
-        for (index, side) in sides.both.enumerated() where !hasOutages {
+        for (index, side) in sides.both.enumerated() {
             let values = replay.spreads(of: side.period.values)
             let paths = values.compactMap { replay.arrivals(of: $0.value) }
             guard paths.count == values.count else { continue }
@@ -165,7 +162,7 @@ struct Driver {
             var latencies = paths.flatMap { path in
                 path.arrivals.dropFirst().map { $0.at - path.acceptedAt }
             }
-            if comparison.isAboutPartition, index == 1 {
+            if comparison.change.isAboutPartition, index == 1 {
                 latencies += lateLatencies(before: side.period, in: replay)
             }
             let deliveries = side.period.deliveries
@@ -176,6 +173,27 @@ struct Driver {
                 paths.allSatisfy { $0.acceptedAt >= side.period.start },
                 "a period has a value from before its start")
         }
+    }
+
+    /// Compares the coloured side of a control run with the deliveries of its `values` in `replay`.
+    private func auditControl(
+        of sides: Pair<ComparedPeriod>, with values: ValueSet, in replay: WatchedRun
+    ) {
+        // After a single step, deliveries of the same instant may still be due.
+        var replay = replay
+        replay.run(until: replay.now)
+
+        let valueCount = replay.snapshot(newest: 0).valueCount
+        var expected = LatencyHistogram()
+        for value in values where value.index < valueCount {
+            // The paths of old values are forgotten.
+            guard let path = replay.arrivals(of: value) else { return }
+            for arrival in path.arrivals.dropFirst() {
+                expected.record(arrival.at - path.acceptedAt)
+            }
+        }
+        precondition(
+            sides.changed.deliveries == expected, "the coloured side is not the live run's")
     }
 
     /// Returns the latencies of the late deliveries during `period`, of the values before it.

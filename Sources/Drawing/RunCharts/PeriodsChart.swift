@@ -39,18 +39,20 @@ package struct PeriodsChart {
 
     package static let smallest = (columns: 20, rows: 5)
 
-    private let periods: [Period]
-    /// The chart of the present period alone, which supplies the axis.
-    private var present: LatencyChart
+    private let periods: Pair<Period>
+    /// The chart of the changed side alone, which supplies the axis.
+    private var changed: LatencyChart
     /// The label of the column for samples that are held up.
     package var heldUpLabel = ""
-    /// True to mark the challenges' limits in the present period.
+    /// True to mark the challenges' limits on the changed side.
     package var hasLimits = false
 
-    package init(before: Period, now: Period, scale: LatencyScale, growth: LatencyChart.Growth) {
-        periods = [before, now]
-        present = LatencyChart(latencies: now.latencies, scale: scale, comparison: before.latencies)
-        present.growth = growth
+    package init(_ periods: Pair<Period>, scale: LatencyScale, growth: LatencyChart.Growth) {
+        self.periods = periods
+        changed = LatencyChart(
+            latencies: periods.changed.latencies, scale: scale,
+            comparison: periods.baseline.latencies)
+        changed.growth = growth
     }
 
     /// The horizontal and the vertical scale of both histograms.
@@ -63,20 +65,22 @@ package struct PeriodsChart {
     private static let heldUpColumns = 3
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let axis = present.axis(columns: area.columns - Self.heldUpColumns)
-        let highest = periods.map { max(axis.bars(of: $0.latencies).max() ?? 0, $0.heldUpCount) }
-        let scales = Scales(
-            axis: axis, peak: zip(periods, highest).map { $0.share(of: $1) }.reduce(1, max))
+        let axis = changed.axis(columns: area.columns - Self.heldUpColumns)
+        let peaks = periods.map { period in
+            period.share(of: max(axis.bars(of: period.latencies).max() ?? 0, period.heldUpCount))
+        }
+        let scales = Scales(axis: axis, peak: max(1, peaks.baseline, peaks.changed))
 
         let rows = (area.rows - 1) / 2
-        drawPeriod(0, on: &canvas, in: area.highest(rows), scales)
-        drawPeriod(1, on: &canvas, in: area.lowest(rows + 1).highest(rows), scales)
+        draw(.baseline, on: &canvas, in: area.highest(rows), scales)
+        draw(.changed, on: &canvas, in: area.lowest(rows + 1).highest(rows), scales)
         drawLabels(of: axis, on: &canvas, in: area.lowest(1))
     }
 
-    private func drawPeriod(_ index: Int, on canvas: inout Canvas, in area: Rect, _ scales: Scales)
-    {
-        let period = periods[index]
+    private func draw(
+        _ side: ComparisonSide, on canvas: inout Canvas, in area: Rect, _ scales: Scales
+    ) {
+        let period = periods[side]
         canvas.writeLine(period.heading, in: area)
 
         // A tall histogram has a base line, and a row for the numbers above its bars.
@@ -90,7 +94,7 @@ package struct PeriodsChart {
         // shares.
         let step = scales.axis.barColumns
         let hasCounts =
-            isTall && !hasLimits && period.total == present.growth?.samplesPerValue
+            isTall && !hasLimits && period.total == changed.growth?.samplesPerValue
             && "\(period.total)".count < min(step, Self.heldUpColumns + 1)
         func drawBar(_ count: Int, in place: Rect, style: Style) {
             guard count > 0 else { return }
@@ -106,20 +110,20 @@ package struct PeriodsChart {
 
         for (bar, count) in scales.axis.bars(of: period.latencies).enumerated() {
             let place = plot.droppingColumns(bar * step).leftmost(step > 2 ? step - 1 : step)
-            drawBar(count, in: place, style: index == 0 ? .faint : .bar)
+            drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
         }
         drawBar(
             period.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
             style: .lagging)
 
         // The labels need the free row above the bars.
-        if hasLimits, isTall, index == 1, period.placeholder.isEmpty {
+        if hasLimits, isTall, side == .changed, period.placeholder.isEmpty {
             LimitLines(latencies: period.latencies, axis: scales.axis, plot: plot).draw(on: &canvas)
         }
     }
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
-        let isHeldUp = periods.contains { $0.heldUpCount > 0 }
+        let isHeldUp = periods.both.contains { $0.heldUpCount > 0 }
         let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
         }
         ChartAxes.drawLabels(

@@ -1,10 +1,10 @@
 /// The values before and since the latest partition, and their progress after it has healed.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The values from the last change of settings up to the partition.
-    package internal(set) var before: RunPeriod
-    /// The values since the start of the partition, including those after its end. It also has
+    /// The baseline has the values from the last change of settings up to the partition.
+    ///
+    /// The changed side has the values since its start, including those after its end. It also has
     /// the late deliveries of the `caughtValues`, because those are a cost of the partition too.
-    package internal(set) var since: RunPeriod
+    package internal(set) var periods: Pair<RunPeriod>
     /// The earlier values that may still have been spreading when the partition began.
     package let caughtValues: Range<Int>
     /// True if one of them has had a late delivery.
@@ -20,24 +20,25 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// Divides `period` at a partition that begins while the `open` values are spreading. Their
     /// upper bound is the run's value count.
     init(dividing period: RunPeriod, at instant: Instant, openValues open: Range<Int>) {
-        before = period
-        before.end(valueCount: open.upperBound)
-        since = RunPeriod(
-            of: period.scenario, start: instant, firstValue: open.upperBound, isExact: true)
+        periods = Pair(
+            baseline: period,
+            changed: RunPeriod(
+                of: period.scenario, start: instant, firstValue: open.upperBound, isExact: true))
+        periods.baseline.end(valueCount: open.upperBound)
         caughtValues = open
     }
 
     /// Changes the period of `value`, unless the value is older than both periods.
     mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
-        if before.values.contains(value.index) { update(&before) }
-        if since.values.contains(value.index) { update(&since) }
+        if periods.baseline.values.contains(value.index) { update(&periods.baseline) }
+        if periods.changed.values.contains(value.index) { update(&periods.changed) }
     }
 
-    /// Adds a late delivery to `since`, if its value is one of the `caughtValues`.
+    /// Adds a late delivery to the changed side, if its value is one of the `caughtValues`.
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard caughtValues.contains(value.index) else { return }
-        since.recordDeliveries(1, after: latency)
-        since.judgeDelivery(after: latency, isLate: true)
+        periods.changed.recordDeliveries(1, after: latency)
+        periods.changed.judgeDelivery(after: latency, isLate: true)
         hasLateCaughtValue = true
     }
 
@@ -47,7 +48,7 @@ package struct PartitionRecovery: Hashable, Sendable {
         at instant: Instant
     ) {
         if isLate, caughtValues.contains(completion.value.index) {
-            since.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
+            periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
         guard completion.value.index < valueCount ?? 0 else { return }
@@ -56,6 +57,6 @@ package struct PartitionRecovery: Hashable, Sendable {
     }
 
     private func rank(of completion: RunPeriod.Completion) -> (Int, TimeSpan) {
-        (since.values.contains(completion.value.index) ? 1 : 0, completion.latency)
+        (periods.changed.values.contains(completion.value.index) ? 1 : 0, completion.latency)
     }
 }

@@ -28,7 +28,6 @@ struct PeriodLog: Sendable {
     private(set) var firstValueOfSettings = 0
 
     private let isWatched: Bool
-    private var rule = PeriodRule()
     /// The traffic of all earlier periods together.
     private(set) var endedTraffic = TrafficCounts()
 
@@ -38,10 +37,7 @@ struct PeriodLog: Sendable {
     }
 
     /// Sets the scenario with which the run begins.
-    mutating func begin(_ scenario: Scenario) {
-        current.scenario = scenario
-        rule.broadcastProtocol = scenario.broadcastProtocol
-    }
+    mutating func begin(_ scenario: Scenario) { current.scenario = scenario }
 
     /// The number of the first value of the current period.
     var firstValue: Int { current.values.lowerBound }
@@ -68,7 +64,7 @@ struct PeriodLog: Sendable {
         _ change: LiveChange, at instant: Instant,
         totals: (valueCount: Int, traffic: TrafficCounts, rate: SendRate)
     ) {
-        if rule.begins(with: change) {
+        if change.beginsPeriod(in: current.scenario) {
             current.end(valueCount: totals.valueCount)
             ended.append(
                 Ended(
@@ -85,7 +81,7 @@ struct PeriodLog: Sendable {
 
         change.apply(to: &current.scenario)
         let scenario = current.scenario
-        recovery?.since.scenario = scenario
+        recovery?.periods.changed.scenario = scenario
     }
 
     /// Records that exactly `links` are blocked now, while the `openValues` may still spread.
@@ -183,6 +179,28 @@ struct PeriodLog: Sendable {
     @inline(__always)
     private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
         if isWatched { _recovery.update(update) }
+    }
+}
+
+extension LiveChange {
+    /// Returns true if the statistics start again when a run of `scenario` gets this change.
+    ///
+    /// They do for a new setting or load, because an average over two configurations describes
+    /// neither. They do not for a fault, or for the anti-entropy that repairs it, because the cost
+    /// of a fault belongs beside the latencies before it.
+    package func beginsPeriod(in scenario: Scenario) -> Bool {
+        switch self {
+        case .nemesis: return false
+        case .overlay, .network, .rate, .pace: return true
+        case .broadcastProtocol(let spreading):
+            var changed = scenario
+            apply(to: &changed)
+            let difference = ScenarioDifference(from: scenario, to: changed)
+
+            // Without dissemination, anti-entropy is the protocol itself.
+            let isOnlyRepair = difference.addsRepair && difference.isEmpty
+            return !isOnlyRepair || spreading.rule.sendsNothing
+        }
     }
 }
 

@@ -12,7 +12,8 @@ struct WatchLog: Sendable {
     /// The messages that it took to spread each value.
     private(set) var costs = CostLog()
     private(set) var redundancy: RedundancyLog
-    var periods = PeriodRule()
+    /// The scenario in force, which tells whether a change begins a period.
+    @Indirect var scenario = Scenario()
     /// The links that a protocol file uses; nil unless it ignores the topology.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
@@ -66,7 +67,8 @@ struct WatchLog: Sendable {
         case .nodes(let nodes, let change):
             alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
         case .changed(let change):
-            guard periods.begins(with: change) else { break }
+            defer { change.apply(to: &scenario) }
+            guard change.beginsPeriod(in: scenario) else { break }
             loads = Array(repeating: NodeLoad(), count: loads.count)
             costs.noteChange()
         default: break

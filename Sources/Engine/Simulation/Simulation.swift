@@ -155,7 +155,7 @@ struct Simulation: Sendable {
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
         measurements.periods.begin(scenario)
-        watchLog.periods = PeriodRule(broadcastProtocol: scenario.broadcastProtocol)
+        watchLog.scenario = scenario
         if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
             scenario.nodeCount <= UsedLinks.maxNodes
         {

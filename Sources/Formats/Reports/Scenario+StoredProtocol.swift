@@ -39,7 +39,8 @@ extension Scenario {
         )
     }
 
-    private func replacing(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
+    /// Returns the scenario with the code of `file` in place of its `stored` file.
+    func replacing(_ stored: ProtocolFile, with file: ProtocolFile) -> Scenario {
         var scenario = self
         scenario.broadcastProtocol.rule = DisseminationRule(file.keepingSettings(of: stored))
         // The commands of a script name the file, too.

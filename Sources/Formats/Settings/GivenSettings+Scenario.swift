@@ -183,7 +183,7 @@ extension GivenSettings {
     /// Clamps fan-outs to the number of other nodes. Throws if the user gave a larger fan-out
     /// explicitly.
     private func clampFanouts(of scenario: inout Scenario) throws {
-        let highest = max(1, scenario.nodeCount - 1)
+        let highest = scenario.highestFanout
         for setting in Setting.all where setting.isFanout {
             guard case .integer(let fanout) = setting.value(scenario), fanout > highest else {
                 continue

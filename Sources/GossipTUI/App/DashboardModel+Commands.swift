@@ -12,6 +12,7 @@ extension DashboardModel {
     {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
+        let requested = commands
         var commands = commands
         var drained = drained
         var isFork = false
@@ -20,81 +21,112 @@ extension DashboardModel {
             drained = nil
         }
 
-        let impact = CommandImpact(of: commands, on: clusters.first.scenario)
-        let repair = deferredAntiEntropy(for: impact)
+        // 1. Prepare the cluster: give it anti-entropy, and let the values in flight arrive.
+        let present = clusters.first.scenario
+        let wanted = present.applying(requested)
+        let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
         if let repair {
-            if start(repair, for: &commands, impact) { isFork = true }
+            if start(repair, for: &commands) { isFork = true }
             drained = nil
         }
-
-        if needsDrain(before: impact), let result = drained ?? DrainedClusters(clusters) {
+        if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
+            let result = drained ?? DrainedClusters(clusters)
+        {
             clusters = result.clusters
             isFork = isFork || result.isFork
-            commands = result.resuming(impact.scenario.workload, after: commands)
+            commands = result.resuming(wanted.workload, after: commands)
         }
 
+        // 2. Apply the commands, and broadcast a value that shows their effect. They are now in the
+        // history, where `ChangeDetector` finds them for the next frame.
         let previous = clusters.first.snapshot(columns: state.columns)
         for command in commands where clusters.apply(command) { isFork = true }
-
         var notice = notice
-        notice.add(demonstrate(impact, after: previous))
-        if let pace = impact.newPace { notice.add(SteadyLoad.clause(announcing: pace)) }
+        notice.add(demonstrate(requested, after: previous))
+
+        // 3. Say what else has happened.
+        if let pace = wanted.workload.pace, pace != present.workload.pace {
+            notice.add(SteadyLoad.clause(announcing: pace))
+        }
         if let repair {
             // A second line would cover the row of views.
             let isTight = notice.text.columns + repair.clause.columns + 3 > state.columns
             notice.add(isTight ? DeferredAntiEntropy.fact : repair.clause)
         }
-        if impact.cutsLinks {
-            updateState()
-            if state.run.cluster.snapshot.gossipBypassesCut {
-                notice.add("gossip goes around the cut")
-            }
-            notice.advice =
-                commands.isolationNote(in: previous.scenario)
-                ?? state.commands.adviceOnPartialCut(by: commands)
+        if commands.contains(where: \.cutsLinks) {
+            describeCut(by: commands, in: previous.scenario, notice: &notice)
         }
-
-        guard isFork else { return notice }
-        state.run.clock.sessionEnd = nil
-        updateState()
-        let isCovered = state.run.cluster.latestChange.comparedSetting != nil
-        let place = isCovered ? "behind the comparison" : "in the charts"
-        notice.add(
-            clusters.rivals.isEmpty ? "the earlier run stays \(place)" : "later events are gone")
+        if isFork { notice.add(finishFork()) }
         return notice
     }
 
-    /// Returns true if the values in flight should arrive before commands with this `impact`.
-    private func needsDrain(before impact: CommandImpact) -> Bool {
-        guard state.run.cluster.isSingleSimulation else { return false }
+    /// Adds to `notice` what a user may not expect of the cut that `commands` have just made.
+    private mutating func describeCut(
+        by commands: [LiveCommand], in scenario: Scenario, notice: inout Notice
+    ) {
+        updateState()
+        if state.run.cluster.snapshot.gossipBypassesCut { notice.add("gossip goes around the cut") }
+        notice.advice =
+            commands.isolationNote(in: scenario) ?? state.commands.adviceOnPartialCut(by: commands)
+    }
+
+    /// Forgets the end of a run that a command in the past has replaced. Returns the clause that
+    /// says where that run is now.
+    private mutating func finishFork() -> String {
+        state.run.clock.sessionEnd = nil
+        updateState()
+        guard clusters.rivals.isEmpty else { return "later events are gone" }
+
+        let isCovered = state.run.cluster.comparison?.coversEarlierRun == true
+        return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
+    }
+
+    /// Returns true if the values in flight should arrive before the settings change by this
+    /// `difference`.
+    private func needsDrain(before difference: ScenarioDifference) -> Bool {
+        let cluster = state.run.cluster
+        guard cluster.isSingleSimulation else { return false }
         // A paused picture stays where it is for a link that is only added.
-        if impact.changesTopology, !state.run.cluster.snapshot.isTopologyUnused {
-            return state.run.clock.playback != .paused || !impact.onlyAddsLinks
+        if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
+            return state.run.clock.playback != .paused || !difference.onlyAddsLinks
         }
 
         // Batches lose nothing, but a value that met both intervals would be typical of neither. In
         // a stream, such values are soon outnumbered, and a gap would empty the map.
-        return impact.changesBatches && !impact.previous.workload.isStream
-            && !state.run.cluster.isPast && demonstratesCommands
+        return difference.changesBatches && !clusters.first.scenario.workload.isStream
+            && !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
     }
 
-    /// Returns the anti-entropy that commands with this `impact` switch on; nil if they do not.
-    func deferredAntiEntropy(for impact: CommandImpact) -> DeferredAntiEntropy? {
+    /// Returns the anti-entropy that `commands`, which lead to `scenario`, switch on; nil if they
+    /// do not.
+    func deferredAntiEntropy(for commands: [LiveCommand], leadingTo scenario: Scenario)
+        -> DeferredAntiEntropy?
+    {
         guard state.run.exploration.awaitsAntiEntropy(in: state.context) else { return nil }
-        return DeferredAntiEntropy(for: impact.scenario, isNeeded: impact.losesValues)
+        return DeferredAntiEntropy(for: scenario, isNeeded: commands.contains(where: \.losesValues))
     }
 
-    /// Switches anti-entropy on with a recorded command. Returns true if that replaced the rest of
-    /// the run.
-    private mutating func start(
-        _ repair: DeferredAntiEntropy, for commands: inout [LiveCommand], _ impact: CommandImpact
-    ) -> Bool {
+    /// Switches anti-entropy on with a recorded command. If `commands` set the protocol, they would
+    /// switch it off again, so it becomes a part of them. Returns true if the rest of the run was
+    /// replaced.
+    private mutating func start(_ repair: DeferredAntiEntropy, for commands: inout [LiveCommand])
+        -> Bool
+    {
         let command = LiveCommand.change(.broadcastProtocol(repair.scenario.broadcastProtocol))
-        guard impact.scenario.broadcastProtocol != impact.previous.broadcastProtocol else {
+        let present = clusters.first.scenario
+        guard present.applying(commands).broadcastProtocol != present.broadcastProtocol else {
             return clusters.apply(command)
         }
         commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }
         return false
+    }
+}
+
+extension ScenarioDifference {
+    /// True if the new topology has all links of the previous topology. O(links).
+    fileprivate var onlyAddsLinks: Bool {
+        let lists = scenarios.map { $0.overlay.neighbors(nodeCount: $0.nodeCount) }
+        return zip(lists.baseline, lists.changed).allSatisfy { $0.allSatisfy($1.contains) }
     }
 }
 

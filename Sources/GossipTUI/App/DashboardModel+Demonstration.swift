@@ -7,72 +7,83 @@ import Formats
 /// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
 /// `ChangeDetector` finds its value in the history.
 extension DashboardModel {
-    /// Starts a value that shows the `impact` of commands that have just changed the first
+    /// Starts a value that shows the effect of `commands`, which have just changed the first
     /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause if the
     /// value's origin needs explaining.
-    mutating func demonstrate(_ impact: CommandImpact, after previous: ClusterSnapshot) -> String? {
-        guard demonstratesCommands else { return nil }
-        if impact.endsWithBroadcast {
+    mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
+    {
+        guard demonstratesCommands(in: previous) else { return nil }
+        if commands.last?.isBroadcast == true {
             turnToDemonstration()
             return nil
         }
 
-        let usualOrigin =
-            previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
-        updateState()
-        let present = state.run.cluster.snapshot
+        let present = clusters.first.snapshot(columns: 0)
+        let difference = ScenarioDifference(from: previous.scenario, to: present.scenario)
 
-        if present.overlay.base != previous.overlay.base, demonstrateTopology() {
-            if !state.hasOutcome, !present.scenario.endsAtConvergence,
-                present.names == previous.names
-            {
-                return worstOriginClause
-            }
-        } else if present.blockedLinks != previous.blockedLinks {
-            let isCut = impact.cutsLinks
-            // After healing, the values that were held up are the demonstration.
+        // Another topology: start where the two differ most.
+        if difference.replacesTopology, let topologies = comparedTopologies(at: present),
+            let origin = topologies.origin
+        {
+            demonstrateTopology(from: origin, in: present)
+            let isExplained =
+                topologies.isFromWorstOrigin && takesValues(in: present)
+                && present.names == previous.names
+            guard isExplained else { return nil }
+            return "a value starts at \(present.names[origin]), \(topologies.worstOriginPhrase)"
+        }
+
+        // A cut or its end: start beside the cut. After healing, the values that were held up are
+        // the demonstration, if there are any.
+        if present.blockedLinks != previous.blockedLinks {
+            let isCut = commands.contains(where: \.cutsLinks)
             let needsValue = isCut || present.valueStates.incomplete.isEmpty
-            startValue(at: needsValue ? (isCut ? present : previous).nodeBesideCut : nil)
-        } else if impact.changesSpreading {
-            startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin)
+            let partitioned = isCut ? present : previous
+            startValue(at: needsValue ? partitioned.nodeBesideCut : nil, in: present)
+            return nil
+        }
+
+        // Any other setting: repeat the value on the map, unless an edited link suggests an origin.
+        if !difference.isEmpty || difference.addsRepair {
+            let usualOrigin =
+                previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
+            startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
         }
         return nil
     }
 
-    /// True if the picture shows the effect of commands.
-    var demonstratesCommands: Bool {
+    /// Returns true if the picture of the cluster in `snapshot` shows the effect of commands.
+    func demonstratesCommands(in snapshot: ClusterSnapshot) -> Bool {
         state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
-            && state.run.cluster.snapshot.answers == nil
-            && state.run.cluster.snapshot.protocolState.hasValues && !clusters.isOver
+            && snapshot.answers == nil && snapshot.protocolState.hasValues && !clusters.isOver
     }
 
-    /// Shows a value from the worst origin of the slower of the compared topologies. Returns false
-    /// if there is no such origin.
-    @discardableResult
-    mutating func demonstrateTopology() -> Bool {
-        guard let origin = state.run.cluster.latestChange.topologies?.origin else { return false }
-        if state.hasOutcome, state.run.cluster.realNodes == nil {
+    /// Returns the topologies that the latest change of the first cluster compares; nil if it is
+    /// about something else. `snapshot` is that cluster's.
+    mutating func comparedTopologies(at snapshot: ClusterSnapshot) -> TopologyComparison? {
+        state.run.exploration.noteTopologies(of: clusters)
+        let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
+        return detector?.latestChange?.topologies
+    }
+
+    /// Shows a value from `origin`. In a judged run, that is the next value of a client there.
+    mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
+        if state.hasOutcome(in: snapshot.scenario), state.run.cluster.realNodes == nil {
             clusters.skipToValue(from: origin)
         }
-        startValue(at: origin)
-        return true
+        startValue(at: origin, in: snapshot)
     }
 
-    private var worstOriginClause: String? {
-        guard let topologies = state.run.cluster.latestChange.topologies,
-            topologies.isFromWorstOrigin, let origin = topologies.origin
-        else { return nil }
-        let name = state.run.cluster.snapshot.names[origin]
-        return "a value starts at \(name), \(topologies.worstOriginPhrase)"
+    /// Returns true if the dashboard may broadcast values of its own. A judged run must not get
+    /// extra requests, and real nodes have their own clients. A run that ends with its first value
+    /// would leave another unfinished.
+    private func takesValues(in snapshot: ClusterSnapshot) -> Bool {
+        !state.hasOutcome(in: snapshot.scenario) && !snapshot.scenario.endsAtConvergence
     }
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
-    private mutating func startValue(at node: NodeID?) {
-        // A judged run must not get extra requests, and real nodes have their own clients. A run
-        // that ends with its first value would leave another unfinished.
-        let takesValues =
-            !state.hasOutcome && !state.run.cluster.snapshot.scenario.endsAtConvergence
-        if takesValues, let origin = node.flatMap(state.run.cluster.snapshot.running) {
+    private mutating func startValue(at node: NodeID?, in snapshot: ClusterSnapshot) {
+        if takesValues(in: snapshot), let origin = node.flatMap(snapshot.running) {
             _ = clusters.apply(.broadcast(at: origin))
         }
         turnToDemonstration()

@@ -9,17 +9,22 @@ extension DashboardModel {
     mutating func restart(as scenario: Scenario, after previous: RunState) {
         clusters = Clusters(clusters.first.restarted(as: scenario))
         let earlier = previous.cluster.snapshot
-        let old = earlier.scenario.overlay
-        let new = scenario.overlay
-        guard new.edits != old.edits || new.unseeded != old.unseeded else { return }
+        let difference = ScenarioDifference(from: earlier.scenario, to: scenario)
+        guard difference.changesTopology else { return }
 
-        updateState()
-        guard new.base.unseeded == old.base.unseeded else {
-            let origin = state.run.cluster.latestChange.topologies?.origin
-            guard demonstratesCommands, let origin else { return }
-            if !clusters.first.moveFirstValue(to: origin) { demonstrateTopology() }
+        if difference.replacesTopology {
+            let present = clusters.first.snapshot(columns: 0)
+            guard demonstratesCommands(in: present),
+                let origin = comparedTopologies(at: present)?.origin
+            else { return }
+            if !clusters.first.moveFirstValue(to: origin) {
+                demonstrateTopology(from: origin, in: present)
+            }
             return
         }
+
+        // The broadcast below is a command like the user's, which needs the new run's state.
+        updateState()
 
         // A checked run must not get extra requests.
         let takesValues = !state.hasOutcome && state.run.cluster.realNodes == nil

@@ -105,8 +105,8 @@ extension DashboardModel {
         guard let replayed else { return false }
         (clusters, pace) = (replayed, SpeedMeter())
         // The run before the new code is the comparison now.
-        if let change = state.run.cluster.latestChange.comparison?.id {
-            clusters.first.closedChange = change
+        if let change = state.run.cluster.comparison?.change.id {
+            clusters.first.comparisons.closedChange = change
         }
         shownWarnings = []
         noteReplay(with: files)

@@ -31,7 +31,7 @@ extension DashboardModel {
     func deadline(since last: ContinuousClock.Instant) -> ContinuousClock.Instant? {
         let isBusy =
             transitionStart != nil || search != nil || measuredRace != nil
-            || state.run.cluster.latestChange.awaitsControl
+            || state.run.cluster.comparison?.awaitsControl == true
         let next = isBusy || !state.run.isIdle ? frame : max(frame, Self.idleFrameInterval)
         let ends: [ContinuousClock.Instant?] = [
             isBusy || state.run.isMoving || clusters.first.hasRunningNodes ? last + next : nil,
@@ -103,7 +103,7 @@ extension DashboardModel {
         let isLatest = !state.run.cluster.isPast
         let isPaced = clusters.first.isPaced
         if isPaced, let speed = state.run.speedOfNodes {
-            clusters.first.runNodes(
+            clusters.first.realCluster?.run(
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
 
@@ -169,7 +169,7 @@ extension DashboardModel {
         if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
             // A value may have begun in this very frame. The nodes then agree only after it.
             let isPostponed =
-                state.run.cluster.latestChange.healing != nil
+                state.run.cluster.comparison?.change.healing != nil
                 && clusters.first.snapshot(columns: 0).isSpreading
             if !isPostponed { pacing.readingEnd = clock.now + readingTime }
             return

@@ -18,19 +18,22 @@ extension DashboardModel {
     mutating func newRun(
         for commands: [LiveCommand], notice: inout Notice, drained: inout DrainedClusters?
     ) -> Scenario? {
-        let impact = CommandImpact(of: commands, on: clusters.first.scenario)
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
         else { return nil }
+        let wanted = clusters.first.scenario.applying(commands)
+        let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
+
         // Batches lose no value, so in the past they begin a branch like any other command.
-        guard impact.changesTopology || (impact.changesBatches && !state.run.cluster.isPast) else {
+        let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
+        guard difference.changesTopology || changesBatchesNow else { return nil }
+        guard needsVerdict || (difference.changesTopology && needsStart(&drained)) else {
             return nil
         }
-        guard needsVerdict || needsStart(for: impact, &drained) else { return nil }
 
-        let repair = deferredAntiEntropy(for: impact)
-        let scenario = repair?.scenario ?? impact.scenario
+        let repair = deferredAntiEntropy(for: commands, leadingTo: wanted)
+        let scenario = repair?.scenario ?? wanted
         var purpose = needsVerdict ? ", for its own verdict" : ""
-        if impact.changesTopology, !scenario.broadcastProtocol.usesTopology {
+        if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
             purpose = ", but the nodes do not use its links"
         }
         notice.add("a new run\(purpose)")
@@ -53,20 +56,21 @@ extension DashboardModel {
             && !hasOwnFaults
     }
 
-    /// Returns true if the present run cannot show the new topology of `impact`.
-    private func needsStart(for impact: CommandImpact, _ drained: inout DrainedClusters?) -> Bool {
-        guard impact.changesTopology else { return false }
+    /// Returns true if the present run cannot show a new topology. Sets `drained` if it had to
+    /// drain the clusters to find that out.
+    private func needsStart(_ drained: inout DrainedClusters?) -> Bool {
+        let present = clusters.first.scenario
         if state.run.cluster.isOver { return true }
         if state.run.cluster.snapshot.isTopologyUnused { return false }
 
         // A file may keep what it has read of its neighbours. A run that ends when all nodes have
         // its value has no second value.
-        if state.run.cluster.snapshot.runsProtocolFile || impact.previous.endsAtConvergence {
+        if state.run.cluster.snapshot.runsProtocolFile || present.endsAtConvergence {
             return true
         }
 
         // Anti-entropy repairs what a flood misses.
-        if impact.previous.broadcastProtocol.repairsLosses { return false }
+        if present.broadcastProtocol.repairsLosses { return false }
         var trial = clusters
         trial.reachRoundTime(of: state)
         drained = DrainedClusters(trial)

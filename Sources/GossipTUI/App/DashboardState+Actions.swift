@@ -69,8 +69,10 @@ extension DashboardState {
         } else if run.cluster.details.path?.isChosen == true, run.views.spread.followsSelection {
             run.views.spread.followsSelection = false
         } else if run.cluster.details.earlierRun != nil {
-            let cover = run.cluster.latestChange.comparedSetting
-            return .perform(cover.map { .closeComparison($0.id) } ?? .hideEarlierRun)
+            guard let cover = run.cluster.comparison, cover.coversEarlierRun else {
+                return .perform(.hideEarlierRun)
+            }
+            return .perform(.closeComparison(cover.change.id))
         } else if run.views.isZoomed {
             run.views.isZoomed = false
         } else {

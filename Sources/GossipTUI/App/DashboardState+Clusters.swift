@@ -15,16 +15,11 @@ extension DashboardState {
         from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
     ) {
         let previous = run.cluster.snapshot.now
-        let demonstration = run.cluster.latestChange.demonstration
+        let demonstration = run.cluster.demonstration
         run.cluster.snapshot = clusters.first.snapshot(
             columns: max(columns, demonstrationDepth), including: run.selection.followedValue)
         updateMode(from: clusters)
-        if clusters.rivals.isEmpty {
-            run.exploration.topologies.update(from: clusters.first.history)
-        }
-        var change = ChangeDetector(of: clusters.first, for: run).change
-        clusters.first.measure(&change.comparison, in: run.cluster.snapshot, while: shouldContinue)
-        run.cluster.latestChange = change
+        updateComparison(from: &clusters, runningControlWhile: shouldContinue)
         show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
 
         // While playback is paused, a change of speed must not change the picture.
@@ -42,6 +37,19 @@ extension DashboardState {
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
+    }
+
+    /// Finds the latest change in the history of the first cluster, and measures its effect.
+    private mutating func updateComparison(
+        from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
+    ) {
+        run.exploration.noteTopologies(of: clusters)
+        let snapshot = run.cluster.snapshot
+        let findings = ChangeDetector(of: clusters.first, at: snapshot, for: run)?.findings
+
+        run.cluster.demonstration = findings?.demonstration
+        run.cluster.comparison = clusters.first.measure(
+            findings?.change, at: snapshot, while: shouldContinue)
     }
 
     /// Fetches what the visible panes need about the selected node and value.
@@ -69,7 +77,7 @@ extension DashboardState {
     /// The number of newest values that the snapshot needs for the demonstration. Under load, its
     /// value stays in the picture while many newer values begin.
     private var demonstrationDepth: Int {
-        guard let shown = run.cluster.latestChange.demonstration, let value = shown.value,
+        guard let shown = run.cluster.demonstration, let value = shown.value,
             value == run.selection.focus || shown.isBeingRepaired
         else { return 0 }
         return min(run.cluster.snapshot.valueCount - value.index + 128, 2_048)
@@ -107,6 +115,15 @@ extension DashboardState {
                 clusters.now >= lesson.shown.end || clusters.isOver || run.cluster.isFull
             run.mode = .lesson(lesson)
         }
+    }
+}
+
+extension Exploration {
+    /// Adds the topologies that a single cluster has had to those that the user has tried.
+    mutating func noteTopologies(of clusters: Clusters) {
+        guard clusters.rivals.isEmpty else { return }
+        topologies.update(
+            from: clusters.first.history, after: clusters.first.comparisons.predecessor)
     }
 }
 

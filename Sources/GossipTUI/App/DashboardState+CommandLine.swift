@@ -103,8 +103,7 @@ extension DashboardState {
     private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
         let snapshot = run.cluster.snapshot
         if case .cluster(.commands(let typed)) = action {
-            var changed = snapshot.scenario
-            for case .change(let change) in typed { change.apply(to: &changed) }
+            let changed = snapshot.scenario.applying(typed)
             let notes =
                 snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
             let result = commands.request(typed, notice: line + notes)

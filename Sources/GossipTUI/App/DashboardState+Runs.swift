@@ -92,7 +92,7 @@ extension DashboardState {
     /// Returns a note about the present fan-outs that are too large for the cluster of `scenario`,
     /// which has the largest possible instead; empty if there are none.
     private func reducedFanouts(in scenario: Scenario) -> String {
-        let highest = max(1, scenario.nodeCount - 1)
+        let highest = scenario.highestFanout
         return ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named).map { setting in
             guard case .integer(let old) = setting.value(run.cluster.snapshot.scenario),
                 case .integer(let new) = setting.value(scenario), old > highest, new == highest

@@ -55,17 +55,22 @@ struct DashboardState: Hashable {
     }
 
     /// The challenges in which a simulated run is judged.
-    var challenges: [BroadcastChallenge] {
+    var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
+
+    private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
         let chosen = preferences.challenge
-        let scenario = run.cluster.snapshot.scenario
         // The two challenges with limits have the same run.
         let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: scenario)
         return BroadcastChallenge.judging(scenario, chosen: showsBoth ? nil : chosen)
     }
 
     /// True if the run is judged: it has real nodes, or a challenge applies to it.
-    var hasOutcome: Bool {
-        run.mode.traits.isJudged && (run.cluster.realNodes != nil || !challenges.isEmpty)
+    var hasOutcome: Bool { hasOutcome(in: run.cluster.snapshot.scenario) }
+
+    /// Returns true if the run is judged once it has the settings of `scenario`.
+    func hasOutcome(in scenario: Scenario) -> Bool {
+        run.mode.traits.isJudged
+            && (run.cluster.realNodes != nil || !challenges(for: scenario).isEmpty)
     }
 
     /// The results so far.

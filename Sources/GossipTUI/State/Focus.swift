@@ -40,11 +40,3 @@ struct Focus {
         return isDone && snapshot.now - lastActivity < rest ? value : newest.value
     }
 }
-
-extension LatestChange.Demonstration {
-    /// The wall times for which a finished picture stays. A partition takes longer to read.
-    static let floodReadingTime = TimeSpan.seconds(6)
-    static let partitionReadingTime = TimeSpan.seconds(9)
-    /// The longest time for which the picture waits for the value, or turns to it.
-    static let timeout = TimeSpan.seconds(1)
-}

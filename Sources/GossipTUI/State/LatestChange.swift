@@ -1,9 +1,9 @@
 import Engine
 
-/// The effect of the user's latest change of the cluster.
+/// The user's latest change of the settings or of the links: what it is, but not yet its effect.
 ///
-/// `ChangeDetector` derives it from the history, so a rewound or replayed run has the same. The
-/// summary, the histogram and the map only show it.
+/// `ChangeDetector` derives it from the history, so a rewound or replayed run has the same.
+/// `ComparisonRunner` then measures it, which gives a `Comparison`.
 struct LatestChange: Hashable {
     enum Kind: Hashable {
         case topology(TopologyComparison)
@@ -20,44 +20,9 @@ struct LatestChange: Hashable {
         let start: Instant
         /// The number of commands up to the change, which tells simultaneous changes apart.
         let commandCount: Int
-    }
 
-    /// The grey and the coloured histogram, from which the bars and the title follow.
-    struct Sides: Hashable {
-        /// The values without the change: in the control run, or else before the change.
-        @Indirect var before: ComparedPeriod
-        @Indirect var since: ComparedPeriod
-
-        var both: [ComparedPeriod] { [before, since] }
-
-        /// Returns the maxima as the screen shows them, in the order of `both`; empty until both
-        /// are known.
-        func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> [TimeSpan] {
-            let times = both.compactMap { side in
-                side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) }
-            }
-            return times.count == 2 ? times : []
-        }
-    }
-
-    /// The kind of change, and what was measured with and without it.
-    struct Comparison: Hashable {
-        let id: ID
-        @Indirect var kind: Kind
-        /// The settings without the change.
-        @Indirect var baseline: Scenario
-        /// Nil while there is no fair comparison.
-        var sides: Sides?
-        /// The change that a control run leaves out, and the result; nil without such a run.
-        var controlledChange: SettingChange?
-        @Indirect var result: ControlledResult?
-
-        var isAboutPartition: Bool {
-            switch kind {
-            case .partition, .healing: true
-            case .topology, .batching, .settings: false
-            }
-        }
+        /// The place of a change that has started a new run.
+        static let newRun = ID(start: .zero, commandCount: 0)
     }
 
     struct Healing: Hashable {
@@ -73,55 +38,28 @@ struct LatestChange: Hashable {
         let crossing: ValueArrivals.Arrival?
     }
 
-    /// The value that shows the effect of the change, or that the user has broadcast since.
-    struct Demonstration: Hashable {
-        /// The time of the command.
-        let start: Instant
-        /// The node at which the value was requested; nil for a value of the clients.
-        var origin: NodeID?
-        /// Nil until a node has accepted the value.
-        var value: ValueID?
-        /// The wall time for which its finished picture stays; nil if that is no result.
-        var readingTime: TimeSpan?
-        /// True if a cut keeps the value from all nodes that lack it.
-        var hasFilledItsSide = false
-        /// True from the healing of a cut until all nodes agree, or no repair is left to wait for.
-        var isBeingRepaired = false
-        /// The time at which all nodes agreed after the healing; nil before, and under load.
-        var agreement: Instant?
-    }
+    let id: ID
+    @Indirect private(set) var kind: Kind
+    /// The settings of the two sides. For a partition, they differ only if a setting has changed
+    /// since the cut.
+    let difference: ScenarioDifference
+    /// What a control run must leave out; nil for a partition.
+    var setting: SettingChange?
+    /// The latest time at which a command switched anti-entropy on; zero if none has.
+    var antiEntropyStart = Instant.zero
 
-    /// Nil if nothing has changed, if the change has no comparison, or if the user has closed it.
-    var comparison: Comparison?
-    var demonstration: Demonstration?
+    var isAboutPartition: Bool { setting == nil }
 
-    /// True if the map has a summary beside it.
-    var hasSummary: Bool {
-        switch comparison?.kind {
-        case .topology?, .partition?, .healing?, .batching?: true
-        case .settings?, nil: false
-        }
-    }
+    /// True if the map has a summary of the change beside it.
+    var hasSummary: Bool { kind != .settings }
 
     /// The state of the repair, if a partition has healed.
     var healing: Healing? {
-        if case .healing(let healing)? = comparison?.kind { healing } else { nil }
+        if case .healing(let healing) = kind { healing } else { nil }
     }
 
     /// The two topologies, if those are compared.
     var topologies: TopologyComparison? {
-        if case .topology(let topologies)? = comparison?.kind { topologies } else { nil }
+        if case .topology(let topologies) = kind { topologies } else { nil }
     }
-
-    /// True if two batch intervals are compared.
-    var comparesBatches: Bool { comparison?.kind == .batching }
-
-    /// The comparison if it has two histograms of a setting. They take the place of a run that a
-    /// change in the past has replaced, because that had other values.
-    var comparedSetting: Comparison? {
-        comparison.flatMap { $0.sides == nil || $0.isAboutPartition ? nil : $0 }
-    }
-
-    /// True if a control run has yet to catch up with the moment shown.
-    var awaitsControl: Bool { comparison?.result?.isBehind == true }
 }

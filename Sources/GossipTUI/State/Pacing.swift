@@ -25,10 +25,10 @@ struct Pacing {
     mutating func plan(for state: DashboardState) {
         let isSlow = state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isReal
         let followsRepair =
-            isSlow && state.run.cluster.latestChange.demonstration?.isBeingRepaired == true
+            isSlow && state.run.cluster.demonstration?.isBeingRepaired == true
         repairedValue =
             followsRepair
-            ? state.run.cluster.latestChange.healing?.pending.incomplete.last?.value : nil
+            ? state.run.cluster.comparison?.change.healing?.pending.incomplete.last?.value : nil
         readingStop = Self.readingStop(in: state.run)
     }
 
@@ -56,7 +56,7 @@ struct Pacing {
     /// A replay does not pause.
     private static func readingStop(in run: RunState) -> PlaybackStop? {
         guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil,
-            let shown = run.cluster.latestChange.demonstration,
+            let shown = run.cluster.demonstration,
             let margin = run.cluster.snapshot.settlingTime,
             let time = shown.readingTime, let end = end(of: shown, in: run),
             run.cluster.snapshot.now < end + margin
@@ -65,8 +65,8 @@ struct Pacing {
     }
 
     /// Returns the time at which the picture of a demonstration was finished; nil before.
-    private static func end(of shown: LatestChange.Demonstration, in run: RunState) -> Instant? {
-        guard run.cluster.latestChange.healing == nil else { return shown.agreement }
+    private static func end(of shown: Demonstration, in run: RunState) -> Instant? {
+        guard run.cluster.comparison?.change.healing == nil else { return shown.agreement }
         guard let path = run.cluster.details.arrivals, path.value == shown.value else { return nil }
 
         let valueState = run.cluster.snapshot.valueStates.state(of: path.value)

@@ -4,47 +4,35 @@ import Engine
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
-    /// One of the two topologies.
-    struct Side: Hashable {
-        let overlay: Overlay
-        let profile: FloodProfile
-
-        /// The slowest flood; nil if the topology is not connected.
-        var worstFlood: Flood? { profile.floods.max { $0.length < $1.length } }
-
-        /// A lower rank is better: the worst flood decides, then the mean, and then the cost.
-        fileprivate var rank: (Int64, Double, Int) {
-            let total = profile.floods.reduce(0) { $0 + $1.length }
-            let mean = Double(total) / Double(max(1, profile.floods.count))
-            return (worstFlood?.length ?? .max, mean, profile.messageCount ?? 0)
-        }
-    }
-
-    let winner: Side
-    let loser: Side
+    /// The previous and the present topology.
+    let graphs: Pair<TopologyTable.Row>
+    /// The side with the better topology; the changed side if they are equally good.
+    let winningSide: ComparisonSide
     /// The loser's slowest flood from a usable origin; nil unless both have the same nodes, and the
     /// loser is connected.
     private let slowestFlood: Flood?
 
     /// Compares two rows. Only the origins that are `usable` can show the difference. O(n).
-    init(_ one: TopologyTable.Row, _ other: TopologyTable.Row, usable: (NodeID) -> Bool) {
-        let sides = [one, other].map { Side(overlay: $0.overlay, profile: $0.profile) }
-        let isFirstBetter = sides[0].rank <= sides[1].rank
-        winner = sides[isFirstBetter ? 0 : 1]
-        loser = sides[isFirstBetter ? 1 : 0]
+    init(_ graphs: Pair<TopologyTable.Row>, usable: (NodeID) -> Bool) {
+        self.graphs = graphs
+        winningSide = graphs.changed.rank <= graphs.baseline.rank ? .changed : .baseline
 
-        let floods = one.nodeCount == other.nodeCount ? loser.profile.floods : []
+        let hasOtherNodes = graphs.differs { $0.nodeCount }
+        let floods = hasOtherNodes ? [] : graphs[winningSide.opposite].profile.floods
         slowestFlood = floods.filter { usable($0.origin) }.max { $0.length < $1.length }
     }
 
+    var winner: TopologyTable.Row { graphs[winningSide] }
+    var loser: TopologyTable.Row { graphs[winningSide.opposite] }
+
     /// The winner and the loser.
-    var sides: [Side] { [winner, loser] }
+    var ranking: [TopologyTable.Row] { [winner, loser] }
 
     /// The node from which a value shows the difference best; nil if there is none.
     var origin: NodeID? { slowestFlood?.origin }
 
     /// True if no origin is worse for the loser than `origin`.
-    var isFromWorstOrigin: Bool { slowestFlood?.length == loser.rank.0 }
+    var isFromWorstOrigin: Bool { slowestFlood?.length == loser.worstLength }
 
     /// The words for such an origin: `grid's worst origin`.
     var worstOriginPhrase: String {
@@ -54,7 +42,7 @@ struct TopologyComparison: Hashable {
     }
 
     /// True if the topologies are equally fast at worst.
-    var isTie: Bool { winner.rank.0 == loser.rank.0 }
+    var isTie: Bool { winner.worstLength == loser.worstLength }
 
     /// Returns the floods in which the loser is faster than the winner is from the same origin.
     func exceptions() -> [(own: Flood, other: Flood)] {
@@ -62,6 +50,18 @@ struct TopologyComparison: Hashable {
         return loser.profile.floods.compactMap { flood in
             others[flood.origin].flatMap { flood.length < $0.length ? (flood, $0) : nil }
         }
+    }
+}
+
+extension TopologyTable.Row {
+    /// The length of the slowest flood; the largest number if the topology is not connected.
+    fileprivate var worstLength: Int64 { profile.floods.map(\.length).max() ?? .max }
+
+    /// A lower rank is better: the worst flood decides, then the mean, and then the cost.
+    fileprivate var rank: (Int64, Double, Int) {
+        let total = profile.floods.reduce(0) { $0 + $1.length }
+        let mean = Double(total) / Double(max(1, profile.floods.count))
+        return (worstLength, mean, profile.messageCount ?? 0)
     }
 }
 

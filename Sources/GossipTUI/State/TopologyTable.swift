@@ -37,11 +37,13 @@ struct TopologyTable: Hashable {
     /// True if there is something to compare.
     var isShown: Bool { rows.count > 1 }
 
-    /// Adds the topologies of the run up to the moment that `history` shows.
-    mutating func update(from history: RunHistory) {
+    /// Adds the topologies of the run up to the moment that `history` shows. If the run has
+    /// replaced a `predecessor`, that comes first, because a reopened session has not tried it.
+    mutating func update(from history: RunHistory, after predecessor: Scenario?) {
         let scenario = history.run.currentScenario
+        let starts = [predecessor?.overlay, history.run.scenario.overlay].compactMap(\.self)
         let changes = history.appliedEntries.compactMap(\.liveCommand.overlay)
-        update(path: [history.run.scenario.overlay] + changes + [scenario.overlay], in: scenario)
+        update(path: starts + changes + [scenario.overlay], in: scenario)
     }
 
     /// Adds the topologies in `path`, the last of which is that of `scenario`.
@@ -85,7 +87,7 @@ struct TopologyTable: Hashable {
     }
 
     private struct Pairing: Equatable {
-        let rows: [Row]
+        let graphs: Pair<Row>
         let nodeStates: [NodeState]
     }
 
@@ -98,25 +100,13 @@ struct TopologyTable: Hashable {
         guard let current, let other, other != current else { return nil }
 
         let states = snapshot.nodeStates
-        let pairing = Pairing(rows: [rows[current], rows[other]], nodeStates: states)
-        return Self.comparisons.value(for: pairing) {
-            TopologyComparison(rows[current], rows[other]) {
+        let graphs = Pair(baseline: rows[other], changed: rows[current])
+        return Self.comparisons.value(for: Pairing(graphs: graphs, nodeStates: states)) {
+            TopologyComparison(graphs) {
                 $0.index < states.count && states[$0.index] == .running
             }
         }
     }
-}
-
-extension LiveCommand {
-    var cutsLinks: Bool {
-        switch self {
-        case .partition, .strike(.cut), .strike(.partition): true
-        default: false
-        }
-    }
-
-    /// The topology that the command sets; nil if it does something else.
-    var overlay: Overlay? { if case .change(let change) = self { change.overlay } else { nil } }
 }
 
 extension ClusterSnapshot {

@@ -63,8 +63,8 @@ enum TourStep: CaseIterable, Hashable {
         return allCases.filter { step in
             switch step {
             case .heap: run.cluster.snapshot.overlay == .heap
-            case .cut: run.cluster.latestChange.comparison?.isAboutPartition == true
-            case .healing: run.cluster.latestChange.healing != nil
+            case .cut: run.cluster.comparison?.change.isAboutPartition == true
+            case .healing: run.cluster.comparison?.change.healing != nil
             case .batches: run.cluster.snapshot.sendsBatches
             case .race: false
             }

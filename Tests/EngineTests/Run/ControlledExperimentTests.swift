@@ -27,14 +27,16 @@ struct ControlledExperimentTests {
         return (history, ControlledExperiment(of: change, in: history))
     }
 
-    private func deliveries(of values: Range<Int>, in scenario: Scenario, rewired: Bool)
+    private func deliveries(
+        of values: Range<Int>, in scenario: Scenario, rewired: Bool, after seconds: Int64
+    )
         -> LatencyHistogram
     {
         var run = WatchedRun(scenario)
         run.run(until: Self.start)
         let first = run.report.traffic.broadcastCount
         if rewired { run.apply(LiveCommand.change(.overlay(.heap))) }
-        run.run(until: Self.start + .seconds(40))
+        run.run(until: Self.start + .seconds(seconds))
 
         var histogram = LatencyHistogram()
         for path in values.compactMap({ run.arrivals(of: ValueID(first + $0)) }) {
@@ -45,6 +47,30 @@ struct ControlledExperimentTests {
         return histogram
     }
 
+    /// Checks that the changed side is the run with the heap, and the baseline the run without it.
+    /// Returns the number of values that were compared.
+    private func checkSides(in scenario: Scenario, after seconds: Int64) -> Int {
+        var (history, experiment) = rewire(scenario, for: seconds)
+        let result = experiment.result(for: history, countsMessages: false) { true }
+        let values = 0..<result.values.count
+        let measured = result.sides.map(\.period.deliveries)
+
+        let isLiveRun =
+            measured.changed
+            == deliveries(of: values, in: scenario, rewired: true, after: seconds + 25)
+        #expect(isLiveRun)
+
+        // On Maelstrom's network, a waiting client loses its turn, so a run of its own would have
+        // other origins.
+        if scenario.network.delivery == .ideal {
+            let isOldRun =
+                measured.baseline
+                == deliveries(of: values, in: scenario, rewired: false, after: seconds + 25)
+            #expect(isOldRun)
+        }
+        return values.count
+    }
+
     @Test(
         .needsOptimizedEngine,
         arguments: DisseminationRule.all.filter { !$0.sendsNothing }.map(\.name))
@@ -52,21 +78,14 @@ struct ControlledExperimentTests {
         var scenario = scenario(try #require(DisseminationRule.all.first { $0.name == name }))
         for isIdeal in [false, true] {
             scenario.network.delivery = isIdeal ? .ideal : .maelstrom
-            var (history, experiment) = rewire(scenario, for: 15)
-            let result = experiment.result(for: history, countsMessages: false) { true }
-            let values = 0..<result.valueCount
-            let isLiveRun =
-                result.live.period.deliveries == deliveries(of: values, in: scenario, rewired: true)
-            #expect(values.count > 20 && isLiveRun)
-
-            // On Maelstrom's network, a waiting client loses its turn, so a run of its own would
-            // have other origins.
-            guard isIdeal else { continue }
-            let isOldRun =
-                result.control.period.deliveries
-                == deliveries(of: values, in: scenario, rewired: false)
-            #expect(isOldRun)
+            #expect(checkSides(in: scenario, after: 15) > 20)
         }
+    }
+
+    @Test func `The sides of a short flood are the runs with and without the change`() {
+        var scenario = scenario()
+        scenario.network.delivery = .ideal
+        #expect(checkSides(in: scenario, after: 2) > 4)
     }
 
     @Test func `The result does not depend on the steps of a frame`() {
@@ -91,7 +110,7 @@ struct ControlledExperimentTests {
     func `A full comparison does no further work`() {
         var (history, experiment) = rewire(scenario(rate: 100), for: 60)
         let full = experiment.result(for: history, countsMessages: true) { true }
-        #expect(full.isFull && (2_000..<2_020).contains(full.valueCount))
+        #expect(full.isFull && (2_000..<2_020).contains(full.values.count))
 
         history.apply(LiveCommand.broadcast(at: NodeID(0)))
         history.advance(to: history.run.now + .seconds(5))

@@ -67,7 +67,8 @@ struct ControlRunTests {
         player.play(for: 400)
         let sides = try #require(player.comparison?.sides)
         #expect(
-            try #require(sides.before.maximum(.delivery)) < #require(sides.since.maximum(.delivery))
+            try #require(sides.baseline.maximum(.delivery)) < #require(
+                sides.changed.maximum(.delivery))
         )
     }
 
@@ -90,7 +91,7 @@ struct ControlRunTests {
         player.type("rate 0")
         #expect(player.comparison != nil)
         player.type("rate 100")
-        #expect(player.comparison == nil && player.clusters.first.experiment == nil)
+        #expect(player.comparison == nil && player.clusters.first.comparisons.experiment == nil)
     }
 
     @Test func `A value that spans a change counts for neither setting`() throws {
@@ -165,7 +166,7 @@ struct ControlRunTests {
         player.play(for: 60_000)
         // The origins are those of the heap's run, so the grid's own 442 and 802 ms are only near.
         #expect(try player.histogramHeadings()[0].contains(/median 4[3-5]\d max (79|80)\d ms/))
-        let live = try #require(player.comparison?.sides?.since.timely(.stable))
+        let live = try #require(player.comparison?.sides?.changed.timely(.stable))
         let verdict = player.state.run.cluster.snapshot.statistics.stable
         #expect([0.5, 1].map(live.quantile) == [0.5, 1].map(verdict.quantile))
 
@@ -174,8 +175,8 @@ struct ControlRunTests {
         player.play(for: 60_000)
         let after = try #require(player.clusters.first.report.traffic.messagesPerOperation)
         let costs = try #require(player.comparison?.result?.costs)
-        #expect(abs(costs.control.messagesPerOperation - before) < 0.05)
-        #expect(abs(costs.live.messagesPerOperation - after) < 0.05)
+        #expect(abs(costs.baseline.messagesPerOperation - before) < 0.05)
+        #expect(abs(costs.changed.messagesPerOperation - after) < 0.05)
     }
 
     @Test func `A key does not wait for its control, and a paused screen gets the figures`() throws
@@ -200,11 +201,17 @@ struct ControlRunTests {
         ]
         var random = RandomStream(seed: UInt64(seed), purpose: .faults)
         var player = try Player(options: "--seed \(seed) \(options[seed % options.count])")
-        var seen: [(instant: Instant, comparison: LatestChange.Comparison?)] = []
+        var seen: [(instant: Instant, comparison: Comparison?)] = []
 
-        for _ in 0..<8 {
-            player.press((["t", "i", "b", "b", "p", "x"] as [Key])[random.integer(below: 6)])
-            player.play(for: 1 + random.integer(below: 4_000))
+        // The first key makes sure that there is a comparison to find again.
+        for index in 0...8 {
+            if index == 0 {
+                player.type("latency 50")
+                player.play(for: 3_000)
+            } else {
+                player.press((["t", "i", "b", "b", "p", "x"] as [Key])[random.integer(below: 6)])
+                player.play(for: 1 + random.integer(below: 4_000))
+            }
             seen.append((player.now, player.comparison))
             let isRepeated =
                 Player(ClusterRun(player.clusters.first.session)).comparison == player.comparison
@@ -221,5 +228,8 @@ struct ControlRunTests {
             let isSame = player.comparison == moment.comparison
             #expect(isSame, "at \(moment.instant)")
         }
+
+        let measuredCount = seen.count { $0.comparison?.result?.values.isEmpty == false }
+        #expect(measuredCount > 0, "no moment had a control run with values")
     }
 }

@@ -164,7 +164,7 @@ struct DemonstrationTests {
         player.wait(2)
         #expect(
             player.value.map {
-                $0.acceptedAt >= player.state.run.cluster.latestChange.demonstration?.start
+                $0.acceptedAt >= player.state.run.cluster.demonstration?.start
                     ?? .distantFuture
             }
                 ?? false)

@@ -38,7 +38,7 @@ struct EditingTests {
         #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
         #expect(
             player.state.run.selection.linkDraft == nil
-                && player.state.run.cluster.latestChange.demonstration?.origin != nil)
+                && player.state.run.cluster.demonstration?.origin != nil)
         drag(24, 0, &player)
         #expect(player.state.run.cluster.snapshot.overlay == .grid)
         drag(0, 1, &player)
@@ -63,19 +63,19 @@ struct EditingTests {
     @Test func `The value after an edit shows its benefit, and rewinding ends the comparison`() {
         var player = self.player()
         player.type("link n0 n24")
-        #expect(player.state.run.cluster.latestChange.demonstration?.origin == NodeID(0))
+        #expect(player.state.run.cluster.demonstration?.origin == NodeID(0))
         player.wait(5)
         let times: [TimeSpan] =
-            player.state.run.cluster.latestChange.topologies?.sides.compactMap {
+            player.state.run.cluster.comparison?.change.topologies?.ranking.compactMap {
                 $0.profile.floods.first?.time
             } ?? []
         #expect(times.count == 2 && times[0] < .milliseconds(500) && times[1] > .milliseconds(700))
         player.type("link n4 n20")
         #expect(
-            player.state.run.cluster.latestChange.demonstration?.origin == NodeID(4)
-                && player.state.run.cluster.latestChange.topologies != nil)
+            player.state.run.cluster.demonstration?.origin == NodeID(4)
+                && player.state.run.cluster.comparison?.change.topologies != nil)
         player.type("seek 0.05")
-        #expect(player.state.run.cluster.latestChange.topologies == nil)
+        #expect(player.state.run.cluster.comparison?.change.topologies == nil)
         #expect(!render(player.state).text.contains("beats"))
     }
 
@@ -114,7 +114,7 @@ struct EditingTests {
         #expect(player.state.run.cluster.snapshot.neighbors.last == [NodeID(12)])
         #expect(
             player.state.run.selection.node == NodeID(25)
-                && player.state.run.cluster.latestChange.demonstration?.origin == origin)
+                && player.state.run.cluster.demonstration?.origin == origin)
         #expect(player.state.run.exploration.topologies.rows.first?.profile.linkCount == 40)
         #expect(player.state.run.exploration.topologies.rows.last?.profile.linkCount == 41)
         player.type("select n3")

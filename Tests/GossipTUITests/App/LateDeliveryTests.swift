@@ -64,7 +64,7 @@ struct LateDeliveryTests {
         let player = try Player(
             options: "--preset memberlist-lan --time-limit 90",
             doing: "cut n0-n14|n15-n24@28 heal@40 batch-interval 500ms@53 end@54")
-        let maximum = player.comparison?.sides?.before.timely(.delivery).maximum
+        let maximum = player.comparison?.sides?.baseline.timely(.delivery).maximum
         // Without the cut, the maximum of this run is 937 ms.
         #expect(try #require(maximum) < .seconds(1))
     }

@@ -35,7 +35,7 @@ struct Player {
 
     var now: Instant { clusters.now }
 
-    var comparison: LatestChange.Comparison? { state.run.cluster.latestChange.comparison }
+    var comparison: Comparison? { state.run.cluster.comparison }
 
     /// The value on the map; nil for none.
     var value: ValueSpread? { state.run.cluster.snapshot.spread(of: state.run.selection.value) }

@@ -174,7 +174,7 @@ import Testing
             player.play(for: 1_000)
             player.press("t")
             #expect(
-                player.state.run.cluster.latestChange.comparison == nil
+                player.state.run.cluster.comparison == nil
                     && !player.state.run.cluster.hasPreviousRun)
             #expect(player.state.notice.text == "topology heap: the nodes do not use its links")
         }

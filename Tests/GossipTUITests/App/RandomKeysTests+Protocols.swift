@@ -120,14 +120,14 @@ private struct LatenessAudit {
         guard let comparison = player.comparison, let sides = comparison.sides else { return }
         if comparison.result?.hasOmissions == true { cases.insert(.lateValueOmitted) }
         let headings = try player.histogramHeadings()
-        for (index, side) in sides.both.enumerated() where index == 1 || comparison.isAboutPartition
-        {
+        for (index, side) in sides.both.enumerated()
+        where index == 1 || comparison.change.isAboutPartition {
             var values = side.period.values.clamped(
                 to: 0..<player.state.run.cluster.snapshot.valueCount)
             if comparison.result != nil { values = values.prefix(side.valueCount) }
 
             // A cut also answers for the earlier values that were still spreading.
-            let isSinceCut = comparison.isAboutPartition && index == 1
+            let isSinceCut = comparison.change.isAboutPartition && index == 1
             let caught = paths.filter {
                 isSinceCut && $0.value.index < side.period.values.lowerBound
             }

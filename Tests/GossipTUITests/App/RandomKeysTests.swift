@@ -92,12 +92,13 @@ private struct Audit {
 
     mutating func check(after key: Key, earlier: Session) throws {
         // A setting that was changed during a cut is compared after the repair.
-        let change = player.state.run.cluster.latestChange
-        if key == "p", change.comparison?.isAboutPartition == false {
+        let comparison = player.comparison
+        if key == "p", comparison?.change.isAboutPartition == false {
             let cut = try #require(replay.cut)
             #expect(replay.settings.last?.instant ?? .zero >= cut.mark.instant, note)
             #expect(player.state.run.cluster.snapshot.blockedLinks.isEmpty, note)
-            return try check(after: change.comparesBatches ? "i" : "t", earlier: earlier)
+            return try check(
+                after: comparison?.change.kind == .batching ? "i" : "t", earlier: earlier)
         }
 
         if key == "p" {
@@ -110,17 +111,17 @@ private struct Audit {
 
         if replay.previous == nil { outcomes.append("new run") }
         let parts = [replay.previous ?? ReplayedRun(earlier).present, replay.present]
-        guard let sides = change.comparison?.sides else {
+        guard let sides = comparison?.sides else {
             let isCut = !player.state.run.cluster.snapshot.blockedLinks.isEmpty
             #expect(answer.contains("Heal the cut with p") == isCut, note)
-            #expect(isCut || change.comparison?.result?.hasOmissions == true, note)
+            #expect(isCut || comparison?.result?.hasOmissions == true, note)
             return outcomes.append("waits for a value")
         }
 
         // The live side has consecutive values, which began after the change and the healing.
-        let first = sides.since.period.values.lowerBound
+        let first = sides.changed.period.values.lowerBound
         let compared = parts[1].paths.filter {
-            (first..<first + sides.since.valueCount).contains($0.value.index)
+            (first..<first + sides.changed.valueCount).contains($0.value.index)
         }
         #expect(compared.allSatisfy { $0.acceptedAt >= replay.healing?.instant ?? .zero }, note)
         if parts[1].paths.contains(where: { !$0.lateNodes.isEmpty })
@@ -128,9 +129,9 @@ private struct Audit {
         {
             outcomes.append("omitted")
         }
-        #expect(sides.before.deliveries.count == 24 * sides.since.valueCount, note)
+        #expect(sides.baseline.deliveries.count == 24 * sides.changed.valueCount, note)
         // A request may still wait for its node.
-        if compared.count == sides.since.valueCount {
+        if compared.count == sides.changed.valueCount {
             try checkHistogram(
                 1, of: ReplayedRun.Part(scenario: parts[1].scenario, paths: compared))
         }

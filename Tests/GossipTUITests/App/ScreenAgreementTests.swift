@@ -112,7 +112,7 @@ struct ScreenAgreementTests {
         player.press("t")
         #expect(
             player.state.run.cluster.snapshot.overlay == .heap
-                && player.state.run.cluster.latestChange.comparison == nil)
+                && player.state.run.cluster.comparison == nil)
     }
 
     @Test(.needsOptimizedEngine)

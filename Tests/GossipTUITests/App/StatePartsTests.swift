@@ -24,7 +24,8 @@ import Testing
         let next = run.next(small)
         #expect(next.selection == Selection(node: NodeID(4), isMarked: true))
         #expect(next.views.log.filter.node == nil && next.clock.playback == .playing)
-        #expect(next.cluster.latestChange == LatestChange() && next.exploration != run.exploration)
+        #expect(next.cluster.comparison == nil && next.cluster.demonstration == nil)
+        #expect(next.exploration != run.exploration)
         #expect(run.next(small, isVariation: true).exploration == run.exploration)
     }
 

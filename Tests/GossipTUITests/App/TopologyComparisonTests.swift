@@ -68,7 +68,7 @@ struct TopologyComparisonTests {
         var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
         player.play(to: .zero + .milliseconds(130 * Int64(index)))
         player.model.perform(.cluster(.commands([.change(.overlay(new))])))
-        guard let comparison = player.state.run.cluster.latestChange.topologies,
+        guard let comparison = player.state.run.cluster.comparison?.change.topologies,
             let origin = comparison.origin
         else {
             let rows = player.state.run.exploration.topologies.rows
@@ -76,11 +76,11 @@ struct TopologyComparisonTests {
         }
         let time = try #require(Self.finish(&player))
         let present = try #require(
-            comparison.sides.first {
+            comparison.ranking.first {
                 $0.overlay == player.state.run.cluster.snapshot.scenario.overlay
             })
         #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
-        let hopCount = { (side: TopologyComparison.Side) in
+        let hopCount = { (side: TopologyTable.Row) in
             side.profile.eccentricities[origin.index]
         }
         #expect(abs(time.inMilliseconds - 100 * Double(hopCount(present))) < 30)
@@ -90,7 +90,7 @@ struct TopologyComparisonTests {
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
         player.state.display.columns = 200
         player.state.display.rows = 60
-        let hops = comparison.sides.map(\.profile.eccentricities)
+        let hops = comparison.ranking.map(\.profile.eccentricities)
         let text = try player.text(of: .comparison)
         #expect(
             zip(hops[0], hops[1]).contains { $1 < $0 }
@@ -170,7 +170,7 @@ struct TopologyComparisonTests {
         #expect(
             text.contains(/grid 8( hops)?, heap [45]\./) && !text.contains("Computed"), "\(text)")
         #expect(
-            player.state.run.cluster.latestChange.topologies?.origin
+            player.state.run.cluster.comparison?.change.topologies?.origin
                 == NodeID(line == "kill n0" ? 4 : 0))
     }
 
@@ -190,7 +190,7 @@ struct TopologyComparisonTests {
     @Test func `The plot has every origin once, at any width`() throws {
         var player = Self.player(.line)
         player.model.perform(.cluster(.commands([.change(.overlay(.heap))])))
-        let comparison = try #require(player.state.run.cluster.latestChange.topologies)
+        let comparison = try #require(player.state.run.cluster.comparison?.change.topologies)
         for columns in 20...70 {
             let plot = try #require(
                 OriginPlot(

@@ -100,7 +100,7 @@ struct TopologyTableTests {
                 == player.state.run.exploration.topologies.rows)
         #expect(replay.state.run.exploration.topologies.current == 1)
         #expect(
-            replay.state.run.cluster.latestChange.topologies?.sides.map(\.overlay) == [
+            replay.state.run.cluster.comparison?.change.topologies?.ranking.map(\.overlay) == [
                 .heap, .ring,
             ])
     }

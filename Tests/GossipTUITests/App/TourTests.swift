@@ -76,7 +76,7 @@ struct TourTests {
         try finish("p", &player)
 
         #expect(player.state.run.cluster.snapshot.valueStates.incomplete.isEmpty)
-        let crossing = try #require(player.state.run.cluster.latestChange.healing?.crossing)
+        let crossing = try #require(player.state.run.cluster.comparison?.change.healing?.crossing)
         let layout = ScreenGeometry(state: player.state).clusterLayout
         let map = try map(of: player)
         #expect(map.cells(styled: .cut, .tree).isEmpty && !map.text.contains("╳"))

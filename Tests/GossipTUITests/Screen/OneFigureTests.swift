@@ -63,7 +63,7 @@ struct OneFigureTests {
     func `A setting that was changed during a cut is compared after the repair`(key: Key) throws {
         var player = try Self.player(after: ["p", key])
         player.press("p")
-        #expect(player.state.run.cluster.latestChange.healing != nil)
+        #expect(player.state.run.cluster.comparison?.change.healing != nil)
 
         player.play(for: 12_000)
         let title = key == "t" ? "heap beats grid" : "batches save messages"
@@ -77,7 +77,7 @@ struct OneFigureTests {
         player.type("loss 0.2")
         player.press("i")
         #expect(try player.text(of: .comparison).contains(/^batches save .* unbatched (49|50)/))
-        #expect(player.comparison?.baseline.network.loss == 0.2)
+        #expect(player.comparison?.change.difference.scenarios.baseline.network.loss == 0.2)
         #expect(Self.text(of: player).prefix { $0 != "\n" }.contains("loss 0.2"))
     }
 

@@ -1,32 +1,41 @@
 /// Measures the effect of a changed setting, by running the values since the change again with the
-/// old setting. That second run is the *control*.
+/// old setting. That second run is the *control run*, and supplies the baseline of the comparison.
 ///
-/// The values before the change would not be a fair comparison, because they also differ in their
+/// The values before the change would not be a fair baseline, because they also differ in their
 /// origins, load and gossip. Instead, two copies of the cluster continue from before the change,
 /// with the same requests, gossip, loss rate and dead nodes. A value that spans the change or meets
 /// another fault is on neither side. A loss rate and a node that stays down are conditions of both
 /// sides, however: leaving out the values that they delay would hide the failures of the more
 /// fragile setting.
 ///
-/// The result is a function of the commands up to the moment shown, and the live run is never
-/// touched. Everything here is therefore a cache, which any seek or command leaves valid.
+/// The *live run*, which the user watches, is never touched. The changed side is a copy of it,
+/// because a value's course depends on later requests, which may share its batches. That copy goes
+/// ahead of the clock to supply them, on the assumption that no command follows. If one does, both
+/// sides return to a checkpoint before it.
 ///
-/// A value's course depends on later requests, which may share its batches. So a copy of the live
-/// run goes ahead of the clock to supply them, on the assumption that no command follows. If one
-/// does, both runs return to a checkpoint before it.
+/// `PairedRun` simulates the two sides and collects their values in samples. This type adds up the
+/// samples into a `ControlledResult`. The result is a function of the commands up to the moment
+/// shown, so everything here is a cache, which any seek or command leaves valid.
 package struct ControlledExperiment: Sendable {
+    /// The sum of the first samples, which saves adding them again in each frame.
+    private struct Tally {
+        var result: ControlledResult
+        var sampleCount = 0
+        /// The time by which the live run had finished these samples.
+        var end = Instant.zero
+    }
+
     /// The largest cluster that gets a control. Merely copying a larger one would stall the screen.
     private static let maxNodeCount = 20_000
     private static let maxCheckpointCount = 4
     private static let checkpointInterval = TimeSpan.seconds(1)
 
-    private var runs: PairedRun
+    private(set) var runs: PairedRun
     /// Earlier states of `runs`, oldest first.
     private var checkpoints: [PairedRun] = []
     /// The commands that the runs follow.
     private var commands: [RunHistory.Entry]
-    /// The result of the first samples, with the time by which the live run had finished them.
-    private var finished: (result: ControlledResult, sampleCount: Int, end: Instant)?
+    private var tally: Tally?
 
     /// Returns true if the values of `run` can be repeated without the `change`.
     package static func isPossible(for change: SettingChange, in run: WatchedRun) -> Bool {
@@ -53,61 +62,76 @@ package struct ControlledExperiment: Sendable {
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
-        adoptCommands(of: history)
         let now = history.run.now
+        adoptCommands(of: history)
         while checkpoints.count > 1, checkpoints[1].horizon < now { checkpoints.removeFirst() }
 
-        while isBehind(now, countsMessages), shouldContinue() {
+        while isBehind(now, countsMessages: countsMessages), shouldContinue() {
             runs.step(through: commands)
             keepCheckpoint()
         }
 
-        var (result, sampleCount) = values(in: history.run)
-        result.isBehind = isBehind(now, countsMessages)
-        result.isFull = runs.isCutShort && sampleCount == runs.samples.count
-        result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
+        let finished = finishedSamples(in: history.run)
+        var result = finished.result
 
-        let countedSamples = max(min(1, result.valueCount), sampleCount, runs.forecastCount)
-        if countsMessages, !isBehind(change.start, true), countedSamples > 0 {
-            let totals = runs.samples[countedSamples - 1].totals
-            if totals.live.valueCount > 0 { result.costs = totals }
+        // Until a sample has finished, the screen shows the first one as it spreads.
+        if finished.sampleCount == 0, let first = runs.samples.first { result.add(first, at: now) }
+
+        result.isBehind = isBehind(now, countsMessages: countsMessages)
+        result.isFull = runs.isCutShort && finished.sampleCount == runs.samples.count
+        result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
+        if countsMessages {
+            let shownCount = result.values.isEmpty ? 0 : max(1, finished.sampleCount)
+            result.costs = costs(ofAtLeast: shownCount)
         }
         return result
     }
 
-    private func isBehind(_ now: Instant, _ countsMessages: Bool) -> Bool {
+    private func isBehind(_ now: Instant, countsMessages: Bool) -> Bool {
         guard !runs.isCutShort else { return false }
         return runs.commandCount < commands.count || runs.settledUntil <= now
             || (countsMessages && !runs.hasForecast)
     }
 
-    /// Returns the result of the samples that the live `run` has finished, and their number.
+    /// Returns the sum of the samples that the live `run` has finished.
     ///
     /// A value enters both histograms once the live run has finished it and all earlier values. A
-    /// value that is still spreading would have its maximum only in the control, which is ahead,
-    /// and so favour the new setting. It is shown only while there is no other, and then has no
-    /// live maximum.
-    private mutating func values(in run: WatchedRun) -> (ControlledResult, sampleCount: Int) {
+    /// value that is still spreading would have its maximum only on the baseline, which is ahead,
+    /// and so favour the new setting.
+    private mutating func finishedSamples(in run: WatchedRun) -> Tally {
         let now = run.now
-        let first = runs.samples.first.flatMap { $0.start <= now ? $0 : nil }
-        let firstValue = first?.live[0].value.index ?? 0
-        var known =
-            finished.take().flatMap { $0.sampleCount > 0 && $0.end <= now ? $0 : nil }
-            ?? (
-                ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue), 0,
-                .zero
-            )
-        for sample in runs.samples[known.sampleCount...].prefix(while: { $0.end <= now }) {
-            known.result.add(sample, at: now)
-            known.sampleCount += 1
-            known.end = max(known.end, sample.end)
-        }
-        finished = known
 
-        if known.sampleCount == 0, let first {
-            known.result.add(first, at: now)
+        // After a rewind, the tally contains values that have not finished yet. An empty tally does
+        // not know its first value.
+        let kept = tally.take().flatMap { $0.sampleCount > 0 && $0.end <= now ? $0 : nil }
+        var sum = kept ?? Tally(result: emptyResult(in: run))
+
+        for sample in runs.samples[sum.sampleCount...] {
+            guard sample.end <= now else { break }
+            sum.result.add(sample, at: now)
+            sum.sampleCount += 1
+            sum.end = max(sum.end, sample.end)
         }
-        return (known.result, known.sampleCount)
+        tally = sum
+        return sum
+    }
+
+    private func emptyResult(in run: WatchedRun) -> ControlledResult {
+        let first = runs.samples.first.flatMap { $0.start <= run.now ? $0 : nil }
+        return ControlledResult(
+            of: change, in: run.currentScenario,
+            firstValue: first?.records.changed[0].value.index ?? 0)
+    }
+
+    /// Returns the messages of the forecast, or of the first `sampleCount` samples if those are
+    /// more; nil until the forecast is complete.
+    private func costs(ofAtLeast sampleCount: Int) -> Pair<SpreadingCost>? {
+        let count = max(sampleCount, runs.forecastCount)
+        guard count > 0, !isBehind(change.start, countsMessages: true) else { return nil }
+
+        // The samples of the warm-up have no costs.
+        let totals = runs.samples[count - 1].totals
+        return totals.changed.valueCount > 0 ? totals : nil
     }
 
     // MARK: Checkpoints
@@ -120,7 +144,7 @@ package struct ControlledExperiment: Sendable {
         guard let divergence = others.map(\.moment.instant).min() else { return }
 
         commands = Array(present)
-        finished = nil
+        tally = nil
         guard runs.horizon >= divergence else { return }
         checkpoints.removeAll { $0.horizon >= divergence }
         runs = checkpoints.last ?? PairedRun(of: change, in: history)

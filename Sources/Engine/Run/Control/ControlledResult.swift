@@ -1,6 +1,7 @@
-/// The same values in the live run and in its control, as of one moment.
+/// The same values with and without a change, as of one moment.
 package struct ControlledResult: Hashable, Sendable {
-    package struct Side: Hashable, Sendable {
+    /// The figures of one side.
+    package struct Figures: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
         /// The deliveries that have not happened. Those of a stalled value are `heldUp`.
@@ -11,22 +12,19 @@ package struct ControlledResult: Hashable, Sendable {
         package fileprivate(set) var isSlowestByGossip = false
     }
 
-    package struct Costs: Hashable, Sendable {
-        package internal(set) var control = SpreadingCost()
-        package internal(set) var live = SpreadingCost()
-    }
-
-    @Indirect package private(set) var control: Side
-    @Indirect package private(set) var live: Side
-    package private(set) var valueCount = 0
-    /// The nodes at which the values began.
+    @Indirect package private(set) var sides: Pair<Figures>
+    /// The values that are compared.
+    package private(set) var values = ValueSet()
+    /// The nodes at which they began.
     package private(set) var origins = NodeSet()
     /// True if a node was down, on both sides, while some value spread.
     package private(set) var hasDownNodes = false
+    /// The values that the changed side has given up before they had reached all nodes.
+    private var givenUp: [ValueRecord] = []
 
     /// The messages of these values and of the next ones; nil until they are counted, and if nobody
     /// has asked for them.
-    package internal(set) var costs: Costs?
+    package internal(set) var costs: Pair<SpreadingCost>?
     /// True if a value was left out, because it has met a fault.
     package internal(set) var hasOmissions = false
     /// True if later values will not be compared.
@@ -36,33 +34,45 @@ package struct ControlledResult: Hashable, Sendable {
 
     /// Creates a result without values. Their numbers will begin at `firstValue`.
     init(of change: SettingChange, in scenario: Scenario, firstValue: Int) {
-        func side(_ scenario: Scenario) -> Side {
-            Side(
+        sides = change.difference(in: scenario).scenarios.map { scenario in
+            Figures(
                 period: RunPeriod(
                     of: scenario, start: change.start, firstValue: firstValue, isExact: true))
         }
-        control = side(change.undone(in: scenario))
-        live = side(scenario)
     }
 
     /// The node at which all values began; nil if there are several.
     package var origin: NodeID? { origins.count == 1 ? origins.first { _ in true } : nil }
 
-    /// Adds the values of `sample` that have begun by `now`. The control gets all their deliveries,
-    /// and the live side those up to `now`.
+    /// Returns true if the changed side no longer agrees with the `live` run.
+    ///
+    /// A record is final once its value has been given up. But the value may yet move on, for
+    /// example when the user switches anti-entropy on, or when a protocol file sends it after a
+    /// long time. The result would then call deliveries missing that the user has seen.
+    package func isOutdated(by live: ClusterSnapshot) -> Bool {
+        let states = live.valueStates
+        let now = live.now
+        return givenUp.contains { $0.isOutdated(by: states, at: now) }
+    }
+
+    /// Adds the values of `sample` that have begun by `now`. The baseline gets all their
+    /// deliveries, and the changed side those that the live run has had by `now`.
     mutating func add(_ sample: PairedRun.Sample, at now: Instant) {
-        let nodeCount = live.period.scenario.nodeCount
-        for (own, other) in zip(sample.live, sample.control) where own.requestedAt <= now {
-            origins.insert(own.origin)
-            valueCount += 1
-            hasDownNodes = hasDownNodes || own.receiverCount < nodeCount - 1
-            live.add(own, until: now)
-            control.add(other, until: .distantFuture)
+        let nodeCount = sides.changed.period.scenario.nodeCount
+        for (baseline, changed) in zip(sample.records.baseline, sample.records.changed)
+        where changed.requestedAt <= now {
+            _ = values.insert(changed.value)
+            origins.insert(changed.origin)
+            if changed.receiverCount < nodeCount - 1 { hasDownNodes = true }
+            if changed.givenUpAt != nil { givenUp.append(changed) }
+
+            sides.baseline.add(baseline, until: .distantFuture)
+            sides.changed.add(changed, until: now)
         }
     }
 }
 
-extension ControlledResult.Side {
+extension ControlledResult.Figures {
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
         let isOver = record.progressAt <= now

@@ -1,11 +1,7 @@
 /// One side of a controlled experiment: a cluster that nobody watches, and its values' records.
 struct ExperimentArm: Sendable {
-    /// The time without a delivery after which a value is examined, after which it counts as
-    /// stalled if its fate is unknown, and after which it does so in any case.
-    private static let timeouts = (
-        first: TimeSpan.milliseconds(500), unknown: TimeSpan.seconds(10),
-        last: TimeSpan.seconds(120)
-    )
+    /// The time without a delivery after which a value is examined.
+    private static let idleTime = TimeSpan.milliseconds(500)
 
     var cluster: SimulatedCluster
     var recorder: ValueRecorder
@@ -78,7 +74,7 @@ struct ExperimentArm: Sendable {
     mutating func surveyIdleValues(at now: Instant) {
         let isFinished = cluster.simulation.phase == .finished
         let idle = recorder.records.filter {
-            $0.outcome == .spreading && now >= $0.progressAt + Self.timeouts.first
+            $0.outcome == .spreading && now >= $0.progressAt + Self.idleTime
                 && ($0.acceptedAt != nil || isFinished)
         }
         guard !idle.isEmpty else { return }
@@ -94,19 +90,31 @@ struct ExperimentArm: Sendable {
         for record in idle {
             guard let index = recorder.index(of: record.value) else { continue }
             let state = states.state(of: record.value)
-            let limit = state == .unknown ? Self.timeouts.unknown : Self.timeouts.last
-            if isFinished || !(state.isUnderWay || state == .unknown) {
-                recorder.records[index].outcome = .stopped
-            } else if now >= record.progressAt + limit {
-                recorder.records[index].outcome = .stalled
-            }
+            let hasStopped = isFinished || !(state.isUnderWay || state == .unknown)
+            guard hasStopped || now >= record.progressAt + timeout(in: state) else { continue }
+
+            recorder.records[index].outcome = hasStopped ? .stopped : .stalled
+            recorder.records[index].givenUpAt = now
         }
+    }
+
+    /// Returns the time without a delivery after which a value in `state` counts as stalled. Later
+    /// values cannot be compared before that. The time of one hop is added, because the settings
+    /// alone may make a value wait so long.
+    private mutating func timeout(in state: ValueState) -> TimeSpan {
+        let latency = cluster.simulation.current.network.meanLatencies.upperBound
+        return .seconds(state == .unknown ? 10 : 120) + batchWait + latency
+    }
+
+    /// The longest time for which a node keeps a value for its next batch.
+    private var batchWait: TimeSpan {
+        mutating get { cluster.simulation.current.broadcastProtocol.batching.interval ?? .zero }
     }
 
     /// Returns true if the first `count` values have their outcomes, and if their last nodes have
     /// had the time to send their own batches by `now`.
     mutating func hasSettled(_ count: Int, at now: Instant) -> Bool {
-        let wait = cluster.simulation.current.broadcastProtocol.batching.interval ?? .zero
+        let wait = batchWait
         return recorder.records.prefix(count).allSatisfy {
             $0.outcome != .spreading && $0.progressAt + wait <= now
         }

@@ -1,20 +1,29 @@
-/// A copy of the live run and its control, simulated side by side in small steps.
+/// The two sides of a controlled experiment, simulated side by side in small steps: a copy of the
+/// live run as the changed side, and the control run as the baseline.
 ///
-/// Both get the same commands, except for the change. From the change on, the control has no
-/// clients of its own: it gets each request of the live run, at the same time and the same node.
-/// The result does not depend on how the steps are spread over frames.
+/// Both get the same commands, except for the change. From the change on, the baseline has no
+/// clients of its own: it gets each request of the changed side, at the same time and the same
+/// node. The result does not depend on how the steps are spread over frames.
+///
+///     ────────┬──────────────┬──────────────┬───────────┬────▶ simulated time
+///        settledUntil   baseline's now  changed's now  horizon
+///
+/// * The `samples` have all values that began before `settledUntil`, except those that were
+///   omitted. The screen can therefore show any earlier moment.
+/// * The baseline never passes the changed side, or it would miss a request.
+/// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
+///   is why a copy of the pair can serve as a checkpoint.
 struct PairedRun: Sendable {
     /// Values that began together, with their final records on both sides. They enter a comparison
     /// together, so that it never has half a burst.
     struct Sample: Sendable {
-        let live: [ValueRecord]
-        let control: [ValueRecord]
+        let records: Pair<[ValueRecord]>
         /// The cost of these and all earlier values, except those of the warm-up.
-        let totals: ControlledResult.Costs
+        let totals: Pair<SpreadingCost>
 
-        var start: Instant { live[0].requestedAt }
+        var start: Instant { records.changed[0].requestedAt }
         /// The time of the last delivery in the live run.
-        var end: Instant { live.map(\.progressAt).reduce(start, max) }
+        var end: Instant { records.changed.map(\.progressAt).reduce(start, max) }
     }
 
     /// The simulated time between two looks for finished values.
@@ -29,8 +38,9 @@ struct PairedRun: Sendable {
     private static let forecastLimit = (valueCount: 250, work: 40_000)
 
     let change: SettingChange
-    @Indirect private var live: ExperimentArm
-    @Indirect private var control: ExperimentArm
+    // These are no `Pair`, or an unoptimized build would copy both clusters to read one.
+    @Indirect private(set) var baseline: ExperimentArm
+    @Indirect private(set) var changed: ExperimentArm
     /// The number of the history's commands that have been applied.
     private(set) var commandCount: Int
     /// The end of the present slice. Nothing later has been simulated.
@@ -68,13 +78,14 @@ struct PairedRun: Sendable {
             let watched = checkpoint.run.cluster as? SimulatedCluster
         {
             let arm = ExperimentArm(continuing: watched)
-            live = arm
-            control = arm
+            baseline = arm
+            changed = arm
             commandCount = checkpoint.commandCount
             start = watched.now
         } else {
-            live = ExperimentArm(scenario)
-            control = ExperimentArm(isNewRun ? change.undone(in: scenario) : scenario)
+            let undone = change.difference(in: scenario).scenarios.baseline
+            baseline = ExperimentArm(isNewRun ? undone : scenario)
+            changed = ExperimentArm(scenario)
             commandCount = 0
         }
 
@@ -86,21 +97,37 @@ struct PairedRun: Sendable {
 
     /// Does a bounded amount of work. `commands` are those of the history, from its start.
     mutating func step(through commands: [RunHistory.Entry]) {
+        advance(through: commands)
+        if changed.recorder.isRecording, work - workAtChange > Self.limit.work { isCutShort = true }
+    }
+
+    /// Does the first of four things that is due. A side's `run` returns false if it needs more
+    /// steps.
+    private mutating func advance(through commands: [RunHistory.Entry]) {
         let nextCommand =
             commandCount < commands.count ? commands[commandCount].moment.instant : .distantFuture
         let end = min(nextCommand, horizon)
 
-        // The live run goes first, because it makes the requests.
-        if let request = live.recorder.requests.first {
-            if control.run(until: request.instant) {
-                live.recorder.requests.removeFirst()
-                control.cluster.repeatRequest(request.operation)
-            }
-        } else if live.run(until: end), live.recorder.requests.isEmpty, control.run(until: end) {
-            if nextCommand == end { apply(commands[commandCount].liveCommand) } else { endSlice() }
+        // 1. Hand over the oldest request, once the baseline has reached its time.
+        if let request = changed.recorder.requests.first {
+            guard baseline.run(until: request.instant) else { return }
+            changed.recorder.requests.removeFirst()
+            baseline.cluster.repeatRequest(request.operation)
+            return
         }
 
-        if live.recorder.isRecording, work - workAtChange > Self.limit.work { isCutShort = true }
+        // 2. Advance the changed side. If it makes a request, the baseline must get that first.
+        guard changed.run(until: end), changed.recorder.requests.isEmpty else { return }
+
+        // 3. No request is left before `end`, so the baseline may catch up.
+        guard baseline.run(until: end) else { return }
+
+        // 4. Both are at `end`, which is the time of a command or the end of the slice.
+        if nextCommand == end {
+            apply(commands[commandCount].liveCommand)
+        } else {
+            endSlice()
+        }
     }
 
     /// The events and messages so far. Slices count too, so that an idle run reaches the limits.
@@ -108,48 +135,60 @@ struct PairedRun: Sendable {
     /// The getters here are mutating, or an unoptimized build would copy the clusters.
     private var work: Int {
         mutating get {
-            live.work + control.work + Int(horizon.microseconds / Self.slice.microseconds)
+            changed.work + baseline.work + Int(horizon.microseconds / Self.slice.microseconds)
         }
     }
 
     // MARK: Commands
 
     private mutating func apply(_ command: LiveCommand) {
-        let index = commandCount
+        let isBeforeChange = commandCount < change.commands.lowerBound
         commandCount += 1
-        live.apply(command)
-        guard index >= change.commands.lowerBound else { return control.apply(command) }
+        changed.apply(command)
+        guard !isBeforeChange else { return baseline.apply(command) }
 
+        // The command may lead to values that the samples lack.
         hasForecast = false
-        settledUntil = min(settledUntil, live.cluster.now)
-        switch command {
-        case .broadcast: return
-        // The control has other messages, and it has no clients.
-        case .message, .change(.rate), .change(.pace), .change(.overlay), .change(.network): break
-        case .change(.broadcastProtocol):
-            let spreading = change.undone(in: live.cluster.current).broadcastProtocol
-            if spreading != control.cluster.current.broadcastProtocol {
-                control.apply(.change(.broadcastProtocol(spreading)))
-            }
-        case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
-            control.apply(command)
-        }
+        settledUntil = min(settledUntil, changed.cluster.now)
+
+        // A broadcast reaches the baseline as a request, like those of the clients.
+        if case .broadcast = command { return }
+        if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
         // A long partition must not use up the forecast.
         workAtForecastStart = work
         if commandCount == change.commands.upperBound {
             // Common random numbers: the nodes of both sides draw the same gossip peers, and their
             // batch timers are aligned.
-            let twin = live.cluster
-            control.cluster.synchronizeNodes(with: twin)
+            let twin = changed.cluster
+            baseline.cluster.synchronizeNodes(with: twin)
             beginRecording()
         }
     }
 
+    /// Returns what the baseline gets for a `command` that the changed side has just had, from the
+    /// change on; nil if it gets nothing.
+    private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
+        switch command {
+        // The baseline has no clients, and it has other messages.
+        case .broadcast, .change(.rate), .change(.pace), .message: return nil
+        // These are the difference.
+        case .change(.overlay), .change(.network): return nil
+        // So is the protocol, apart from anti-entropy that both sides get.
+        case .change(.broadcastProtocol):
+            let difference = change.difference(in: changed.cluster.current)
+            let spreading = difference.scenarios.baseline.broadcastProtocol
+            let isNew = spreading != baseline.cluster.current.broadcastProtocol
+            return isNew ? .change(.broadcastProtocol(spreading)) : nil
+        case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
+            return command
+        }
+    }
+
     private mutating func beginRecording() {
-        control.cluster.dismissClients()
-        live.recorder.isRecording = true
-        control.recorder.isRecording = true
+        baseline.cluster.dismissClients()
+        changed.recorder.isRecording = true
+        baseline.recorder.isRecording = true
         workAtChange = work
     }
 
@@ -158,23 +197,23 @@ struct PairedRun: Sendable {
     private mutating func endSlice() {
         let now = horizon
         horizon = now + Self.slice
-        guard live.cluster.simulation.failure == nil, control.cluster.simulation.failure == nil
+        guard changed.cluster.simulation.failure == nil, baseline.cluster.simulation.failure == nil
         else { return isCutShort = true }
-        guard live.recorder.isRecording else { return }
+        guard changed.recorder.isRecording else { return }
 
-        control.recorder.requests = []
-        live.surveyIdleValues(at: now)
-        control.surveyIdleValues(at: now)
+        baseline.recorder.requests = []
+        changed.surveyIdleValues(at: now)
+        baseline.surveyIdleValues(at: now)
         while !isCutShort, takeSample(at: now) {}
 
-        let oldest = live.recorder.records.first?.requestedAt
+        let oldest = changed.recorder.records.first?.requestedAt
         settledUntil = oldest ?? now
         hasForecast = !isWithinForecast || (oldest == nil && !expectsRequests)
     }
 
     private var isWithinForecast: Bool {
         mutating get {
-            samples.last?.totals.live.valueCount ?? 0 < Self.forecastLimit.valueCount
+            samples.last?.totals.changed.valueCount ?? 0 < Self.forecastLimit.valueCount
                 && work - workAtForecastStart < Self.forecastLimit.work
         }
     }
@@ -182,11 +221,11 @@ struct PairedRun: Sendable {
     /// True if clients will send more. Under load, that includes their final reads.
     private var expectsRequests: Bool {
         mutating get {
-            let phase = live.cluster.simulation.phase
-            if live.cluster.simulation.current.workload.isConcurrent {
-                return phase != .finished || control.cluster.simulation.phase != .finished
+            let phase = changed.cluster.simulation.phase
+            if changed.cluster.simulation.current.workload.isConcurrent {
+                return phase != .finished || baseline.cluster.simulation.phase != .finished
             }
-            return phase == .operating && live.cluster.simulation.nextOperation != nil
+            return phase == .operating && changed.cluster.simulation.nextOperation != nil
         }
     }
 
@@ -194,7 +233,7 @@ struct PairedRun: Sendable {
     /// first sample is larger, because the winner would otherwise change from frame to frame.
     private var sampleSpan: TimeSpan {
         mutating get {
-            let workload = live.cluster.simulation.current.workload
+            let workload = changed.cluster.simulation.current.workload
             guard samples.isEmpty, workload.isUnderLoad, workload.valueRate >= 10 else {
                 return ValuePacer.burst.gap * Int64(Workload.burstSize)
             }
@@ -205,33 +244,35 @@ struct PairedRun: Sendable {
 
     /// Turns the oldest records into a sample, or omits them. Returns false if they may yet change.
     private mutating func takeSample(at now: Instant) -> Bool {
-        guard let start = live.recorder.records.first?.requestedAt else { return false }
+        guard let start = changed.recorder.records.first?.requestedAt else { return false }
         let end = start + sampleSpan
-        let count = live.recorder.records.prefix { $0.requestedAt < end }.count
+        let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
 
         // The newest value pays for the messages of timers until the next value begins.
         let hasWholeCost =
-            count < live.recorder.records.count || !expectsRequests || now > start + Self.longestGap
-        guard hasWholeCost, live.hasSettled(count, at: now), control.hasSettled(count, at: now)
+            count < changed.recorder.records.count || !expectsRequests
+            || now > start + Self.longestGap
+        guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
         else { return false }
 
-        let records = (live: live.takeRecords(count), control: control.takeRecords(count))
-        let isDisturbed = (records.live + records.control).contains { $0.outcome == .disturbed }
-        guard !isDisturbed, records.control.count == count else {
+        let records = Pair(
+            baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
+        let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
+        guard !isDisturbed, records.baseline.count == count else {
             firstOmission = firstOmission ?? start
             return true
         }
 
-        var totals = samples.last?.totals ?? ControlledResult.Costs()
+        var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
             workAtForecastStart = work
         } else {
-            for record in records.live { totals.live.add(record.cost) }
-            for record in records.control { totals.control.add(record.cost) }
+            for record in records.baseline { totals.baseline.add(record.cost) }
+            for record in records.changed { totals.changed.add(record.cost) }
         }
 
         if isWithinForecast { forecastCount = samples.count + 1 }
-        samples.append(Sample(live: records.live, control: records.control, totals: totals))
+        samples.append(Sample(records: records, totals: totals))
         valueCount += count
         isCutShort = valueCount >= Self.limit.valueCount
         return true
@@ -240,9 +281,9 @@ struct PairedRun: Sendable {
     /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
     /// stream reaches its steady rate of messages only once its first values have finished.
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
-        guard live.recorder.conditions.isStream else { return false }
+        guard changed.recorder.conditions.isStream else { return false }
         guard let first = samples.first else { return true }
-        return (first.live + first.control).contains { start < $0.progressAt }
+        return first.records.both.joined().contains { start < $0.progressAt }
     }
 }
 

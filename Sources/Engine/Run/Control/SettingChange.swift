@@ -1,4 +1,4 @@
-/// A change of the topology, the protocol or the network, which a control run leaves out.
+/// A change of settings in the history of a run, which a control run leaves out.
 package struct SettingChange: Hashable, Sendable {
     /// The scenario before the change.
     @Indirect package private(set) var previous: Scenario
@@ -12,19 +12,9 @@ package struct SettingChange: Hashable, Sendable {
         self.commands = commands
     }
 
-    /// Returns what the `present` scenario would be without the change.
-    package func undone(in present: Scenario) -> Scenario {
-        var control = present
-        control.nodeCount = previous.nodeCount
-        control.overlay = previous.overlay
-        control.network = previous.network
-        control.broadcastProtocol = previous.broadcastProtocol
-
-        // Anti-entropy that was only added as a repair is not the subject, so both sides get it.
-        let old = previous.broadcastProtocol
-        if old.antiEntropy == nil, old.rule == present.broadcastProtocol.rule {
-            control.broadcastProtocol.antiEntropy = present.broadcastProtocol.antiEntropy
-        }
-        return control
+    /// Returns the difference that the change makes to the `present` scenario, which later commands
+    /// may have given another load, or anti-entropy.
+    package func difference(in present: Scenario) -> ScenarioDifference {
+        ScenarioDifference(from: previous, to: present)
     }
 }

@@ -1,5 +1,5 @@
 /// The course and the cost of one value on one side of a controlled experiment.
-struct ValueRecord: Sendable {
+struct ValueRecord: Hashable, Sendable {
     enum Outcome {
         case spreading
         case complete
@@ -17,6 +17,8 @@ struct ValueRecord: Sendable {
     /// The number of live nodes other than the origin.
     let receiverCount: Int
     var outcome = Outcome.spreading
+    /// The time at which it was found to have stopped or stalled; nil for any other outcome.
+    var givenUpAt: Instant?
 
     /// Nil until the origin has taken the request.
     var acceptedAt: Instant?
@@ -32,6 +34,17 @@ struct ValueRecord: Sendable {
 
     /// The time at which it reached its latest node.
     var progressAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
+
+    /// Returns true if the value was given up by `now`, and yet has moved on in the live run, whose
+    /// values have these `states`.
+    func isOutdated(by states: ValueStates, at now: Instant) -> Bool {
+        guard let givenUpAt, givenUpAt <= now, acceptedAt != nil else { return false }
+        guard let index = states.incomplete.index(of: value) else { return true }
+
+        let entry = states.incomplete[index]
+        let hasNewHolders = entry.holders.count > 1 + latencies.count
+        return hasNewHolders || (outcome == .stopped && entry.state.isUnderWay)
+    }
 }
 
 /// The messages of some values. A message that spreads no particular value counts towards the

@@ -40,6 +40,7 @@ struct RecordedCluster: WatchedCluster {
         measurements.periods.begin(current)
         measurements.deliveryLog = DeliveryLog(nodeCount: nodeCount)
         watchLog = WatchLog(nodeCount: nodeCount)
+        watchLog.scenario = recording.scenario
         nodeStates = Array(repeating: .running, count: nodeCount)
         links = UsedLinks(
             nodeCount: nodeCount, overlay: recording.hasTopology ? current.overlay : nil)

@@ -12,8 +12,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
     }
 
     func close(in state: inout DashboardState) -> ActionResult {
-        if let comparison = state.run.cluster.latestChange.comparison {
-            return .perform(.closeComparison(comparison.id))
+        if let comparison = state.run.cluster.comparison {
+            return .perform(.closeComparison(comparison.change.id))
         }
         if state.run.hasUplinkBesideMap {
             state.run.selection.isMarked = false

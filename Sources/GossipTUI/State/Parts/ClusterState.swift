@@ -13,7 +13,10 @@ struct ClusterState: Hashable {
     @Indirect var realNodes: RealNodes?
     @Indirect var details = RunDetails()
     @Indirect var fileStatus = ProtocolFileStatus()
-    @Indirect var latestChange = LatestChange()
+    /// Nil if nothing has changed, or if the comparison has ended or the user has closed it.
+    @Indirect var comparison: Comparison?
+    /// The value that the map follows after a change; nil if there is none.
+    @Indirect var demonstration: Demonstration?
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
     /// True if there is a previous run to return to.
@@ -65,8 +68,8 @@ struct ClusterState: Hashable {
 
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
-        guard let shown = latestChange.demonstration, shown.value == nil, let origin = shown.origin,
-            snapshot.now < shown.start + LatestChange.Demonstration.timeout
+        guard let shown = demonstration, shown.value == nil, let origin = shown.origin,
+            snapshot.now < shown.start + Demonstration.timeout
         else { return nil }
         return ValueSpread(
             value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,

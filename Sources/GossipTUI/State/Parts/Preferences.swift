@@ -75,7 +75,7 @@ struct Preferences: Hashable {
     /// Returns the measure that the histogram shows.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
         // A challenge's limits do not apply to a partition, whose summary is about deliveries.
-        let isAboutPartition = cluster.latestChange.comparison?.isAboutPartition ?? false
+        let isAboutPartition = cluster.comparison?.change.isAboutPartition ?? false
         let asked =
             mode.traits.latencyMeasure ?? latencyMeasure
             ?? (isAboutPartition ? .delivery : .standard(for: cluster.snapshot.scenario))

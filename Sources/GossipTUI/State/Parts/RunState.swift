@@ -54,7 +54,7 @@ struct RunState: Hashable {
     var hasUplinkBesideMap: Bool {
         views.mainPane == .uplink
             || (cluster.hasUplinks && selection.isMarked && !views.showsSpread
-                && cluster.latestChange.topologies == nil)
+                && cluster.comparison?.change.topologies == nil)
     }
 
     /// The filter of the diagram now.

@@ -112,7 +112,7 @@ struct Selection: Hashable {
 
     /// Moves the focus to the value of a new demonstration, and then from value to value.
     mutating func moveFocus(
-        in context: ActionContext, at speed: Speed, after previous: LatestChange.Demonstration?
+        in context: ActionContext, at speed: Speed, after previous: Demonstration?
     ) {
         let cluster = context.cluster
         let snapshot = cluster.snapshot
@@ -124,18 +124,18 @@ struct Selection: Hashable {
             return
         }
 
-        if let shown = cluster.latestChange.demonstration,
+        if let shown = cluster.demonstration,
             let spread = snapshot.spread(of: shown.value)
         {
             let isNew = shown != previous || focus == nil
             let age = snapshot.now - max(shown.start, spread.acceptedAt)
-            if shown.isBeingRepaired || (isNew && age < LatestChange.Demonstration.timeout) {
+            if shown.isBeingRepaired || (isNew && age < Demonstration.timeout) {
                 focus = spread.value
             }
             if shown.isBeingRepaired { return }
         }
 
-        let shown = cluster.latestChange.demonstration.flatMap { $0.value == focus ? $0 : nil }
+        let shown = cluster.demonstration.flatMap { $0.value == focus ? $0 : nil }
         let path = cluster.details.arrivals.flatMap { $0.value == focus ? $0 : nil }
         let rest = shown?.readingTime ?? .seconds(1)
         let rule = Focus(

@@ -6,34 +6,36 @@ import Text
 /// The sentences about a change of the batch interval. Each comes in several lengths, longest
 /// first.
 struct BatchingTrade {
-    private let change: LatestChange.Comparison
+    private let comparison: Comparison
     private let measure: LatencyMeasure
     @Indirect private var snapshot: ClusterSnapshot
-    /// The batch intervals without and with the change; zero for no batches.
-    private let oldInterval: TimeSpan
-    private let interval: TimeSpan
+    private let batchings: Pair<Batching>
 
-    init(_ change: LatestChange.Comparison, measure: LatencyMeasure, snapshot: ClusterSnapshot) {
-        self.change = change
+    init(_ comparison: Comparison, measure: LatencyMeasure, snapshot: ClusterSnapshot) {
+        self.comparison = comparison
         self.measure = measure
         self.snapshot = snapshot
-        oldInterval = change.baseline.broadcastProtocol.batching.interval ?? .zero
-        interval = snapshot.scenario.broadcastProtocol.batching.interval ?? .zero
+        batchings = comparison.change.difference.scenarios.map(\.broadcastProtocol.batching)
     }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
-    var waitsLonger: Bool { interval > oldInterval }
-    var hasUnbatchedSide: Bool { min(interval, oldInterval) == .zero }
+    /// The batch intervals; zero for no batches.
+    private var intervals: Pair<TimeSpan> { batchings.map { $0.interval ?? .zero } }
+    /// The present interval.
+    private var interval: TimeSpan { intervals.changed }
+
+    private var waitsLonger: Bool { intervals.changed > intervals.baseline }
+    /// The side with the longer interval.
+    var longerSide: ComparisonSide { waitsLonger ? .changed : .baseline }
+    var hasUnbatchedSide: Bool { intervals[longerSide.opposite] == .zero }
 
     /// True if switching batches off has also ended the load. Clients that wait for each value send
     /// bursts only while the nodes batch, so their values no longer show what batches had done.
     var hasLoadEnded: Bool { snapshot.scenario.workload.rest != nil && interval == .zero }
 
     /// True if other settings have changed too, so that the batches alone explain nothing.
-    var hasOtherChanges: Bool {
-        SettingName.pair(change.baseline, snapshot.scenario)[0].isCombination
-    }
+    var hasOtherChanges: Bool { comparison.change.difference.names.changed.isCombination }
 
     /// The title while no saving is known.
     var title: String {
@@ -48,7 +50,7 @@ struct BatchingTrade {
         if interval == .zero {
             return ["Each value needs messages of its own.", "No values share a message."]
         }
-        if oldInterval == .zero {
+        if intervals.baseline == .zero {
             return ["Values that wait together share a message.", "Values wait to share messages."]
         }
         return waitsLonger
@@ -64,8 +66,7 @@ struct BatchingTrade {
 
     /// The reason why the longer interval has saved nothing.
     var lackOfGain: [String] {
-        let batchings = [change.baseline.broadcastProtocol.batching, spreading.batching]
-        guard !batchings.contains(where: \.sendsEmpty) else {
+        guard !batchings.both.contains(where: \.sendsEmpty) else {
             return [
                 "These nodes send a batch even if it is empty, which costs messages too.",
                 "Empty batches cost messages.",
@@ -83,10 +84,10 @@ struct BatchingTrade {
     /// until then the wait at each hop. `followsGain` is true if the previous sentence is the gain.
     func price(followsGain: Bool) -> [String] {
         let clauses: [String]
-        if let (old, new) = maxima {
-            let agreesWithIntervals = old != new && (new > old) == waitsLonger
-            guard agreesWithIntervals else { return luck(of: waitsLonger ? new : old) }
-            clauses = measuredPrice(new.wholeMilliseconds, insteadOf: old.wholeMilliseconds)
+        if let maxima {
+            let agreesWithIntervals = maxima[longerSide] > maxima[longerSide.opposite]
+            guard agreesWithIntervals else { return luck(of: maxima[longerSide]) }
+            clauses = measuredPrice(maxima.map(\.wholeMilliseconds))
         } else {
             clauses = waitAtEachHop
         }
@@ -98,28 +99,25 @@ struct BatchingTrade {
 
     /// The maxima in whole milliseconds; nil until both are known, and if they are not the effect
     /// of the batches.
-    private var maxima: (old: TimeSpan, new: TimeSpan)? {
-        guard let sides = change.sides, !hasOtherChanges, !hasLoadEnded,
-            !sides.both.contains(where: \.backlog.isDisturbed)
+    private var maxima: Pair<TimeSpan>? {
+        guard let sides = comparison.sides, !hasOtherChanges, !hasLoadEnded, !sides.isDisturbed,
+            let maxima = sides.maxima(measure, in: snapshot)
         else { return nil }
-
-        let times = sides.maxima(measure, in: snapshot).map { time in
-            TimeSpan.milliseconds(Int64(time.inMilliseconds.rounded()))
-        }
-        return times.count == 2 ? (times[0], times[1]) : nil
+        return maxima.map { .milliseconds(Int64($0.inMilliseconds.rounded())) }
     }
 
-    private func measuredPrice(_ new: String, insteadOf old: String) -> [String] {
+    private func measuredPrice(_ times: Pair<String>) -> [String] {
+        let time = "\(times.changed) ms"
         guard measure != .stable else {
             return [
-                "a read can miss a value for up to \(new) ms instead of \(old)",
-                "reads lag up to \(new) ms, not \(old)",
+                "a read can miss a value for up to \(time) instead of \(times.baseline)",
+                "reads lag up to \(time), not \(times.baseline)",
             ]
         }
         return [
-            "the slowest value needs \(new) ms to reach every node, instead of \(old)",
-            "the slowest value needs \(new) ms instead of \(old)",
-            "the slowest value needs \(new) ms, not \(old)",
+            "the slowest value needs \(time) to reach every node, instead of \(times.baseline)",
+            "the slowest value needs \(time) instead of \(times.baseline)",
+            "the slowest value needs \(time), not \(times.baseline)",
         ]
     }
 
@@ -134,7 +132,7 @@ struct BatchingTrade {
     /// Returns the remark on the `maximum` of the longer interval, if that is not the higher one.
     private func luck(of maximum: TimeSpan) -> [String] {
         let fact = "The \(maximum.wholeMilliseconds) ms is luck"
-        let longer = max(interval, oldInterval).spaced
+        let longer = intervals[longerSide].spaced
         return [
             "\(fact): \(longer) batches usually make values slower.",
             "\(fact): batches add delay.",

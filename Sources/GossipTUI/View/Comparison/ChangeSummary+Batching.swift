@@ -8,49 +8,48 @@ import Text
 /// in time.
 extension ChangeSummary {
     mutating func compareBatches(
-        after change: LatestChange.Comparison, by measure: LatencyMeasure,
-        with commands: ClusterCommands
+        in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
     ) {
         let snapshot = commands.snapshot
-        let scenario = snapshot.scenario
-        let trade = BatchingTrade(change, measure: measure, snapshot: snapshot)
+        let trade = BatchingTrade(comparison, measure: measure, snapshot: snapshot)
         titles = [trade.title]
 
-        if change.sides != nil, let outcome = change.result, !trade.hasLoadEnded {
-            let names = SettingName.pair(change.baseline, scenario)
-            show(outcome.costs, named: names, in: scenario)
+        var remark: [String] = []
+        if comparison.sides != nil, let outcome = comparison.result, !trade.hasLoadEnded {
+            let names = comparison.change.difference.names.map(\.short)
+            let pair = show(outcome.costs, named: names, in: snapshot.scenario)
+            remark = self.remark(on: pair, of: trade)
         }
-
-        let remark = remark(on: trade)
         reason = remark.isEmpty ? trade.gain : remark
 
-        let step = change.requiredStep(
+        let step = comparison.requiredStep(
             to: ["see the effect of batches", "compare"], with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: remark.isEmpty) : step
     }
 
-    /// Shows the `costs` as bars, which are empty while those are nil.
+    /// Shows the `costs` as bars, which are empty while those are nil. Returns the bars.
     private mutating func show(
-        _ costs: ControlledResult.Costs?, named names: [SettingName], in scenario: Scenario
-    ) {
+        _ costs: Pair<SpreadingCost>?, named names: Pair<String>, in scenario: Scenario
+    ) -> Pair<Bar> {
         let isChallenge = ChallengeLimits.areMeant(for: scenario)
         headings =
             isChallenge
             ? ["messages per operation, under the same load", "msgs/op, under the same load"]
             : Self.costHeadings(under: scenario.workload)
-        guard let costs else {
-            return bars = names.map { Bar(label: $0.short, length: 0, number: "pending") }
-        }
 
-        func bar(_ cost: SpreadingCost, _ name: SettingName, style: Style) -> Bar {
+        let pair = Pair<Bar> { side in
+            guard let cost = costs?[side] else {
+                return Bar(label: names[side], length: 0, number: "pending")
+            }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
             let number = isChallenge || count < 9.95 ? count.withOneDecimal : count.whole
-            return Bar(label: name.short, length: count, number: number, style: style)
+            let style: Style = side == .baseline ? .faint : .bar
+            return Bar(label: names[side], length: count, number: number, style: style)
         }
-        bars = [
-            bar(costs.control, names[0], style: .faint), bar(costs.live, names[1], style: .bar),
-        ]
-        result = (bars[1].number, "messages, not \(bars[0].number)")
+
+        bars = pair.both
+        if costs != nil { result = (pair.changed.number, "messages, not \(pair.baseline.number)") }
+        return pair
     }
 
     private static func costHeadings(under workload: Workload) -> [String] {
@@ -67,12 +66,14 @@ extension ChangeSummary {
 
     /// Puts the saving into the title if the bars show one. Returns the remark that must take the
     /// place of the reason; empty if the bars need none.
-    private mutating func remark(on trade: BatchingTrade) -> [String] {
+    private mutating func remark(on pair: Pair<Bar>, of trade: BatchingTrade) -> [String] {
         // A single node sends nothing, so no bar needs explaining.
-        guard bars.contains(where: { $0.length > 0 }), !trade.hasOtherChanges else { return [] }
+        guard pair.both.contains(where: { $0.length > 0 }), !trade.hasOtherChanges else {
+            return []
+        }
 
-        let shorter = bars[trade.waitsLonger ? 0 : 1]
-        let longer = bars[trade.waitsLonger ? 1 : 0]
+        let shorter = pair[trade.longerSide.opposite]
+        let longer = pair[trade.longerSide]
         guard longer.length < shorter.length, longer.number != shorter.number else {
             return trade.lackOfGain
         }

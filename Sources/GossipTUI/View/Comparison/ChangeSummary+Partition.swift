@@ -9,12 +9,12 @@ extension ChangeSummary {
 
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(
-        _ change: LatestChange.Comparison, of shown: ShownValue, map: Rect?,
+        _ comparison: Comparison, of shown: ShownValue, map: Rect?,
         in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
-        guard let since = change.sides?.since else { return }
-        let duration = snapshot.now - since.period.start
+        guard let changed = comparison.sides?.changed else { return }
+        let duration = snapshot.now - changed.period.start
         let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
         titles = ["\(state) for \(duration.inSeconds.withOneDecimal) s"]
         let spread =
@@ -22,7 +22,7 @@ extension ChangeSummary {
             ?? snapshot.recentValues.last
         let sides = PartitionSides(snapshot, map: map, origin: spread?.origin ?? NodeID(0))
         reason = Self.rule(of: sides, in: snapshot)
-        if since.backlog.isDisturbed
+        if changed.backlog.isDisturbed
             || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
         {
             consequence = Self.remedy(in: context)
@@ -38,8 +38,8 @@ extension ChangeSummary {
                 label: side.name, length: Double(count) / Double(max(1, side.nodes.count)),
                 number: count.grouped, unit: "of \(side.nodes.count.grouped)")
         }
-        if let exception = Self.exception(for: spread, on: sides, cutAt: change.id.start, of: shown)
-        {
+        let start = comparison.change.id.start
+        if let exception = Self.exception(for: spread, on: sides, cutAt: start, of: shown) {
             reason = exception
         }
     }
@@ -127,18 +127,19 @@ extension ChangeSummary {
 
     /// Shows how the repair goes, and what the cut has cost.
     mutating func explain(
-        _ healing: LatestChange.Healing, after change: LatestChange.Comparison,
+        _ healing: LatestChange.Healing, of comparison: Comparison,
         in context: ActionContext
     ) {
         let snapshot = context.cluster.snapshot
+        let start = comparison.change.id.start
         let story = Self.story(of: healing, in: snapshot)
 
         if !healing.pending.incomplete.isEmpty {
-            titles = ["healed \((snapshot.now - change.id.start).inSeconds.withOneDecimal) s ago"]
+            titles = ["healed \((snapshot.now - start).inSeconds.withOneDecimal) s ago"]
             reason = Self.fate(of: healing.pending)
             consequence = snapshot.repairAdvice == nil ? story : Self.gossipAdvice(in: context)
         } else if let end = healing.latestCompletion {
-            let time = end - change.id.start
+            let time = end - start
             let agreed = "agreed \(time.readingText) later"
             titles = [
                 "healed: all \(snapshot.liveCount.grouped) \(agreed)", "healed: \(agreed)", agreed,
@@ -151,9 +152,7 @@ extension ChangeSummary {
             reason = ["No node had missed a value."]
         }
 
-        if healing.value != nil, let sides = change.sides {
-            showCost(of: healing, sides, in: snapshot)
-        }
+        if healing.value != nil { showCost(of: healing, in: comparison, at: snapshot) }
     }
 
     /// Returns the state of the values that some node still lacks.
@@ -173,23 +172,22 @@ extension ChangeSummary {
 
     /// Shows the maxima of the two histograms: the slowest values before and since the cut.
     private mutating func showCost(
-        of healing: LatestChange.Healing, _ sides: LatestChange.Sides, in snapshot: ClusterSnapshot
+        of healing: LatestChange.Healing, in comparison: Comparison, at snapshot: ClusterSnapshot
     ) {
+        guard let sides = comparison.sides else { return }
         headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
 
         // If a setting has changed during the cut, the earlier values say nothing about the cut.
-        let scenario = snapshot.scenario
-        let hasSameSettings =
-            SettingChange(from: sides.before.scenario).undone(in: scenario) == scenario
-        if hasSameSettings, let usual = sides.before.timely(.lastNode).maximum {
-            let time = snapshot.shownTime(usual, .lastNode, of: sides.before)
+        let hasSameSettings = comparison.change.difference.isEmpty
+        if hasSameSettings, let usual = sides.baseline.timely(.lastNode).maximum {
+            let time = snapshot.shownTime(usual, .lastNode, of: sides.baseline)
             bars = [Self.bar("before cut", time, style: .faint)]
         }
 
         let label = "since cut"
-        let longest = sides.since.period.propagation.maximum ?? .zero
+        let longest = sides.changed.period.propagation.maximum ?? .zero
         guard let start = healing.waitingSince else {
-            let time = snapshot.shownTime(longest, .lastNode, of: sides.since)
+            let time = snapshot.shownTime(longest, .lastNode, of: sides.changed)
             return bars.append(Self.bar(label, time, style: .lagging))
         }
 

@@ -6,91 +6,90 @@ import Text
 /// title follows from the bars. The graphs only supply the explanation.
 extension ChangeSummary {
     mutating func compare(
-        _ topologies: TopologyComparison, after change: LatestChange.Comparison,
-        by measure: LatencyMeasure, with commands: ClusterCommands
+        _ topologies: TopologyComparison, in comparison: Comparison, by measure: LatencyMeasure,
+        with commands: ClusterCommands
     ) {
         let snapshot = commands.snapshot
-        let names = SettingName.pair(change.baseline, snapshot.scenario)
-        let explanation = TopologyExplanation(topologies, after: change, in: snapshot)
-        titles = ["\(names[1].short) against \(names[0].short)"]
+        let names = comparison.change.difference.names.map(\.short)
+        let explanation = TopologyExplanation(topologies, of: comparison, in: snapshot)
+        titles = ["\(names.changed) against \(names.baseline)"]
         reason = explanation.distances
 
-        guard let sides = change.sides else {
-            let purposes = ["compare \(names[1].short) and \(names[0].short)", "compare them"]
-            let step = change.requiredStep(to: purposes, with: commands)
+        // 1. Without measured values, there are no bars and no winner.
+        guard let sides = comparison.sides else {
+            let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
+            let step = comparison.requiredStep(to: purposes, with: commands)
             return consequence = step.isEmpty ? explanation.consequence : step
         }
 
-        headings = measure.maximumHeadings(from: sides.since.origin.map { snapshot.names[$0] })
-        bars = [
-            Self.bar(of: sides.before, names[0], measure, in: snapshot),
-            Self.bar(of: sides.since, names[1], measure, in: snapshot),
-        ]
-        bars[0].style = .faint
-        guard !sides.both.contains(where: \.backlog.isDisturbed) else {
-            reportMissedNodes(of: sides)
+        headings = measure.maximumHeadings(from: sides.changed.origin.map { snapshot.names[$0] })
+        var pair = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
+        pair.baseline.style = .faint
+
+        // 2. A side that misses nodes has no time, because stopping early looks fast.
+        guard !sides.isDisturbed else {
+            reportMissedNodes(of: sides, in: pair)
             reason = explanation.missedNodes(of: sides)
             return consequence = explanation.causeOfMisses
         }
 
-        let maxima = sides.maxima(measure, in: snapshot)
-        if !bars[1].unit.isEmpty { result = (bars[1].number, "ms, \(bars[1].label)") }
-        if !maxima.isEmpty { nameWinner(by: maxima) }
+        bars = pair.both
+        consequence = explanation.consequence
+        if !pair.changed.unit.isEmpty { result = (pair.changed.number, "ms, \(names.changed)") }
+
+        // 3. Once both times are known, the title names the winner.
+        guard let maxima = sides.maxima(measure, in: snapshot) else { return }
+        titles = Self.verdict(on: pair, with: maxima)
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
 
         let remark = explanation.gossipRemark(on: maxima, measure)
-        if remark.isEmpty {
-            consequence = explanation.consequence
-        } else {
+        if !remark.isEmpty {
             reason = remark
             consequence = explanation.distances
         }
     }
 
-    // MARK: The measurement
-
-    /// Replaces the time of each side whose values miss nodes, because stopping early looks fast.
-    private mutating func reportMissedNodes(of sides: LatestChange.Sides) {
-        let longest = bars.map(\.length).reduce(0.001, max)
-        var failures: [String] = []
-        for (index, side) in sides.both.enumerated() where side.backlog.isDisturbed {
-            let name = bars[index].label
-            let word = side.backlog.missing.values > 0 ? "never" : side.heldUpWord
-            bars[index] = Bar(label: name, length: 2 * longest, number: word, style: .lagging)
-            failures.append(name)
+    /// Shows the `pair` of bars, with a word in place of the time of each side that misses nodes.
+    private mutating func reportMissedNodes(of sides: Pair<ComparedPeriod>, in pair: Pair<Bar>) {
+        let longest = max(0.001, pair.baseline.length, pair.changed.length)
+        let failing = sides.sides(where: \.backlog.isDisturbed)
+        var pair = pair
+        for side in failing {
+            let word = sides[side].backlog.missing.values > 0 ? "never" : sides[side].heldUpWord
+            pair[side] = Bar(
+                label: pair[side].label, length: 2 * longest, number: word, style: .lagging)
         }
+        bars = pair.both
 
-        let subject = failures.count > 1 ? "both miss" : "\(failures[0]) misses"
+        let subject = failing.count > 1 ? "both miss" : "\(pair[failing[0]].label) misses"
         titles = ["\(subject) some nodes", "some nodes are missed"]
     }
 
-    /// Gives the title what the bars show, whose `times` are known. A winner must lead by more than
-    /// 5 %, as in a race, and by more than the jitter.
-    private mutating func nameWinner(by times: [TimeSpan]) {
-        let old = bars[0].label
-        let new = bars[1].label
-        let isJitter = max(times[0] - times[1], times[1] - times[0]) <= .milliseconds(2)
-        if bars[0].number == bars[1].number {
-            titles = ["\(new) ties with \(old)", "a tie"]
-        } else if isJitter || RaceCourse.areTied(times[0], times[1]) {
-            titles = ["\(new) is close to \(old)", "nearly a tie"]
-        } else {
-            let (winner, loser) = times[0] < times[1] ? (old, new) : (new, old)
-            titles = ["\(winner) beats \(loser)", "\(winner) wins"]
+    /// Returns the titles that say what the `bars` show, whose `times` are known. A winner must lead
+    /// by more than 5 %, as in a race, and by more than the jitter.
+    private static func verdict(on bars: Pair<Bar>, with times: Pair<TimeSpan>) -> [String] {
+        let names = bars.map(\.label)
+        guard bars.differs(in: \.number) else {
+            return ["\(names.changed) ties with \(names.baseline)", "a tie"]
         }
+
+        let winner: ComparisonSide = times.baseline < times.changed ? .baseline : .changed
+        let isJitter = times[winner.opposite] - times[winner] <= .milliseconds(2)
+        guard !isJitter, !RaceCourse.areTied(times.baseline, times.changed) else {
+            return ["\(names.changed) is close to \(names.baseline)", "nearly a tie"]
+        }
+        return ["\(names[winner]) beats \(names[winner.opposite])", "\(names[winner]) wins"]
     }
 
     private static func bar(
-        of period: ComparedPeriod, _ name: SettingName, _ measure: LatencyMeasure,
+        of period: ComparedPeriod, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
     ) -> Bar {
         guard let maximum = period.maximum(measure) else {
-            return Bar(
-                label: name.short, length: 0, number: period.hasFinishedValue ? "–" : "pending")
+            return Bar(label: label, length: 0, number: period.hasFinishedValue ? "–" : "pending")
         }
 
         let time = snapshot.shownTime(maximum, measure, of: period)
-        return Bar(
-            label: name.short, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
+        return Bar(label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
     }
 }

@@ -33,23 +33,23 @@ struct ChangeSummary {
 }
 
 extension ChangeSummary {
-    /// Creates the summary of the latest change; an empty summary if it has none. `map` is the
+    /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none. `map` is the
     /// frame of the map, after which the sides of a partition are named.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
-        guard let change = shown.cluster.latestChange.comparison else { return }
-        switch change.kind {
+        guard let comparison = shown.cluster.comparison else { return }
+        switch comparison.change.kind {
         case .topology(let topologies):
-            compare(topologies, after: change, by: measure, with: commands)
-        case .partition: explainPartition(change, of: shown, map: map, in: commands.context)
-        case .healing(let healing): explain(healing, after: change, in: commands.context)
-        case .batching: compareBatches(after: change, by: measure, with: commands)
+            compare(topologies, in: comparison, by: measure, with: commands)
+        case .partition: explainPartition(comparison, of: shown, map: map, in: commands.context)
+        case .healing(let healing): explain(healing, of: comparison, in: commands.context)
+        case .batching: compareBatches(in: comparison, by: measure, with: commands)
         case .settings: break
         }
     }
 }
 
-extension LatestChange.Comparison {
+extension Comparison {
     /// Returns what the user must do before the setting is compared, once for each of the
     /// `purposes`, such as "compare heap and grid". Empty if nothing is needed, or nothing helps.
     func requiredStep(to purposes: [String], with commands: ClusterCommands) -> [String] {

@@ -23,7 +23,7 @@ struct ComparisonPane: Pane {
 
     init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
         content = summary
-        topologies = cluster.latestChange.topologies
+        topologies = cluster.comparison?.change.topologies
         scenario = cluster.snapshot.scenario
         glyphs = preferences.glyphs
         prefersLargeDigits = preferences.isForProjector

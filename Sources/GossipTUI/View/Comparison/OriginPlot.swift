@@ -31,15 +31,15 @@ struct OriginPlot {
     /// Creates the plot for `columns` cells; nil if a topology has no floods. The topology of
     /// `scenario` is highlighted.
     init?(_ comparison: TopologyComparison, in scenario: Scenario, glyphs: GlyphSet, columns: Int) {
-        let floods = comparison.sides.flatMap(\.profile.floods)
+        let floods = comparison.ranking.flatMap(\.profile.floods)
         let scale = FloodScale(of: floods, overEqualLinks: scenario.network.hasEqualLinks)
         let lengths = floods.map(scale.length)
         guard comparison.origin != nil, let longest = lengths.max(), let shortest = lengths.min()
         else { return nil }
         self.unit = scale.unit
 
-        let names = comparison.sides.map { $0.overlay.title.shortened(to: max(5, columns / 3)) }
-        let most = comparison.sides.map(\.profile.floods.count).max() ?? 0
+        let names = comparison.ranking.map { $0.overlay.title.shortened(to: max(5, columns / 3)) }
+        let most = comparison.ranking.map(\.profile.floods.count).max() ?? 0
         let widest = names.map(\.columns).max() ?? 0
         let unit = max(1, lengths.reduce(0) { Self.divisor($0, longest - $1) })
         let width = { (top: Int64) in max(scale.number(top).columns, "\(most)".columns + 2) + 1 }
@@ -60,7 +60,7 @@ struct OriginPlot {
         labels = (0..<count).reversed().map { scale.number(top - Int64($0) * step) }
 
         let stars = Set(comparison.exceptions().map(\.own.origin))
-        rows = zip(comparison.sides, names).map { side, name in
+        rows = zip(comparison.ranking, names).map { side, name in
             var bins = [Bin](repeating: Bin(), count: count)
             for flood in side.profile.floods {
                 let index = count - 1 - Int((top - scale.length(of: flood)) / step)

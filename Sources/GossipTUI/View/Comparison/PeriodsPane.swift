@@ -2,13 +2,14 @@ import Drawing
 import Engine
 import Text
 
-/// The live histogram after a change: the values without it above the values with it.
+/// The live histogram after a change: the baseline in grey, above the changed side in colour.
+/// It gives the `sides` of the `Comparison` their headings, and `PeriodsChart` draws them.
 ///
 /// For a partition, these are the values before and since the cut. An extra column counts the
 /// deliveries that the cut has held up.
 struct PeriodsPane: Pane {
-    private let comparison: LatestChange.Comparison
-    private let sides: LatestChange.Sides
+    private let comparison: Comparison
+    private let sides: Pair<ComparedPeriod>
     @Indirect private var snapshot: ClusterSnapshot
     private let measure: LatencyMeasure
     private let scale: LatencyScale
@@ -18,8 +19,8 @@ struct PeriodsPane: Pane {
     /// Nil if there is no fair comparison. A partition in the past is compared with the run that it
     /// has replaced, which `LatencyPane` shows.
     init?(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
-        guard let comparison = cluster.latestChange.comparison, let sides = comparison.sides,
-            cluster.details.earlierRun == nil || cluster.latestChange.comparedSetting != nil
+        guard let comparison = cluster.comparison, let sides = comparison.sides,
+            cluster.details.earlierRun == nil || comparison.coversEarlierRun
         else { return nil }
         self.comparison = comparison
         self.sides = sides
@@ -38,11 +39,12 @@ struct PeriodsPane: Pane {
     func title(within columns: Int) -> String {
         // Other changes have a summary that explains a shortcut. If only one side has gossip, its
         // heading says so.
-        let hasSameGossip =
-            comparison.baseline.broadcastProtocol.antiEntropy
-            == snapshot.scenario.broadcastProtocol.antiEntropy
-        guard comparison.kind == .settings, hasSameGossip, let result = comparison.result,
-            result.control.hasShortcut || result.live.hasShortcut
+        let change = comparison.change
+        let hasSameGossip = !change.difference.scenarios.differs {
+            $0.broadcastProtocol.antiEntropy
+        }
+        guard !change.hasSummary, hasSameGossip, let figures = comparison.result?.sides,
+            figures.both.contains(where: \.hasShortcut)
         else { return measure.title(within: columns) }
 
         let note = ", with gossip"
@@ -50,10 +52,10 @@ struct PeriodsPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        let parts = [true, false].map { isNow -> StyledText in
-            .label("\(names(isNow: isNow).last ?? ""): ")
-                + (figures(isNow: isNow).first { $0.columns < columns / 2 } ?? figures(isNow: isNow)
-                    .last ?? .empty)
+        let parts = [ComparisonSide.changed, .baseline].map { side -> StyledText in
+            let figures = figures(of: side)
+            let figure = figures.first { $0.columns < columns / 2 } ?? figures.last ?? .empty
+            return .label("\(names(of: side).last ?? ""): ") + figure
         }
         return .joining(parts, within: columns)
     }
@@ -61,52 +63,48 @@ struct PeriodsPane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows >= PeriodsChart.smallest.rows, area.columns >= PeriodsChart.smallest.columns
         else {
-            return canvas.write(
-                [false, true].map { heading(isNow: $0, within: area.columns) }, in: area)
+            let headings = Pair { heading(of: $0, within: area.columns) }
+            return canvas.write(headings.both, in: area)
         }
 
         // The axis begins as that of a flood without batches, so that `i` does not change it.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
         var growth = LatencyChart.Growth(of: measure, in: unbatched)
-        if sides.before.scenario.network != unbatched.network { growth.hop = .zero }
+        if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
 
-        var chart = PeriodsChart(
-            before: bars(isNow: false, columns: area.columns),
-            now: bars(isNow: true, columns: area.columns), scale: scale, growth: growth)
+        let histograms = Pair { histogram(of: $0, columns: area.columns) }
+        var chart = PeriodsChart(histograms, scale: scale, growth: growth)
         chart.heldUpLabel = heldUpLabel
         chart.hasLimits =
             measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
-            && !sides.since.isHeldUp
+            && !sides.changed.isHeldUp
         chart.draw(on: &canvas, in: area)
     }
 
-    private func side(isNow: Bool) -> ComparedPeriod {
-        isNow ? sides.since : sides.before
+    private func histogram(of side: ComparisonSide, columns: Int) -> PeriodsChart.Period {
+        let period = sides[side]
+        let deliveryCount = period.valueCount * (period.scenario.nodeCount - 1)
+        var histogram = PeriodsChart.Period(
+            heading: heading(of: side, within: columns), latencies: period.timely(measure),
+            heldUpCount: period.heldUpCount(measure),
+            expectedCount: measure == .delivery ? deliveryCount : 0)
+
+        if period.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
+        return histogram
     }
 
-    private func bars(isNow: Bool, columns: Int) -> PeriodsChart.Period {
-        let side = side(isNow: isNow)
-        var period = PeriodsChart.Period(
-            heading: heading(isNow: isNow, within: columns), latencies: side.timely(measure),
-            heldUpCount: side.heldUpCount(measure),
-            expectedCount: measure == .delivery
-                ? side.valueCount * (side.scenario.nodeCount - 1) : 0)
-
-        guard side.valueCount == 0 else { return period }
-
+    /// Returns the reason why a side has no values; empty if it needs none.
+    private func placeholder(of side: ComparisonSide) -> String {
+        // With a control run, both sides are empty, so one reason is enough.
         if let result = comparison.result {
-            if !isNow {
-                period.placeholder = result.isBehind ? "Simulating…" : "Waiting for a value."
-            }
-        } else if side.omittedCount > 0 {
-            period.placeholder = "No value had finished undisturbed."
-        } else if !isNow {
-            period.placeholder = "No value had these settings."
-        } else if snapshot.phase != .operating {
-            period.placeholder = "The clients have stopped."
+            guard side == .baseline else { return "" }
+            return result.isBehind ? "Simulating…" : "Waiting for a value."
         }
-        return period
+
+        if sides[side].omittedCount > 0 { return "No value had finished undisturbed." }
+        if side == .baseline { return "No value had these settings." }
+        return snapshot.phase == .operating ? "" : "The clients have stopped."
     }
 
     private var heldUpLabel: String {
@@ -116,71 +114,71 @@ struct PeriodsPane: Pane {
 
     // MARK: Headings
 
-    private var isAboutPartition: Bool { comparison.isAboutPartition }
+    private var isAboutPartition: Bool { comparison.change.isAboutPartition }
 
-    /// Returns the name of a period on the left, and its figures on the right.
-    private func heading(isNow: Bool, within columns: Int) -> StyledText {
-        let names = names(isNow: isNow)
-        let figures = figures(isNow: isNow)
+    /// Returns the name of a side on the left, and its figures on the right.
+    private func heading(of side: ComparisonSide, within columns: Int) -> StyledText {
+        let names = names(of: side)
+        let figures = figures(of: side)
         let shortestName = names.last ?? ""
-        // The earlier name has no colour that would set it apart from its figures.
-        let figureColumns = columns - shortestName.columns - (isNow ? 1 : 2)
+        // The baseline's name has no colour that would set it apart from its figures.
+        let figureColumns = columns - shortestName.columns - (side == .changed ? 1 : 2)
         let figure = figures.first { $0.columns <= figureColumns } ?? figures.last ?? .empty
 
         let room = max(0, columns - figure.columns - 1)
         let name = names.first { $0.columns < room } ?? shortestName.shortened(to: room)
-        return StyledText(name, isNow ? .bar : .comparison).padded(to: room + 1) + figure
+        return StyledText(name, side == .changed ? .bar : .comparison).padded(to: room + 1) + figure
     }
 
-    /// Returns the names of a period, longest first.
-    private func names(isNow: Bool) -> [String] {
-        let side = side(isNow: isNow)
-        let place = side.origin.map { " from \(snapshot.names[$0])" }
+    /// Returns the names of a side, longest first.
+    private func names(of side: ComparisonSide) -> [String] {
+        let period = sides[side]
+        let place = period.origin.map { " from \(snapshot.names[$0])" }
         let values =
-            (comparison.result?.isFull == true ? "first " : "") + side.valueCount.grouped("value")
+            (comparison.result?.isFull == true ? "first " : "") + period.valueCount.grouped("value")
         if isAboutPartition {
-            let word = isNow ? "since" : "before"
+            let word = side == .changed ? "since" : "before"
             let plain = ["\(word) the cut", word]
-            guard side.valueCount > 0, !side.includesEarlierValues else { return plain }
+            guard period.valueCount > 0, !period.includesEarlierValues else { return plain }
             guard let place else { return ["\(plain[0]), \(values)"] + plain }
             return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
         }
 
-        let name = SettingName.pair(comparison.baseline, snapshot.scenario)[isNow ? 1 : 0]
+        let name = comparison.change.difference.names[side]
         let plain = [name.long, name.short]
-        if !isNow, comparison.result != nil {
-            let same = side.valueCount == 1 ? "same value" : "same values"
+        if side == .baseline, comparison.result != nil {
+            let same = period.valueCount == 1 ? "same value" : "same values"
             return ["the \(same) \(name.phrase)", "\(same) \(name.phrase)"]
                 + plain.map { "\(same), \($0)" } + ["same, \(name.short)", name.short]
         }
 
-        guard side.valueCount > 0 else { return plain }
+        guard period.valueCount > 0 else { return plain }
         guard let place else { return plain.map { "\($0), \(values)" } + plain }
         return ["\(name.long), \(values)\(place)"] + plain.map { "\($0),\(place)" } + [
             "\(name.short)\(place)"
         ]
     }
 
-    /// Returns the figures of a period, longest first.
-    private func figures(isNow: Bool) -> [StyledText] {
-        let side = side(isNow: isNow)
+    /// Returns the figures of a side, longest first.
+    private func figures(of side: ComparisonSide) -> [StyledText] {
+        let period = sides[side]
         // Late deliveries are the result of a partition. Its maximum is known once all have come.
-        let includesLate = isAboutPartition && isNow && side.isHeldUp
-        let hasMaximum = includesLate ? !side.backlog.isDisturbed : side.hasFinishedValue
-        let latencies = includesLate ? side.period.latencies(measure) : side.timely(measure)
-        let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: side) : []
+        let includesLate = isAboutPartition && side == .changed && period.isHeldUp
+        let hasMaximum = includesLate ? !period.backlog.isDisturbed : period.hasFinishedValue
+        let latencies = includesLate ? period.period.latencies(measure) : period.timely(measure)
+        let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: period) : []
 
-        let notes = heldUpNotes(of: side)
+        let notes = heldUpNotes(of: period)
         guard let shortestTime = times.last else {
-            return notes.isEmpty ? [pendingNote(of: side, hasMaximum: false)] : notes
+            return notes.isEmpty ? [pendingNote(of: period, hasMaximum: false)] : notes
         }
         guard !notes.isEmpty else {
-            let pending = pendingNote(of: side, hasMaximum: true)
+            let pending = pendingNote(of: period, hasMaximum: true)
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
         // In the end, the label of the extra column must explain the number.
-        let count = StyledText(side.heldUpCount(measure).grouped, .lagging)
+        let count = StyledText(period.heldUpCount(measure).grouped, .lagging)
         let pairs = times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, count]]
         return pairs.map { .joining($0, by: includesLate ? ", " : " + ") }
     }

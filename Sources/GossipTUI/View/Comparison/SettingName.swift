@@ -3,7 +3,11 @@ import Engine
 import Formats
 import Text
 
-/// The name of one side of a comparison: all the settings in which it differs from the other side.
+/// The label of one side of a comparison. It names that side's value of each setting in which the
+/// two sides differ, such as `heap, tcp on`.
+///
+/// A name also stands for the defaults that come with it: `push gossip` needs no interval unless
+/// the user has chosen one.
 struct SettingName: Hashable {
     /// `50 ms batches`
     let long: String
@@ -13,100 +17,139 @@ struct SettingName: Hashable {
     let phrase: String
     /// True if several settings differ, so that none of them alone explains the result.
     var isCombination = false
+}
 
-    private static let cache = Cache<[Scenario], [SettingName]>()
+extension ScenarioDifference {
+    private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
 
-    /// Returns the names of the grey side, which has the `old` settings, and of the coloured side.
-    static func pair(_ old: Scenario, _ new: Scenario) -> [SettingName] {
-        cache.value(for: [old, new]) {
-            let parts = [differences(of: old, from: new), differences(of: new, from: old)]
-            guard parts[0] != parts[1] else {
-                return ["old", "new"].map { age in
-                    let name = "\(age) \(old.overlay == new.overlay ? "setting" : "links")"
-                    return SettingName(long: name, short: name, phrase: "with the \(name)")
-                }
+    /// The labels of the two sides.
+    var names: Pair<SettingName> {
+        Self.cache.value(for: self) {
+            let settings = settings
+            let parts = Pair { side in names(of: settings, on: side) }
+            let subjectCount = settings.count { !isDetail($0, among: settings) }
+            let isCombination = subjectCount + (hasOtherRule ? 1 : 0) > 1
+
+            return Pair { side in
+                // Two versions of a file have the same name.
+                let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
+                let own =
+                    isDistinct ? parts[side] : [SettingName("\(side.age) setting", with: "the ")]
+                return SettingName(joining: own, isCombination: isCombination)
             }
-            return parts.map(joining)
         }
     }
 
-    private static func joining(_ parts: [SettingName]) -> SettingName {
-        SettingName(
+    private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
+
+    /// Returns the names of the values that `side` has for the differing `settings`.
+    private func names(of settings: [Setting], on side: ComparisonSide) -> [SettingName] {
+        let scenario = scenarios[side]
+        let topology = changesTopology ? [topologyName(on: side)] : []
+        let headline = hasOtherRule ? protocolSettings(on: side) : []
+
+        // What a side lacks, or has only by default, goes without saying.
+        let spoken = ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + headline : [])
+        let implied = scenario.impliedSettings.map(\.name)
+        var others = settings.filter { setting in
+            let isLacking =
+                !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])
+            let isDefault = isDetail(setting, among: settings) && implied.contains(setting.name)
+            return !spoken.contains(setting.name) && !isLacking && !isDefault
+        }
+
+        // So does a setting without a value, unless it is all that the side can be named by.
+        let isAlone = others.count == 1 && !changesTopology && !hasOtherRule
+        if !isAlone { others.removeAll { $0.value(scenario) == .absent } }
+
+        // Nodes that only gossip have no rule to name, so their gossip is their protocol.
+        let rule = scenario.broadcastProtocol.rule
+        let ruleName = hasOtherRule && !rule.sendsNothing ? [SettingName(rule.name)] : []
+        let values = (headline.compactMap(Setting.named) + others).map {
+            SettingName(of: $0, in: scenario, isAlone: isAlone)
+        }
+        return topology + ruleName + values
+    }
+
+    /// Returns true if `setting` differs only as a part of another of the `settings`: of the
+    /// protocol, of batches or gossip that one side lacks, or of its leader.
+    private func isDetail(_ setting: Setting, among settings: [Setting]) -> Bool {
+        guard setting.isOfProtocol else { return false }
+        return hasOtherRule || scenarios.differs(in: setting.isActive)
+            || settings.contains { $0.name == setting.leader }
+    }
+
+    private func topologyName(on side: ComparisonSide) -> SettingName {
+        guard scenarios.differs(in: \.overlay.title) else {
+            return SettingName("\(side.age) links", with: "the ")
+        }
+        let overlay = scenarios[side].overlay
+        return SettingName(
+            long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
+    }
+
+    /// Returns the settings that follow the name of a protocol even if they are its defaults: the
+    /// batches and the gossip that the other side does not share.
+    private func protocolSettings(on side: ComparisonSide) -> [String] {
+        let protocols = scenarios.map(\.broadcastProtocol)
+        let own = protocols[side]
+        let hasOwnBatches = own.batching != .eager && protocols.differs { $0.batching.interval }
+        let hasOwnGossip = own.antiEntropy != nil && protocols.differs { $0.antiEntropy }
+        return (hasOwnBatches ? ["batch-interval"] : [])
+            + (hasOwnGossip || own.rule.sendsNothing ? ["gossip-mode"] : [])
+    }
+}
+
+extension SettingName {
+    /// Creates the name of something that the values are `with`, after an optional `article`.
+    fileprivate init(_ name: String, short: String? = nil, with article: String = "") {
+        self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
+    }
+
+    fileprivate init(joining parts: [SettingName], isCombination: Bool) {
+        self.init(
             long: parts.map(\.long).joined(separator: ", "),
             short: parts.map(\.short).joined(separator: ", "),
-            phrase: parts.map(\.phrase).joined(separator: ", "), isCombination: parts.count > 1)
+            phrase: parts.map(\.phrase).joined(separator: ", "), isCombination: isCombination)
     }
 
-    private static func differences(of scenario: Scenario, from other: Scenario) -> [SettingName] {
-        var names: [SettingName] = []
-        if scenario.overlay != other.overlay {
-            let title = scenario.overlay.title
-            let phrase = "on \(scenario.overlay.nameInSentence)"
-            names.append(SettingName(long: title, short: title, phrase: phrase))
-        }
-
-        let hasOtherRule = scenario.broadcastProtocol.rule.name != other.broadcastProtocol.rule.name
-        if hasOtherRule { names += protocolNames(in: scenario, beside: other.broadcastProtocol) }
-        let groups: [Setting.Group] = hasOtherRule ? [.network] : [.network, .spreading, .repair]
-
-        // The details of batches and of gossip need no mention if one side has none.
-        let changed = Setting.all.filter { setting in
-            setting.isLive && groups.contains(setting.group)
-                && setting.value(scenario) != setting.value(other)
-                && [scenario, other].allSatisfy { setting.inactiveReason(in: $0) == nil }
-        }
-        let own = changed.filter { setting in !changed.contains { $0.name == setting.leader } }
-        return names + own.map { name(of: $0, in: scenario) }
-    }
-
-    /// Returns the name of the protocol, which stands for its own settings, and the batches and the
-    /// gossip that the `other` protocol does not share.
-    private static func protocolNames(in scenario: Scenario, beside other: BroadcastProtocol)
-        -> [SettingName]
-    {
-        let own = scenario.broadcastProtocol
-        var extras: [String] = []
-        if own.batching != .eager, own.batching.interval != other.batching.interval {
-            extras.append("batch-interval")
-        }
-        // Nodes that only gossip have no rule to name, so their gossip is their protocol.
-        let onlyGossips = own.rule.sendsNothing
-        if onlyGossips || (own.antiEntropy != nil && own.antiEntropy != other.antiEntropy) {
-            extras.append("gossip-mode")
-        }
-
-        let rule = own.rule.name
-        let ruleNames =
-            onlyGossips ? [] : [SettingName(long: rule, short: rule, phrase: "with \(rule)")]
-        return ruleNames + extras.compactMap(Setting.named).map { name(of: $0, in: scenario) }
-    }
-
-    private static func name(of setting: Setting, in scenario: Scenario) -> SettingName {
-        let parameter = Parameter(setting)
-        let value = parameter.phrase(for: setting.value(scenario).text)
-        func plain(_ name: String, short: String? = nil) -> SettingName {
-            SettingName(long: name, short: short ?? name, phrase: "with \(name)")
-        }
+    /// Creates the name of the value of `setting` in `scenario`. `isAlone` is true if the label has
+    /// no other part, so that `on` is clear enough where room is short.
+    fileprivate init(of setting: Setting, in scenario: Scenario, isAlone: Bool) {
+        let label = Parameter(setting).label
+        let value = Parameter(setting).phrase(for: setting.value(scenario).text)
 
         switch (setting.name, setting.value(scenario)) {
         case ("batch-interval", _):
-            guard let interval = scenario.broadcastProtocol.batching.interval?.spaced else {
-                let name = "without batches"
-                return SettingName(long: name, short: "unbatched", phrase: name)
-            }
-            let name = "\(interval) batches"
-            return SettingName(long: name, short: interval, phrase: "in \(name)")
-        case ("latency", _): return plain("\(value) per link", short: "\(value) links")
-        case ("loss", _): return plain(scenario.network.loss > 0 ? "\(value) loss" : "no loss")
-        case ("gossip-mode", _): return plain("\(value == "none" ? "no" : value) gossip")
+            let interval = scenario.broadcastProtocol.batching.interval?.spaced
+            let name = interval.map { "\($0) batches" } ?? "without batches"
+            self.init(
+                long: name, short: interval ?? "unbatched",
+                phrase: interval == nil ? name : "in \(name)")
+        case ("send-empty-batches", .flag(true)) where !isAlone:
+            self.init(long: "empty ones too", short: "empty too", phrase: "empty ones too")
+        case ("latency", _): self.init("\(value) per link", short: "\(value) links")
+        case ("loss", _): self.init(scenario.network.loss > 0 ? "\(value) loss" : "no loss")
+        case ("gossip-mode", _): self.init("\(value == "none" ? "no" : value) gossip")
         case ("gossip-fanout", let count), ("dissemination-fanout", let count):
-            return plain("\(parameter.label) \(count.text)", short: "fan-out \(count.text)")
+            self.init("\(label) \(count.text)", short: "fan-out \(count.text)")
+        case ("bandwidth", .absent), ("link-bandwidth", .absent):
+            self.init("no \(label) limit", short: "no limit")
+        case (_, .absent): self.init("no \(label)")
         case (_, .flag(let isSet)):
             let state = isSet ? "on" : "off"
-            return plain("\(parameter.label) \(state)", short: state)
-        default: return plain("\(parameter.label) \(value)", short: value)
+            self.init("\(label) \(state)", short: isAlone ? state : nil)
+        default: self.init("\(label) \(value)", short: value)
         }
     }
+}
+
+extension ComparisonSide {
+    fileprivate var age: String { self == .baseline ? "old" : "new" }
+}
+
+extension Setting {
+    fileprivate func isActive(in scenario: Scenario) -> Bool { inactiveReason(in: scenario) == nil }
 }
 
 extension Overlay {

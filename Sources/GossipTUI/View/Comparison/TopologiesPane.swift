@@ -19,7 +19,7 @@ struct TopologiesPane: Pane {
     init(_ table: TopologyTable, of cluster: ClusterState) {
         self.table = table
         snapshot = cluster.snapshot
-        comparison = cluster.latestChange.topologies
+        comparison = cluster.comparison?.change.topologies
     }
 
     private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
@@ -93,7 +93,7 @@ struct TopologiesPane: Pane {
 
     /// Returns the indices of `count` rows in order: the two that are compared, and the newest.
     private func shownRows(count: Int) -> [Int] {
-        let rival = comparison?.sides.first { $0.overlay != snapshot.scenario.overlay }
+        let rival = comparison?.graphs.baseline
         let previous = table.rows.firstIndex { $0.overlay == rival?.overlay }
         let compared = [table.current, previous].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }

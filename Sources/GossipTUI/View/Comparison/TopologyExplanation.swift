@@ -8,34 +8,30 @@ import Text
 /// They state facts of the graphs, which hold under any protocol and any fault. Only the bars give
 /// a time, or name a winner.
 struct TopologyExplanation {
-    private let comparison: TopologyComparison
-    private let change: LatestChange.Comparison
+    private let topologies: TopologyComparison
+    private let comparison: Comparison
     @Indirect private var snapshot: ClusterSnapshot
-    /// The old and the new topology, in the order of the bars.
-    private let graphs: [TopologyComparison.Side]
 
-    init(
-        _ comparison: TopologyComparison, after change: LatestChange.Comparison,
-        in snapshot: ClusterSnapshot
-    ) {
+    init(_ topologies: TopologyComparison, of comparison: Comparison, in snapshot: ClusterSnapshot)
+    {
+        self.topologies = topologies
         self.comparison = comparison
-        self.change = change
         self.snapshot = snapshot
-        let isWinnerNew = comparison.winner.overlay == snapshot.scenario.overlay
-        graphs = isWinnerNew ? comparison.sides.reversed() : comparison.sides
     }
 
     private var scenario: Scenario { snapshot.scenario }
+    private var graphs: Pair<TopologyTable.Row> { topologies.graphs }
     private var verdict: TopologyVerdict {
-        TopologyVerdict(comparison: comparison, snapshot: snapshot)
+        TopologyVerdict(comparison: topologies, snapshot: snapshot)
     }
 
-    /// The names within a sentence, `the grid`, in the order of `graphs`.
-    private var names: [String] { graphs.map(\.overlay.nameInSentence) }
+    /// The names within a sentence: `the grid`.
+    private var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
+    private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
     /// True if both sides flood and differ only in their links, so that the graphs decide.
     private var isDecidedByGraphs: Bool {
-        verdict.isAboutFlood && !SettingName.pair(change.baseline, scenario)[0].isCombination
+        verdict.isAboutFlood && !comparison.change.difference.names.changed.isCombination
     }
 
     // MARK: The graphs
@@ -43,40 +39,41 @@ struct TopologyExplanation {
     /// The hops that explain the bars: those from the only origin, or else the `longestDistances`.
     var distances: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
-        let titles = graphs.map(\.overlay.title)
-        let short = "Hops from \(origin): \(titles[0]) \(hops[0]), \(titles[1]) \(hops[1])."
-        let old = "From \(origin), \(names[0]) needs \(hops[0].grouped("hop"))"
-        let new = "and \(names[1]) \(hops[1].grouped)"
+        let start = "From \(origin), \(names.baseline) needs \(hops.baseline.grouped("hop"))"
+        let end = "and \(names.changed) \(hops.changed.grouped)"
+        let counts = Pair { "\(titles[$0]) \(hops[$0])" }
 
         // One origin must not be taken for the worst case.
-        let worstCases = zip(graphs, hops).map { graph, own -> String in
-            guard graph.profile.isExact, let worst = graph.profile.diameter, worst > own else {
+        let worstCases = Pair<String> { side in
+            let profile = graphs[side].profile
+            guard profile.isExact, let worst = profile.diameter, worst > hops[side] else {
                 return ""
             }
             return " (up to \(worst.grouped) from other nodes)"
         }
-        return ["\(old)\(worstCases[0]) \(new)\(worstCases[1]).", "\(old) \(new).", short]
+        return [
+            "\(start)\(worstCases.baseline) \(end)\(worstCases.changed).", "\(start) \(end).",
+            "Hops from \(origin): \(counts.baseline), \(counts.changed).",
+        ]
     }
 
     /// The only origin of the measured values, and the hops from there in each graph; nil if there
     /// are several, or if the values need not follow the shortest paths.
-    private var hopsFromOrigin: (name: String, hops: [Int])? {
-        let hops = graphs.indices.compactMap { slowestFlood(on: $0)?.hopCount }
-        guard let origin = change.sides?.since.origin, hops.count == 2, verdict.countsHops,
-            verdict.isAboutFlood, fault == nil
+    private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
+        guard let origin = comparison.sides?.changed.origin, verdict.countsHops,
+            verdict.isAboutFlood, fault == nil,
+            let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount })
         else { return nil }
         return (snapshot.names[origin], hops)
     }
 
     /// The longest distance in each graph.
     private var longestDistances: [String] {
-        guard let old = graphs[0].profile.diameter, let new = graphs[1].profile.diameter else {
-            return verdict.result
-        }
+        guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.result }
         guard verdict.countsHops else {
-            guard !comparison.isTie else { return [] }
-            let winner = comparison.winner.overlay
-            let loser = comparison.loser.overlay
+            guard !topologies.isTie else { return [] }
+            let winner = topologies.winner.overlay
+            let loser = topologies.loser.overlay
             return [
                 "The slowest path is shorter on \(winner.nameInSentence) than on "
                     + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
@@ -84,15 +81,15 @@ struct TopologyExplanation {
         }
 
         // In a large graph, only some origins have been searched.
-        let bound = graphs.allSatisfy(\.profile.isExact) ? "" : "at least "
-        let start = "The farthest nodes are \(bound)\(old.grouped("hop")) apart"
-        guard old != new else {
-            return ["\(start) on both topologies.", "At worst: \(old.grouped("hop")) on both."]
+        let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "
+        let first = hops.baseline.grouped("hop")
+        let start = "The farthest nodes are \(bound)\(first) apart"
+        guard hops.baseline != hops.changed else {
+            return ["\(start) on both topologies.", "At worst: \(first) on both."]
         }
-        let titles = graphs.map(\.overlay.title)
         return [
-            "\(start) on \(names[0]), and \(new.grouped) on \(names[1]).",
-            "At worst: \(titles[0]) \(old.grouped("hop")), \(titles[1]) \(new.grouped).",
+            "\(start) on \(names.baseline), and \(hops.changed.grouped) on \(names.changed).",
+            "At worst: \(titles.baseline) \(first), \(titles.changed) \(hops.changed.grouped).",
         ]
     }
 
@@ -103,9 +100,9 @@ struct TopologyExplanation {
 
     /// A warning if the only origin hides the longer paths of one graph.
     private var luckyOrigin: [String] {
-        guard !comparison.isTie, let hops = hopsFromOrigin?.hops else { return [] }
-        let loser = graphs[0].overlay == comparison.loser.overlay ? 0 : 1
-        guard hops[loser] <= hops[1 - loser], let worst = graphs[loser].profile.diameter else {
+        guard !topologies.isTie, let hops = hopsFromOrigin?.hops else { return [] }
+        let loser = topologies.winningSide.opposite
+        guard hops[loser] <= hops[loser.opposite], let worst = graphs[loser].profile.diameter else {
             return []
         }
 
@@ -118,13 +115,13 @@ struct TopologyExplanation {
 
     /// The price of the shorter paths, if they take more messages.
     private var cost: [String] {
-        guard isDecidedByGraphs, !snapshot.sendsBatches, !comparison.isTie,
-            let own = comparison.winner.profile.hops?.floodMessageCounts,
-            let other = comparison.loser.profile.hops?.floodMessageCounts,
+        guard isDecidedByGraphs, !snapshot.sendsBatches, !topologies.isTie,
+            let own = topologies.winner.profile.hops?.floodMessageCounts,
+            let other = topologies.loser.profile.hops?.floodMessageCounts,
             own.lowerBound > other.upperBound
         else { return [] }
 
-        let winner = comparison.winner.overlay.nameInSentence
+        let winner = topologies.winner.overlay.nameInSentence
         return [
             "However, \(winner) sends \(own.grouped) messages per value instead "
                 + "of \(other.grouped).", "But \(winner) sends more messages.",
@@ -133,7 +130,7 @@ struct TopologyExplanation {
 
     /// The reason for the heap's short paths.
     private var doubling: [String] {
-        guard comparison.winner.overlay == .heap, comparison.origin != nil, !comparison.isTie,
+        guard topologies.winner.overlay == .heap, topologies.origin != nil, !topologies.isTie,
             verdict.countsHops
         else { return [] }
         return [
@@ -142,11 +139,11 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the slowest flood on a `side` from the origins of the measured values; nil if a
-    /// large graph was not searched from any of them.
-    private func slowestFlood(on side: Int) -> FloodProfile.Flood? {
-        guard let origins = change.result?.origins else { return nil }
-        let floods = graphs[side].profile.floods.filter { origins.contains($0.origin) }
+    /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
+    /// graph was not searched from any of them.
+    private func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
+        guard let origins = comparison.result?.origins else { return nil }
+        let floods = graph.profile.floods.filter { origins.contains($0.origin) }
         return floods.max { $0.length < $1.length }
     }
 
@@ -154,17 +151,14 @@ struct TopologyExplanation {
 
     /// Returns a remark on one of the `maxima`, if gossip has made it longer or shorter than the
     /// links explain.
-    func gossipRemark(on maxima: [TimeSpan], _ measure: LatencyMeasure) -> [String] {
-        guard let result = change.result, !maxima.isEmpty else { return [] }
-        let sides = [result.control, result.live]
+    func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
+        guard let figures = comparison.result?.sides else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
 
-        let shortened = sides.indices.filter {
-            sides[$0].hasShortcut && isTooFast($0, among: maxima, measure)
+        let shortened = figures.sides(where: \.hasShortcut).filter {
+            isTooFast($0, among: maxima, measure)
         }
-        let waiting = sides.indices.filter {
-            sides[$0].isSlowestByGossip && !shortened.contains($0)
-        }
+        let waiting = figures.sides(where: \.isSlowestByGossip).filter { !shortened.contains($0) }
 
         if let fault, let side = waiting.max(by: { maxima[$0] < maxima[$1] }) {
             let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
@@ -173,7 +167,7 @@ struct TopologyExplanation {
         guard let side = shortened.first else { return [] }
         guard shortened.count == 1 else {
             return [
-                "The \(times[0]) and the \(times[1]) are luck: gossip found shortcuts.",
+                "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
                 "Both are luck: gossip found shortcuts.",
             ]
         }
@@ -184,17 +178,17 @@ struct TopologyExplanation {
     }
 
     /// Returns true if the longer paths have not lost, only because gossip has shortened them.
-    func isDecidedByGossip(_ maxima: [TimeSpan]) -> Bool {
-        guard let result = change.result, !maxima.isEmpty else { return false }
-        let sides = [result.control, result.live]
-        return sides.indices.contains { sides[$0].hasShortcut && shouldHaveLost($0, among: maxima) }
+    func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
+        guard let figures = comparison.result?.sides else { return false }
+        return figures.sides(where: \.hasShortcut).contains { shouldHaveLost($0, among: maxima) }
     }
 
     /// Returns true if the maximum of a `side` is lower than its hops suggest.
-    private func isTooFast(_ side: Int, among maxima: [TimeSpan], _ measure: LatencyMeasure) -> Bool
-    {
+    private func isTooFast(
+        _ side: ComparisonSide, among maxima: Pair<TimeSpan>, _ measure: LatencyMeasure
+    ) -> Bool {
         if shouldHaveLost(side, among: maxima) { return true }
-        guard isDecidedByGraphs, let flood = slowestFlood(on: side) else { return false }
+        guard isDecidedByGraphs, let flood = slowestFlood(in: graphs[side]) else { return false }
 
         // A random latency or a stable latency may be lower without any gossip.
         let latency = scenario.network.latency
@@ -203,10 +197,10 @@ struct TopologyExplanation {
     }
 
     /// Returns true if a `side` has the longer path, but not the longer time.
-    private func shouldHaveLost(_ side: Int, among maxima: [TimeSpan]) -> Bool {
-        let other = 1 - side
-        guard isDecidedByGraphs, fault == nil, let own = slowestFlood(on: side),
-            let rival = slowestFlood(on: other), own.length > rival.length
+    private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
+        let other = side.opposite
+        guard isDecidedByGraphs, fault == nil, let floods = graphs.mapBoth(slowestFlood),
+            floods[side].length > floods[other].length
         else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }
@@ -221,7 +215,7 @@ struct TopologyExplanation {
 
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodes: String? {
-        guard change.result?.hasDownNodes == true else { return nil }
+        guard comparison.result?.hasDownNodes == true else { return nil }
         let states = snapshot.nodeStates
         let down = states.indices.filter { states[$0] == .down }
         return switch down.count {
@@ -237,19 +231,19 @@ struct TopologyExplanation {
     }
 
     /// Returns the sentence on the values of the `sides` that some node lacks.
-    func missedNodes(of sides: LatestChange.Sides) -> [String] {
-        let failing = sides.both.indices.filter { sides.both[$0].backlog.isDisturbed }
+    func missedNodes(of sides: Pair<ComparedPeriod>) -> [String] {
+        let failing = sides.sides(where: \.backlog.isDisturbed)
         guard failing.count == 1, let side = failing.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]
         }
-        let count = sides.both[side].heldUpCount(.lastNode)
+        let count = sides[side].heldUpCount(.lastNode)
         let fact = "\(count.grouped("value has", plural: "values have")) not reached every node."
         return ["On \(names[side]), \(fact)", "Some nodes lack values."]
     }
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
-        guard graphs.allSatisfy({ $0.profile.diameter != nil }) else { return verdict.result }
+        guard graphs.both.allSatisfy({ $0.profile.diameter != nil }) else { return verdict.result }
         guard let fault, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
             "That is because \(fault), and gossip is off.", "That is because \(fault).",

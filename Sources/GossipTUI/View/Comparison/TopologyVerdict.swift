@@ -15,8 +15,8 @@ struct TopologyVerdict: Equatable {
         names = snapshot.names
     }
 
-    private var winner: TopologyComparison.Side { comparison.winner }
-    private var loser: TopologyComparison.Side { comparison.loser }
+    private var winner: TopologyTable.Row { comparison.winner }
+    private var loser: TopologyTable.Row { comparison.loser }
     private var first: String { winner.overlay.title }
     private var second: String { loser.overlay.title }
 
@@ -73,7 +73,7 @@ struct TopologyVerdict: Equatable {
 
     /// Returns the texts for equally fast topologies, between which the cost decides.
     private func tie(hops: Int) -> [String] {
-        let sides = comparison.sides.sorted {
+        let sides = comparison.ranking.sorted {
             $0.profile.messageCount ?? 0 < $1.profile.messageCount ?? 0
         }
         let (costs, name) = (sides.map { $0.profile.messageCount ?? 0 }, sides[0].overlay.title)
@@ -92,10 +92,10 @@ struct TopologyVerdict: Equatable {
     /// The two farthest nodes if the user's edits have not been enough, which shows where the next
     /// link belongs.
     var remainingGap: [String] {
-        let present = scenario.overlay
-        let side = winner.overlay == present ? winner : loser
-        guard loser.overlay == present || comparison.isTie, !present.edits.isEmpty, countsHops,
-            let longest = side.profile.hops?.longest
+        let present = comparison.graphs.changed
+        let isStillSlower = comparison.winningSide == .baseline || comparison.isTie
+        guard isStillSlower, !present.overlay.edits.isEmpty, countsHops,
+            let longest = present.profile.hops?.longest
         else { return [] }
         let (one, other) = (names[longest.origin], names[longest.farthest])
         return [
@@ -132,7 +132,7 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    private func originCount(of side: TopologyComparison.Side) -> String {
+    private func originCount(of side: TopologyTable.Row) -> String {
         side.profile.floods.count.grouped(side.profile.isExact ? "origin" : "sampled origin")
     }
 }

@@ -118,7 +118,8 @@ struct Screen {
         let needsKey = state.run.views.current == .map && (80..<89).contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
         if let edge = layout.counterEdge {
-            let showsCost = !layout.shows(.statistics) && !cluster.latestChange.comparesBatches
+            let showsCost =
+                !layout.shows(.statistics) && cluster.comparison?.change.kind != .batching
             TrafficCounter(snapshot: cluster.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }

@@ -123,7 +123,7 @@ struct ScreenLayout: Hashable {
         content.topologyRows =
             cluster.snapshot.ignoresTopology
             ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
-        content.hasComparison = cluster.latestChange.hasSummary
+        content.hasComparison = cluster.comparison?.change.hasSummary == true
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
         switch state.run.mode {
         case .intro, .playground: break

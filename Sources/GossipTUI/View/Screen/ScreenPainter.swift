@@ -47,7 +47,8 @@ struct ScreenPainter {
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
         state.run.cluster.details = whole.cluster.details
-        state.run.cluster.latestChange = whole.cluster.latestChange
+        state.run.cluster.comparison = whole.cluster.comparison
+        state.run.cluster.demonstration = whole.cluster.demonstration
         state.run.selection.focus = whole.selection.focus
         state.run.selection.followedValue = whole.selection.followedValue
         state.run.views.spread = whole.views.spread

@@ -51,8 +51,7 @@ struct SpreadPane: Pane {
     private static func rival(from origin: NodeID, in cluster: ClusterState)
         -> (name: String, depth: Int)?
     {
-        guard let sides = cluster.latestChange.topologies?.sides,
-            let other = sides.first(where: { $0.overlay != cluster.snapshot.overlay }),
+        guard let other = cluster.comparison?.change.topologies?.graphs.baseline,
             let flood = other.profile.floods.first(where: { $0.origin == origin })
         else { return nil }
         return (other.overlay.title, flood.hopCount)

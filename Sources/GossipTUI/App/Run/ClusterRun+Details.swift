@@ -59,7 +59,7 @@ extension ClusterRun {
         details.crossings = [details.arrivals.flatMap(crossing)]
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
-        details.earlierRun = replaced.map { previous, statistics, fork in
+        details.earlierRun = branches.replaced.map { previous, statistics, fork in
             EarlierRun(
                 fork: fork, end: previous.now, statistics: statistics,
                 arrivals: state.run.selection.value.flatMap(previous.arrivals))

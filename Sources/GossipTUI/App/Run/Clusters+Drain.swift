@@ -100,9 +100,7 @@ extension RunHistory {
 }
 
 extension LiveCommand {
-    fileprivate var changesLoad: Bool {
-        if case .change(let change) = self { change.changesLoad } else { false }
-    }
+    fileprivate var changesLoad: Bool { change?.changesLoad ?? false }
 }
 
 extension ClusterSnapshot {

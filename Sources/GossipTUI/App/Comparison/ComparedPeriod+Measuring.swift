@@ -25,17 +25,17 @@ extension ComparedPeriod {
 
     /// Measures the values since a cut, and what the cut has held up of earlier values.
     init(since recovery: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
-        self.init(.all, of: recovery.since, in: run, snapshot)
+        let period = recovery.periods.changed
+        self.init(.all, of: period, in: run, snapshot)
         let ownBacklog = backlog
-        backlog = run.backlog(
-            of: recovery.since.values, andDelaysOf: recovery.caughtValues, in: snapshot)
+        backlog = run.backlog(of: period.values, andDelaysOf: recovery.caughtValues, in: snapshot)
         includesEarlierValues = recovery.hasLateCaughtValue || backlog != ownBacklog
     }
 
     /// Takes one `side` of the `result` of a controlled experiment.
-    init(_ side: ControlledResult.Side, of result: ControlledResult) {
+    init(_ side: ControlledResult.Figures, of result: ControlledResult) {
         self.init(
-            period: side.period, selection: .paired, valueCount: result.valueCount,
+            period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
             backlog: side.backlog, isForeseeable: side.backlog.heldUp.values == 0, isBlocked: false)
     }

@@ -52,41 +52,33 @@ struct CommandSurvey {
         }
     }
 
+    /// Reads a `group` of simultaneous changes, and applies them to `scenario`.
     private mutating func read(
         _ group: ArraySlice<RunHistory.Entry>, at instant: Instant,
         changing scenario: inout Scenario
     ) {
         let previous = scenario
-        var periods = PeriodRule(broadcastProtocol: scenario.broadcastProtocol)
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
+            if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
             change.apply(to: &scenario)
-            if change.changesLoad { continue }
-            if periods.begins(with: change) { changesSetting = true }
         }
 
-        if previous.broadcastProtocol.antiEntropy == nil,
-            scenario.broadcastProtocol.antiEntropy != nil
-        {
-            antiEntropyStart = instant
-        }
+        let startsAntiEntropy =
+            previous.broadcastProtocol.antiEntropy == nil
+            && scenario.broadcastProtocol.antiEntropy != nil
+        if startsAntiEntropy { antiEntropyStart = instant }
 
-        // Under another rule, the control would not get the anti-entropy that has been added.
-        let isOneSided =
-            scenario.broadcastProtocol != previous.broadcastProtocol
-            && setting?.previous.broadcastProtocol.rule != scenario.broadcastProtocol.rule
-        let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
         if changesSetting {
             latest = (.settings, group.endIndex)
             setting = SettingChange(from: previous, at: instant, commands: group.indices)
-        } else if hasNewLoad || isOneSided {
-            setting = nil
+            return
         }
-    }
-}
 
-extension LiveCommand {
-    fileprivate var change: LiveChange? {
-        if case .change(let change) = self { change } else { nil }
+        // The earlier values of a comparison must still fit its labels. They do not under another
+        // load, or with anti-entropy that only the changed side gets.
+        let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
+        let isOneSided = startsAntiEntropy && setting?.difference(in: scenario).addsRepair == false
+        if hasNewLoad || isOneSided { setting = nil }
     }
 }

@@ -1,0 +1,37 @@
+import Engine
+
+/// What a run keeps when its history is rewritten, by a command in the past or by another version
+/// of its protocol file.
+struct Branches: Sendable {
+    /// The run before the latest rewrite, and the time at which the two part; nil if there is none.
+    @Indirect var replaced: (run: WatchedRun, statistics: RunFigures, fork: Instant)?
+    /// The commands that a mistake in a protocol file has kept from running to their end; nil if
+    /// there are none. The next version of the file gets them all.
+    var unfinished: PortableCommands?
+
+    /// Prepares for a command at the moment that `history` shows. In the past, that command will
+    /// replace the rest of the run.
+    mutating func prepareForCommand(in history: RunHistory) {
+        unfinished = nil
+        guard !history.isLive else { return }
+        let previous = history.live
+        replaced = (previous, previous.snapshot(newest: 0).statistics, history.run.now)
+    }
+
+    /// Repeats the whole `history` with another version of its protocol `file`, until `isCancelled`
+    /// returns true. The moment shown becomes the replaced run, unless that has failed.
+    mutating func replay(
+        _ history: inout RunHistory, with file: ProtocolFile, unless isCancelled: () -> Bool
+    ) {
+        let commands = unfinished ?? PortableCommands(history)
+        let previous = history.run
+        if previous.failure == nil {
+            let statistics = previous.snapshot(newest: 0).statistics
+            replaced = statistics.deliveries.count > 0 ? (previous, statistics, .zero) : nil
+        }
+
+        history = commands.history(
+            of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
+        unfinished = history.run.failure == nil ? nil : commands
+    }
+}

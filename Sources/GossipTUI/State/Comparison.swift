@@ -1,0 +1,35 @@
+import Engine
+
+/// A change, and what was measured without it and with it. The panes only show this, and measure
+/// nothing themselves.
+///
+/// Each frame builds it anew, in one direction:
+///
+///     history ──ChangeDetector──▶ LatestChange ──ComparisonRunner──▶ Comparison
+///
+/// `ChangeSummary` turns it into a title, two bars and two sentences, which `ComparisonPane` draws.
+/// `PeriodsPane` draws its two histograms.
+struct Comparison: Hashable {
+    let change: LatestChange
+    /// The grey and the coloured histogram; nil while there is no fair comparison.
+    @Indirect private(set) var sides: Pair<ComparedPeriod>?
+    /// The result from which the sides were taken; nil if the change has no control run.
+    @Indirect private(set) var result: ControlledResult?
+
+    /// True if there are two histograms of a setting. They take the place of a run that a change in
+    /// the past has replaced, because that had other values.
+    var coversEarlierRun: Bool { sides != nil && !change.isAboutPartition }
+
+    /// True if a control run has yet to catch up with the moment shown.
+    var awaitsControl: Bool { result?.isBehind == true }
+}
+
+extension Pair<ComparedPeriod> {
+    /// Returns the maxima as the screen shows them; nil until both are known.
+    func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>? {
+        mapBoth { side in side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) } }
+    }
+
+    /// True if a delivery on either side will be late, or will never happen.
+    var isDisturbed: Bool { baseline.backlog.isDisturbed || changed.backlog.isDisturbed }
+}
