@@ -69,7 +69,8 @@ extension Scenario {
         }
         if network != previous.network, network.delivery == previous.network.delivery,
             network.latencyMap == previous.network.latencyMap,
-            network.linkLatencies == previous.network.linkLatencies
+            network.linkLatencies == previous.network.linkLatencies,
+            network.opensConnections == previous.network.opensConnections
         {
             changes.append(.network(network))
         }

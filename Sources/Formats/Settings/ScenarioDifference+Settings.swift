@@ -18,9 +18,9 @@ extension ScenarioDifference {
 }
 
 extension Scenario {
-    /// The settings of the protocol that have their defaults, given its name and the settings before
-    /// them in the table. For example, `gossip-mode push` implies an interval of 5 s, and `d 8`
-    /// implies `d-low 6`.
+    /// The settings of the protocol that have their defaults, given its name and the settings
+    /// before them in the table. For example, `gossip-mode push` implies an interval of 5 s, and
+    /// `d 8` implies `d-low 6`.
     package var impliedSettings: [Setting] {
         var implied = self
         implied.broadcastProtocol = BroadcastProtocol(.flood)

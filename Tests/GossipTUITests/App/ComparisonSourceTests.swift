@@ -64,6 +64,7 @@ struct ComparisonSourceTests {
 
     @Test(arguments: [
         ("", "topology heap tcp", ["grid, tcp off", "heap, tcp on"]),
+        ("", "tcp", ["off", "on"]),
         ("", "topology heap network ideal", ["grid, maelstrom", "heap, ideal"]),
         ("", "topology heap durable seed 7", ["grid", "heap"]),
         ("", "topology heap node-count 9", ["grid", "heap"]),

@@ -39,6 +39,22 @@ struct RandomSettingsTests {
         }
     }
 
+    /// A session cannot record any other command, and so would not reopen.
+    @Test func `Only live settings change a running cluster`() throws {
+        let scenario = try Player(options: "--protocol memberlist").clusters.first.scenario
+        var checkedCount = 0
+        for setting in Setting.all.dropFirst() where !setting.isLive && setting.name != "protocol" {
+            for value in Self.values(of: setting) {
+                guard let changed = try? scenario.changed(by: Self.words(setting, value)),
+                    changed != scenario
+                else { continue }
+                #expect(changed.liveChanges(from: scenario) == nil, "\(setting.name) \(value)")
+                checkedCount += 1
+            }
+        }
+        #expect(checkedCount > 20)
+    }
+
     private func play(seed: Int, map: TemporaryFile) throws -> [Outcome] {
         var random = RandomStream(seed: UInt64(seed), purpose: .faults)
         let options = "--seed \(seed) --node-count 9 \(Self.starts[seed % Self.starts.count])"

@@ -10,7 +10,7 @@ import Formats
 ///
 /// The runner also keeps the two facts about comparisons that the history of a run lacks.
 struct ComparisonRunner: Sendable {
-    /// The scenario of the run that this run replaced, to get another topology or other batches.
+    /// The scenario of the run that this run replaced; nil if the two are not compared.
     @Indirect var predecessor: Scenario?
     /// The change whose comparison the user has closed.
     var closedChange: LatestChange.ID?

@@ -47,7 +47,8 @@ struct ClusterRun: Sendable {
     }
 
     /// Starts `scenario`. If only the seed differs, the commands of a scene are kept. With another
-    /// topology or other batches, the new run is compared with this one.
+    /// topology or other batches, the new run is compared with this one. So it is with TCP, which
+    /// acts as another latency.
     func restarted(as scenario: Scenario) -> ClusterRun {
         if let nodes { return ClusterRun(nodes.restarted(as: scenario)) }
         let previous = self.scenario.seeded(scenario.seed)
@@ -57,7 +58,8 @@ struct ClusterRun: Sendable {
 
         var next = ClusterRun(scenario)
         let difference = ScenarioDifference(from: previous, to: scenario)
-        if difference.changesTopology || difference.changesBatches {
+        let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
+        if difference.changesTopology || difference.changesBatches || changesTCP {
             next.comparisons.predecessor = previous
         }
         return next

@@ -65,8 +65,8 @@ extension ChangeSummary {
         titles = ["\(subject) some nodes", "some nodes are missed"]
     }
 
-    /// Returns the titles that say what the `bars` show, whose `times` are known. A winner must lead
-    /// by more than 5 %, as in a race, and by more than the jitter.
+    /// Returns the titles that say what the `bars` show, whose `times` are known. A winner must
+    /// lead by more than 5 %, as in a race, and by more than the jitter.
     private static func verdict(on bars: Pair<Bar>, with times: Pair<TimeSpan>) -> [String] {
         let names = bars.map(\.label)
         guard bars.differs(in: \.number) else {
