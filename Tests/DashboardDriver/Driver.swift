@@ -177,7 +177,7 @@ struct Driver {
 
     /// Compares the coloured side of a control run with the deliveries of its `values` in `replay`.
     private func auditControl(
-        of sides: Pair<ComparedPeriod>, with values: ValueSet, in replay: WatchedRun
+        of sides: Pair<ComparedValues>, with values: ValueSet, in replay: WatchedRun
     ) {
         // After a single step, deliveries of the same instant may still be due.
         var replay = replay

@@ -56,7 +56,7 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case batch = "B"
     /// A bar of a chart.
     case bar = "b"
-    /// The run as it was before the user rewound and changed it.
+    /// The heading of a baseline, and the run as it was before the user rewound and changed it.
     case comparison = "g"
     /// A limit that is met.
     case pass = "p"

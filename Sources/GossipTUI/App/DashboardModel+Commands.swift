@@ -67,7 +67,8 @@ extension DashboardModel {
         updateState()
         if state.run.cluster.snapshot.gossipBypassesCut { notice.add("gossip goes around the cut") }
         notice.advice =
-            commands.isolationNote(in: scenario) ?? state.commands.adviceOnPartialCut(by: commands)
+            commands.isolationNote(in: scenario)
+            ?? state.clusterCommands.adviceOnPartialCut(by: commands)
     }
 
     /// Forgets the end of a run that a command in the past has replaced. Returns the clause that

@@ -37,7 +37,7 @@ extension DashboardModel {
         var notice = result.response
         var drained: DrainedClusters?
         if case .commands(let commands) = effect,
-            let scenario = newRun(for: commands, notice: &notice, drained: &drained)
+            let scenario = prepareNewRun(for: commands, notice: &notice, drained: &drained)
         {
             effect = .restart(scenario)
             announce(notice)

@@ -108,28 +108,29 @@ extension DashboardState {
 
     mutating func changeCluster(_ action: ClusterAction) -> ActionResult {
         switch action {
-        case .nextTopology: return commands.switchTopology(by: 1, in: run.exploration)
-        case .previousTopology: return commands.switchTopology(by: -1, in: run.exploration)
-        case .cycleBatchInterval: return commands.cycleBatchInterval(in: &run.exploration)
-        case .toggleCut: return commands.toggleCut()
+        case .nextTopology: return clusterCommands.switchTopology(by: 1, in: run.exploration)
+        case .previousTopology: return clusterCommands.switchTopology(by: -1, in: run.exploration)
+        case .cycleBatchInterval: return clusterCommands.cycleBatchInterval(in: &run.exploration)
+        case .toggleCut: return clusterCommands.toggleCut()
         case .openPartitionMenu:
             input.popup = .partitionMenu
             return .done
         case .cutInHalves:
             input.popup = .closed
-            return commands.cutInHalves()
+            return clusterCommands.cutInHalves()
         case .partition(let kind):
             input.popup = .closed
-            return commands.partition(kind)
+            return clusterCommands.partition(kind)
         case .heal:
             input.popup = .closed
-            return commands.request([.heal], notice: "healed: all links work again")
+            return clusterCommands.request([.heal], notice: "healed: all links work again")
         case .broadcast(let node):
             run.selection.mark(node ?? run.selection.node)
-            return commands.broadcast(at: run.selection.node)
+            return clusterCommands.broadcast(at: run.selection.node)
         case .killOrRestart, .pauseOrResume:
             run.selection.isMarked = true
-            return commands.toggleOutage(of: run.selection.node, kills: action == .killOrRestart)
+            return clusterCommands.toggleOutage(
+                of: run.selection.node, kills: action == .killOrRestart)
         case .toggleLink: return markOrToggleLink()
         case .addNode, .removeNode: return addOrRemoveNode(isAdded: action == .addNode)
         case .commands(let commands): return .perform(.commands(commands))
@@ -141,7 +142,8 @@ extension DashboardState {
         let node = run.selection.node
         run.selection.isMarked = true
         if let start = run.selection.linkStart.take() {
-            return start == node ? .notice("no link is changed") : commands.toggleLink(start, node)
+            return start == node
+                ? .notice("no link is changed") : clusterCommands.toggleLink(start, node)
         }
 
         guard run.cluster.snapshot.neighbors.count > 1 else {

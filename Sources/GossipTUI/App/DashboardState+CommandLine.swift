@@ -106,7 +106,7 @@ extension DashboardState {
             let changed = snapshot.scenario.applying(typed)
             let notes =
                 snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
-            let result = commands.request(typed, notice: line + notes)
+            let result = clusterCommands.request(typed, notice: line + notes)
             if result.effect != nil { run.exploration.noteCommand(Command.words(of: line)) }
             return result
         }

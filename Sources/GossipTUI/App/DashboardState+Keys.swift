@@ -28,6 +28,7 @@ extension DashboardState {
         case (.commandLine(let line), _): line.action(for: key)
         case (_, .paste) where !isSearching: .input(.refusePaste)
         case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
+        // This is `usualAction`, unless the mode has keys of its own.
         case (.closed, _): run.mode.behavior.action(for: key, in: self)
         // Only Ctrl-C ends the program while something is open.
         case _ where usual == .quit && !isSearching: key == .control("c") ? .quit : .close

@@ -103,14 +103,14 @@ extension DashboardState {
         }
         if let source = drag.node, let node {
             run.selection.linkStart = nil
-            return commands.join(source, node)
+            return clusterCommands.join(source, node)
         }
 
         guard start != mouse.point else { return .done }
         guard run.mode.traits.cutsAcrossLinks else {
             return .notice("start and end a drag on a node")
         }
-        return commands.cutOrHeal(geometry.linksCrossed(from: start, to: mouse.point))
+        return clusterCommands.cutOrHeal(geometry.linksCrossed(from: start, to: mouse.point))
     }
 
     private mutating func click(_ node: NodeID) -> ActionResult {
@@ -120,7 +120,7 @@ extension DashboardState {
         return switch run.mode.traits.click {
         // In the spread, a click shows the node's path, which a new value would replace.
         case .broadcast where !run.views.showsSpread && canStartValue(at: node):
-            commands.broadcast(at: run.selection.node)
+            clusterCommands.broadcast(at: run.selection.node)
         case .crash: changeCluster(.killOrRestart)
         case .broadcast, .nothing: .done
         }

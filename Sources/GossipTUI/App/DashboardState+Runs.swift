@@ -76,7 +76,7 @@ extension DashboardState {
 
         let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
         var scenario = repair?.scenario ?? typed
-        let pace = commands.pace(for: scenario)
+        let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
         let reductions = words.contains("preset") ? "" : reducedFanouts(in: scenario)

@@ -7,12 +7,12 @@ import Engine
 ///
 ///     history ──ChangeDetector──▶ LatestChange ──ComparisonRunner──▶ Comparison
 ///
-/// `ChangeSummary` turns it into a title, two bars and two sentences, which `ComparisonPane` draws.
-/// `PeriodsPane` draws its two histograms.
+/// `ChangeSummary` turns it into a title, two bars and two sentences, which `ChangeSummaryPane`
+/// draws. `HistogramPairPane` draws its two histograms.
 struct Comparison: Hashable {
     let change: LatestChange
     /// The grey and the coloured histogram; nil while there is no fair comparison.
-    @Indirect private(set) var sides: Pair<ComparedPeriod>?
+    @Indirect private(set) var sides: Pair<ComparedValues>?
     /// The result from which the sides were taken; nil if the change has no control run.
     @Indirect private(set) var result: ControlledResult?
 
@@ -24,7 +24,7 @@ struct Comparison: Hashable {
     var awaitsControl: Bool { result?.isBehind == true }
 }
 
-extension Pair<ComparedPeriod> {
+extension Pair<ComparedValues> {
     /// Returns the maxima as the screen shows them; nil until both are known.
     func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>? {
         mapBoth { side in side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) } }

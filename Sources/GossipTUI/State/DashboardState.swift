@@ -41,7 +41,7 @@ struct DashboardState: Hashable {
     // MARK: Facts that need several parts
 
     var context: ActionContext { ActionContext(mode: run.mode, cluster: run.cluster, keys: keys) }
-    var commands: ClusterCommands {
+    var clusterCommands: ClusterCommands {
         ClusterCommands(
             context: context, hasOutcome: hasOutcome, hasChosenPace: run.exploration.hasChosenPace)
     }

@@ -44,7 +44,7 @@ struct RunDetails: Hashable {
     /// The median time to the last node under the present settings, without faults.
     var usualLatency = TimeSpan.zero
     /// The values under the present settings; nil once one of them is complete.
-    @Indirect var firstValues: ComparedPeriod?
+    @Indirect var firstValues: ComparedValues?
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
     /// The holders of all values, ascending; nil if unknown.

@@ -37,9 +37,9 @@ struct AnswerTests {
             for _ in 0..<8 {
                 player.take(steps[random.integer(below: steps.count)])
                 player.play(for: 1 + random.integer(below: 3_000))
-                guard ScreenLayout(player.state).includes(.comparison) else { continue }
+                guard ScreenLayout(player.state).includes(.changeSummary) else { continue }
 
-                let text = try player.text(of: .comparison)
+                let text = try player.text(of: .changeSummary)
                 let count = text.matches(of: /\.(\s|$)/).count
                 try #require(count <= 2, "\(text)")
                 #expect(
@@ -59,17 +59,17 @@ struct AnswerTests {
         steps: [String], advice: String, remedy: String
     ) throws {
         var player = try player(after: steps, options: "--gossip-mode none")
-        #expect(try player.text(of: .comparison).hasSuffix(advice))
+        #expect(try player.text(of: .changeSummary).hasSuffix(advice))
 
         player.take(remedy)
         player.play(for: 5_000)
-        #expect(try player.text(of: .comparison).contains(/grid \d+ ms heap \d+ ms/))
+        #expect(try player.text(of: .changeSummary).contains(/grid \d+ ms heap \d+ ms/))
     }
 
     @Test func `A node that is down is named where it explains the bars`() throws {
         var player = try player(after: ["gossip-mode push", "kill n1", "kill n13", "t"])
         player.play(for: 6_000)
-        let text = try player.text(of: .comparison)
+        let text = try player.text(of: .changeSummary)
         #expect(text.contains("on the heap includes a wait for gossip, because 2 nodes are down."))
     }
 
@@ -119,7 +119,7 @@ struct AnswerTests {
         let time = try Int(#require(path.duration).inMilliseconds.rounded())
         #expect(time > 1_700)
         #expect(try healed.histogramHeadings()[1] == "since the cut max \(time) ms, 5 late")
-        #expect(try healed.text(of: .comparison).contains("since cut \(time.grouped) ms"))
+        #expect(try healed.text(of: .changeSummary).contains("since cut \(time.grouped) ms"))
     }
 }
 

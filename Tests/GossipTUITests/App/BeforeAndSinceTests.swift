@@ -14,7 +14,7 @@ struct BeforeAndSinceTests {
 
     @Test func `Values from the same origin are compared`() throws {
         let player = try player(doing: "tree4@3 broadcast n0@3")
-        #expect(try player.text(of: .comparison).hasPrefix("tree4 beats heap"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("tree4 beats heap"))
         #expect(
             try player.histogramHeadings() == [
                 "heap, 1 value from n0 max 1400 ms", "tree4, 1 value from n0 max 700 ms",
@@ -23,7 +23,7 @@ struct BeforeAndSinceTests {
 
     @Test func `A node that is down on both sides does not prevent a winner`() throws {
         let player = try player(doing: "kill n20000@0 tree4@3 broadcast n0@3")
-        #expect(try player.text(of: .comparison).hasPrefix("tree4 beats heap"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("tree4 beats heap"))
     }
 
     @Test(arguments: [
@@ -34,6 +34,6 @@ struct BeforeAndSinceTests {
     func `Sides that differ in more than the setting are not compared`(line: String) throws {
         let player = try player(doing: line)
         #expect(player.comparison?.sides == nil)
-        #expect(try player.text(of: .comparison).hasPrefix("tree4 against heap"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("tree4 against heap"))
     }
 }

@@ -70,8 +70,8 @@ private struct ScreenReading {
 
     /// Nil unless the screen has the summary of a topology or of batches.
     init?(_ player: Player) throws {
-        guard ScreenLayout(player.state).includes(.comparison) else { return nil }
-        let lines = try player.lines(of: .comparison).map { $0.replacing(",", with: "") }
+        guard ScreenLayout(player.state).includes(.changeSummary) else { return nil }
+        let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
         title = lines[0]
         guard !title.contains(/partitioned|healed|agreed/) else { return nil }
 

@@ -18,7 +18,7 @@ struct ComparisonSourceTests {
         options: String, line: String
     ) throws {
         var player = try Player(options: "\(options) --gossip-mode none", doing: "\(line) end@5")
-        #expect(try player.text(of: .comparison).contains("never"))
+        #expect(try player.text(of: .changeSummary).contains("never"))
 
         player.type("gossip-mode push")
         #expect(player.comparison == nil)
@@ -26,13 +26,13 @@ struct ComparisonSourceTests {
         #expect(!render(player.state).text.contains(/never|misses|missing/))
 
         player.type("seek 4")
-        #expect(try player.text(of: .comparison).contains("never"))
+        #expect(try player.text(of: .changeSummary).contains("never"))
     }
 
     @Test func `Gossip that both sides get leaves a complete comparison open`() throws {
         let player = try Player(
             options: "--rate 0", doing: "heap@1 broadcast n0@1 gossip-mode push@3 end@5")
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
     }
 
     @Test func `Gossip that only the changed side gets ends the comparison`() throws {
@@ -110,8 +110,8 @@ struct ComparisonSourceTests {
         var player = try Player(options: "--protocol flood.py")
         player.press("t")
         player.play(for: 750)
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
-        #expect(try reopen(player).text(of: .comparison) == player.text(of: .comparison))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
+        #expect(try reopen(player).text(of: .changeSummary) == player.text(of: .changeSummary))
     }
 
     @Test func `The session of a new run keeps its comparison, unless that was closed`() throws {

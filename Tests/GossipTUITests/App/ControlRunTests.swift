@@ -28,18 +28,18 @@ struct ControlRunTests {
     @Test func `The bars name their only origin, and grow to the worst case`() throws {
         var player = try player()
         player.press("t")
-        #expect(try player.text(of: .comparison).hasPrefix("heap against grid"))
-        #expect(try player.text(of: .comparison).contains("grid 800 ms heap pending"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap against grid"))
+        #expect(try player.text(of: .changeSummary).contains("grid 800 ms heap pending"))
 
         player.play(for: 550)
-        #expect(try player.text(of: .comparison).contains("from n0 grid 800 ms heap 400 ms"))
+        #expect(try player.text(of: .changeSummary).contains("from n0 grid 800 ms heap 400 ms"))
         #expect(
             try player.histogramHeadings() == [
                 "the same value on the grid max 800 ms", "heap, 1 value from n0 max 400 ms",
             ])
 
         player.play(for: 3_000)
-        #expect(try player.text(of: .comparison).contains("last node grid 800 ms heap 500 ms"))
+        #expect(try player.text(of: .changeSummary).contains("last node grid 800 ms heap 500 ms"))
     }
 
     @Test func `Batches are compared from the same origin`() throws {
@@ -56,7 +56,7 @@ struct ControlRunTests {
         for _ in 0..<4 {
             player.press("i")
             player.play(for: 1_000)
-            let text = try player.text(of: .comparison)
+            let text = try player.text(of: .changeSummary)
             #expect(text.contains("batches save messages"))
         }
     }
@@ -77,7 +77,7 @@ struct ControlRunTests {
         var shortcutCount = 0
         for seed in 0..<12 {
             let player = try player(pressing: "t", "p", "p", "T", options: "--seed \(seed)")
-            let text = try player.text(of: .comparison)
+            let text = try player.text(of: .changeSummary)
             let hasShortcut = text.contains("gossip found")
             #expect(hasShortcut != text.contains("twice as many"), "\(text)")
             #expect(hasShortcut != text.contains("heap 400 ms grid 800 ms"), "\(text)")
@@ -109,7 +109,7 @@ struct ControlRunTests {
     func `A setting that was changed during a fault is compared after its end`(line: String) throws
     {
         var player = try Player(options: "--rate 2 --gossip-mode push", doing: "\(line) end@30")
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
         player.press(.escape)
         #expect(player.comparison == nil)
     }
@@ -127,14 +127,14 @@ struct ControlRunTests {
         for key in keys { player.press(key) }
         player.play(for: 2_000)
         #expect(player.comparison?.sides == nil)
-        #expect(try !player.text(of: .comparison).contains(/beats|save|pending/))
+        #expect(try !player.text(of: .changeSummary).contains(/beats|save|pending/))
     }
 
     @Test func `Each side is named by everything that was changed`() throws {
         var player = try player()
         player.type("topology heap latency 500")
         player.play(for: 2_100)
-        #expect(try player.text(of: .comparison).hasPrefix("grid, 100 ms links wins"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("grid, 100 ms links wins"))
 
         player.type("loss 5%")
         let headings = try player.histogramHeadings()
@@ -145,8 +145,8 @@ struct ControlRunTests {
         var player = try player(options: "--topology line --node-count 6")
         player.type("unlink n2 n3")
         player.play(for: 1_000)
-        #expect(try player.lines(of: .comparison)[0].hasSuffix("misses some nodes"))
-        #expect(try player.lines(of: .comparison)[3].hasSuffix("never"))
+        #expect(try player.lines(of: .changeSummary)[0].hasSuffix("misses some nodes"))
+        #expect(try player.lines(of: .changeSummary)[3].hasSuffix("never"))
     }
 
     @Test(arguments: [
@@ -183,14 +183,14 @@ struct ControlRunTests {
     {
         var player = try player(pressing: " ")
         player.model.press("i")
-        #expect(try player.text(of: .comparison).contains("unbatched pending 50 ms pending"))
+        #expect(try player.text(of: .changeSummary).contains("unbatched pending 50 ms pending"))
         let start = player.model.clock.now
         #expect(
             player.model.deadline(since: start) ?? start + .seconds(1) <= start + player.model.frame
         )
 
         player.takeTurn()
-        #expect(try player.text(of: .comparison).hasPrefix("batches save messages"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("batches save messages"))
     }
 
     @Test(.needsOptimizedEngine, arguments: LongTests.sample(0..<60, oneIn: 7))

@@ -70,7 +70,7 @@ struct DemonstrationTests {
         let stopped = try #require(player.value)
         #expect(stopped.holderCount == 15)
         #expect(
-            try player.text(of: .comparison).contains("value \(stopped.value) n0-n9 0 of 10"))
+            try player.text(of: .changeSummary).contains("value \(stopped.value) n0-n9 0 of 10"))
         #expect(player.state.headline.value != stopped.value)
         player.press("p")
         #expect(player.value?.value == stopped.value)

@@ -55,7 +55,7 @@ struct LateDeliveryTests {
     func `No bar exceeds every maximum`() throws {
         let player = try Player(
             options: "--preset low-latency", doing: "cut n0-n12|n13-n24@2 heal@4.1 end@8.2")
-        #expect(try player.text(of: .comparison).contains("since cut 4,937 ms"))
+        #expect(try player.text(of: .changeSummary).contains("since cut 4,937 ms"))
         #expect(try player.histogramHeadings()[1].contains("max 4937"))
     }
 
@@ -102,7 +102,7 @@ struct LateDeliveryTests {
 
     @Test func `A second cut prolongs the partition`() throws {
         let player = try Player(options: "--rate 2", doing: "cut n3|*@1 cut n7|*@4 end@5")
-        #expect(try player.text(of: .comparison).hasPrefix("partitioned for 4.0 s"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("partitioned for 4.0 s"))
     }
 
     @Test func `A batch counts only the deliveries that have happened`() throws {
@@ -135,7 +135,7 @@ struct LateDeliveryTests {
             player.state.run.cluster.snapshot.valueCount == 1 && player.value?.holderCount == 25)
         let headings = try player.histogramHeadings()
         #expect(headings.allSatisfy { $0.hasSuffix(" ms") })
-        #expect(try player.text(of: .comparison).contains("The farthest nodes are"))
+        #expect(try player.text(of: .changeSummary).contains("The farthest nodes are"))
     }
 
     @Test func `Without reads, there is no stable latency to choose`() {

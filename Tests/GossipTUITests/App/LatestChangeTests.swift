@@ -16,7 +16,7 @@ struct LatestChangeTests {
     }
 
     private static func expect(_ phrases: String..., on player: Player) throws {
-        let text = try player.text(of: .comparison)
+        let text = try player.text(of: .changeSummary)
         for phrase in phrases { #expect(text.contains(phrase)) }
     }
 
@@ -45,7 +45,7 @@ struct LatestChangeTests {
         #expect(
             header.contains(/heap · (batches every 50 ms|50 ms batches) · 50 values.s · gossip/))
         player.press(.escape)
-        #expect(!ScreenLayout(player.state).includes(.comparison))
+        #expect(!ScreenLayout(player.state).includes(.changeSummary))
     }
 
     @Test func `With a Poisson clock, the batch interval is the mean wait`() throws {
@@ -72,9 +72,9 @@ struct LatestChangeTests {
         var player = Self.player()
         for key in [key, .escape, "b"] { player.press(key) }
         player.wait(10)
-        #expect(!ScreenLayout(player.state).includes(.comparison))
+        #expect(!ScreenLayout(player.state).includes(.changeSummary))
         player.press(key)
-        #expect(ScreenLayout(player.state).includes(.comparison))
+        #expect(ScreenLayout(player.state).includes(.changeSummary))
     }
 
     @Test func `Keys alone reach the results of the article`() {

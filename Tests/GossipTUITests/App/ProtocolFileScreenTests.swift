@@ -90,14 +90,14 @@ import Testing
         var player = try Player(options: "--protocol flood.py")
         player.play(for: 300)
         player.press("t")
-        #expect(try player.text(of: .comparison).hasPrefix("heap against grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap against grid"))
 
         player.play(for: 500)
         #expect(
             try player.histogramHeadings() == [
                 "the same value on the grid max 800 ms", "heap, 1 value from n0 max 400 ms",
             ])
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
     }
 
     @Test(.needsOptimizedEngine)
@@ -192,6 +192,6 @@ import Testing
             options: "--protocol retry.py --rate 0",
             doing: "cut n0-n9|n10-n24@1 broadcast n0@1 heal@2.5 end@5")
         #expect(!render(player.state).text.contains("forward"))
-        #expect(try player.text(of: .comparison).contains(/Value 1 .*got across, from n/))
+        #expect(try player.text(of: .changeSummary).contains(/Value 1 .*got across, from n/))
     }
 }

@@ -198,7 +198,7 @@ private struct LatenessAudit {
     /// Checks the numbers above a histogram, and returns its maximum if that is finished.
     private mutating func checkHeading(
         _ heading: String, of values: (own: [ValueArrivals], caught: [ValueArrivals]),
-        _ side: ComparedPeriod, _ note: Comment
+        _ side: ComparedValues, _ note: Comment
     ) -> Double? {
         let paths = values.own
         func count(_ words: String) -> Int {

@@ -85,7 +85,7 @@ private struct Audit {
         self.player = player
         replay = ReplayedRun(session)
         canvas = render(player.state)
-        answer = try player.text(of: .comparison).replacing(",", with: "")
+        answer = try player.text(of: .changeSummary).replacing(",", with: "")
         note =
             "seed \(seed), --do '\((session.timedLines ?? []).joined(separator: " "))'\n\(canvas.text)"
     }
@@ -301,7 +301,7 @@ private struct Audit {
             return #expect(answer.hasPrefix("no batches") && !answer.contains("per value"), note)
         }
 
-        let bars = try player.lines(of: .comparison)[2...3]
+        let bars = try player.lines(of: .changeSummary)[2...3]
         for (part, bar) in zip(parts, bars) {
             let interval = part.scenario.broadcastProtocol.batching.interval
             #expect(

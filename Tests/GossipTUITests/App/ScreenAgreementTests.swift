@@ -34,7 +34,7 @@ struct ScreenAgreementTests {
         ("batch-interval 20ms@1 heap@3 end@5", "the heap 4 (up to 5 from other nodes)."),
     ])
     func `The answer follows from the state of the values`(line: String, words: String) throws {
-        let text = try Self.player(line).text(of: .comparison)
+        let text = try Self.player(line).text(of: .changeSummary)
         #expect(text.contains(words))
     }
 

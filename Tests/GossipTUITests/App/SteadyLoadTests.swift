@@ -75,7 +75,7 @@ struct SteadyLoadTests {
         #expect(screen.bars.map(\.label) == ["unbatched", "50 ms"])
         #expect(abs(screen.bars[0].number - 49.5) <= 1 && abs(screen.bars[1].number - 18.5) <= 1)
         #expect(
-            try player.text(of: .comparison).contains("share a message. In return, the slowest"))
+            try player.text(of: .changeSummary).contains("share a message. In return, the slowest"))
         #expect(screen.times.first == 500 && screen.times == screen.maxima)
         #expect(render(player.state).text.contains("50 ms batches · 50 values/s · gossip"))
     }
@@ -139,7 +139,7 @@ struct SteadyLoadTests {
     func `Switching batches off shows no bars if the load ends too`(options: String) throws {
         var player = try Player(options: "--batch-interval 20ms \(options)")
         player.model.press("i")
-        let text = try player.text(of: .comparison)
+        let text = try player.text(of: .changeSummary)
         #expect(text.hasPrefix("no batches") && !text.contains("messages per"))
     }
 
@@ -171,7 +171,7 @@ struct SteadyLoadTests {
         var player = try player(pressing: " ", "i")
         for line in ["value-interval 20ms", "batch-interval 0ms"] { player.type(line) }
         #expect(player.pace == .interval(.milliseconds(20)))
-        #expect(try player.text(of: .comparison).contains("at 50 values a second"))
+        #expect(try player.text(of: .changeSummary).contains("at 50 values a second"))
     }
 
     @Test(arguments: ["--value-interval 20ms", "--rate 30"], ["p", "i"] as [Key])
@@ -231,7 +231,7 @@ struct SteadyLoadTests {
     @Test func `A stored line with batches keeps its bursts`() throws {
         let player = try Player(options: "", doing: "batch-interval 50ms@1 broadcast n0@1 end@1.1")
         #expect(player.pace == Scenario.playground.workload.pace)
-        #expect(try player.text(of: .comparison).contains("8 values at a time"))
+        #expect(try player.text(of: .changeSummary).contains("8 values at a time"))
     }
 }
 
@@ -249,7 +249,7 @@ private struct BatchScreen {
     let note: Comment
 
     init(_ player: Player) throws {
-        let lines = try player.lines(of: .comparison).map { $0.replacing(",", with: "") }
+        let lines = try player.lines(of: .changeSummary).map { $0.replacing(",", with: "") }
         let note: Comment = "\(render(player.state).text)"
         self.note = note
         title = lines[0]

@@ -39,7 +39,7 @@ struct TopologyComparisonTests {
         #expect(player.state.run.cluster.snapshot.recentValues.allSatisfy { $0.holderCount == 25 })
         // The argument stays while values from other origins spread.
         for _ in 0..<3 {
-            let text = try player.text(of: .comparison)
+            let text = try player.text(of: .changeSummary)
             // The hops are those of the bars: from n0 at first, and then from the worst origins.
             let hops =
                 text.contains("node, from n0")
@@ -85,13 +85,13 @@ struct TopologyComparisonTests {
         }
         #expect(abs(time.inMilliseconds - 100 * Double(hopCount(present))) < 30)
         #expect(hopCount(comparison.winner) <= hopCount(comparison.loser))
-        #expect(try player.text(of: .comparison).contains(/\b[Hh]ops?\b/))
+        #expect(try player.text(of: .changeSummary).contains(/\b[Hh]ops?\b/))
 
         // A large screen has a dot for each origin. Wherever they favour the loser, it says so.
         player.state.display.columns = 200
         player.state.display.rows = 60
         let hops = comparison.ranking.map(\.profile.eccentricities)
-        let text = try player.text(of: .comparison)
+        let text = try player.text(of: .changeSummary)
         #expect(
             zip(hops[0], hops[1]).contains { $1 < $0 }
                 == text.contains("\(comparison.loser.overlay.title) wins "), "\(text)")
@@ -102,7 +102,7 @@ struct TopologyComparisonTests {
         player.press("T")
         let time = try #require(Self.finish(&player))
         #expect(abs(time.inMilliseconds - 800) < 15)
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
     }
 
     @Test func `The clock waits before the next value, so that the picture can be read`() throws {
@@ -150,7 +150,7 @@ struct TopologyComparisonTests {
         #expect(
             [0, 4, 20, 24].contains(value.origin.index) && player.state.run.cluster.hasPreviousRun)
         player.play(to: .zero + .seconds(60))
-        #expect(try player.text(of: .comparison).hasPrefix("heap beats grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
         var scenario = Preset.maelstromGrid.scenario
         scenario.overlay = .heap
         var own = WatchedRun(scenario)
@@ -166,7 +166,7 @@ struct TopologyComparisonTests {
         var player = Self.player(size: (80, 24))
         player.type(line)
         player.press("t")
-        let text = try player.text(of: .comparison)
+        let text = try player.text(of: .changeSummary)
         #expect(
             text.contains(/grid 8( hops)?, heap [45]\./) && !text.contains("Computed"), "\(text)")
         #expect(
@@ -181,9 +181,9 @@ struct TopologyComparisonTests {
             player.press(key)
             #expect(
                 ScreenLayout(player.state).includes(.values)
-                    && !ScreenLayout(player.state).includes(.comparison))
+                    && !ScreenLayout(player.state).includes(.changeSummary))
             player.press("t")
-            #expect(ScreenLayout(player.state).includes(.comparison))
+            #expect(ScreenLayout(player.state).includes(.changeSummary))
         }
     }
 

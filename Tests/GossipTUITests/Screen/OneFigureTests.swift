@@ -34,7 +34,7 @@ struct OneFigureTests {
         throws
     {
         let player = try Self.player(after: ["t"], columns: columns, rows: rows)
-        let answer = try player.text(of: .comparison)
+        let answer = try player.text(of: .changeSummary)
         #expect(
             answer.hasPrefix("heap beats grid")
                 && answer.contains("time to the last node, from n0 grid 800 ms heap 400 ms"))
@@ -56,7 +56,7 @@ struct OneFigureTests {
     func `A setting that has only met a cut has no figure`(keys: [Key]) throws {
         let player = try Self.player(after: keys)
         #expect(try !player.text(of: .latency).contains(/max \d|same/))
-        #expect(try player.text(of: .comparison).contains("Heal the cut with p to "))
+        #expect(try player.text(of: .changeSummary).contains("Heal the cut with p to "))
     }
 
     @Test(.needsOptimizedEngine, arguments: ["t", "i"] as [Key])
@@ -67,7 +67,7 @@ struct OneFigureTests {
 
         player.play(for: 12_000)
         let title = key == "t" ? "heap beats grid" : "batches save messages"
-        #expect(try player.text(of: .comparison).hasPrefix(title))
+        #expect(try player.text(of: .changeSummary).hasPrefix(title))
         #expect(try player.histogramHeadings().compactMap(Self.maximum).count == 2)
     }
 
@@ -76,7 +76,7 @@ struct OneFigureTests {
         var player = try Self.player(after: ["t"])
         player.type("loss 0.2")
         player.press("i")
-        #expect(try player.text(of: .comparison).contains(/^batches save .* unbatched (49|50)/))
+        #expect(try player.text(of: .changeSummary).contains(/^batches save .* unbatched (49|50)/))
         #expect(player.comparison?.change.difference.scenarios.baseline.network.loss == 0.2)
         #expect(Self.text(of: player).prefix { $0 != "\n" }.contains("loss 0.2"))
     }
@@ -104,7 +104,7 @@ struct OneFigureTests {
 
     @Test func `A topology that has only met a cut does not win`() throws {
         let player = try Self.player(after: ["p", "t"])
-        #expect(try player.text(of: .comparison).hasPrefix("heap against grid"))
+        #expect(try player.text(of: .changeSummary).hasPrefix("heap against grid"))
     }
 
     @Test(arguments: [(80, 24, ["side", "side"]), (120, 40, ["n0-n9 only", "n10-n24 only"])])

@@ -19,7 +19,7 @@ import Testing
             content.outcomeRows = rows >= 10 && index % 7 < 3 ? 1 : 0
             (content.hasAdvice, content.hasKeys) = (index % 7 == 0, index % 11 == 0)
             (content.topologyRows, content.hasMembership) = (index % 3 * 4, index % 13 < 4)
-            content.hasComparison = index % 3 == 2
+            content.hasChangeSummary = index % 3 == 2
             content.answerRows = index % 11 < 2 ? (nodeCount + 1) / 2 : nil
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             let size = "\(columns)x\(rows)"
@@ -67,11 +67,11 @@ import Testing
         for (columns, rows) in Self.sizes + [(80, 24)] where columns >= 80 && rows >= 24 {
             var content = ScreenLayout.Content(nodeCount: 25, outcomeRows: outcomeRows)
             let map = ScreenLayout(columns: columns, rows: rows, content).frame(of: .cluster)
-            (content.topologyRows, content.hasComparison) = (6, isComparing)
+            (content.topologyRows, content.hasChangeSummary) = (6, isComparing)
             let layout = ScreenLayout(columns: columns, rows: rows, content)
             #expect(layout.frame(of: .cluster) == map)
             let least: [(PaneKind, Int)] = [
-                (.cluster, 14), (.latency, 7), (isComparing ? .comparison : .statistics, 5),
+                (.cluster, 14), (.latency, 7), (isComparing ? .changeSummary : .statistics, 5),
                 (.values, 4),
             ]
             for (pane, paneRows) in least {

@@ -95,9 +95,9 @@ package struct ControlledExperiment: Sendable {
 
     /// Returns the sum of the samples that the live `run` has finished.
     ///
-    /// A value enters both histograms once the live run has finished it and all earlier values. A
-    /// value that is still spreading would have its maximum only on the baseline, which is ahead,
-    /// and so favour the new setting.
+    /// After the first sample, a value enters the histograms only once the live run has finished it
+    /// and all earlier values. A value that is still spreading would have its maximum only on the
+    /// baseline, which is ahead, and so favour the new setting.
     private mutating func finishedSamples(in run: WatchedRun) -> Tally {
         let now = run.now
 

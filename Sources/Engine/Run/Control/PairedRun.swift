@@ -172,9 +172,9 @@ struct PairedRun: Sendable {
         switch command {
         // The baseline has no clients, and it has other messages.
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
-        // These are the difference.
+        // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
-        // So is the protocol, apart from anti-entropy that both sides get.
+        // It also keeps the old protocol, apart from anti-entropy that both sides get.
         case .change(.broadcastProtocol):
             let difference = change.difference(in: changed.cluster.current)
             let spreading = difference.scenarios.baseline.broadcastProtocol

@@ -8,7 +8,7 @@ import Formats
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a partition, the values before the cut.
 ///
-/// The runner also keeps the two facts about comparisons that the history of a run lacks.
+/// The runner also keeps `predecessor` and `closedChange`, which the history of a run lacks.
 struct ComparisonRunner: Sendable {
     /// The scenario of the run that this run replaced; nil if the two are not compared.
     @Indirect var predecessor: Scenario?
@@ -63,25 +63,25 @@ struct ComparisonRunner: Sendable {
 
     /// Returns the histograms of `result`; nil if it has no value, and will not get one soon.
     private static func sides(of result: ControlledResult, at snapshot: ClusterSnapshot)
-        -> Pair<ComparedPeriod>?
+        -> Pair<ComparedValues>?
     {
         // Two empty histograms are better than one that is replaced a moment later.
         let awaitsValue =
             (result.isBehind || snapshot.hasActiveClients) && !result.hasOmissions && !result.isFull
             && !snapshot.blocksDeliveries
         guard !result.values.isEmpty || awaitsValue else { return nil }
-        return result.sides.map { ComparedPeriod($0, of: result) }
+        return result.sides.map { ComparedValues($0, of: result) }
     }
 }
 
 extension WatchedRun {
     /// Returns the values before and since the latest cut; nil if there was none.
-    fileprivate func sidesOfCut(at snapshot: ClusterSnapshot) -> Pair<ComparedPeriod>? {
+    fileprivate func sidesOfCut(at snapshot: ClusterSnapshot) -> Pair<ComparedValues>? {
         guard let recovery else { return nil }
         return Pair(
-            baseline: ComparedPeriod(
+            baseline: ComparedValues(
                 .undisturbed, of: recovery.periods.baseline, in: self, snapshot),
-            changed: ComparedPeriod(since: recovery, in: self, snapshot))
+            changed: ComparedValues(since: recovery, in: self, snapshot))
     }
 
     /// Returns the values before and since a `change` of settings, which real nodes and very large
@@ -91,7 +91,7 @@ extension WatchedRun {
     /// They must also have the same gossip and the same dead nodes. Otherwise the screen has one
     /// histogram, and names no winner.
     fileprivate func sidesWithoutControl(of change: LatestChange, at snapshot: ClusterSnapshot)
-        -> Pair<ComparedPeriod>?
+        -> Pair<ComparedValues>?
     {
         guard let earlier = latestSettingsChange?.before else { return nil }
         // These begin no period, so the sides would differ in more than their labels say.
@@ -103,7 +103,7 @@ extension WatchedRun {
         let periods = Pair(baseline: earlier, changed: currentPeriod)
         let isAboutLoss = periods.differs { $0.scenario.network.loss }
         let sides = periods.map {
-            ComparedPeriod(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
+            ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
         }
 
         // Clients take turns, so with fewer values than nodes, some origins are missing.

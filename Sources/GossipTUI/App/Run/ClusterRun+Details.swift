@@ -52,7 +52,7 @@ extension ClusterRun {
         let period = run.currentPeriod
         details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
         if period.propagation.count == 0 {
-            details.firstValues = ComparedPeriod(
+            details.firstValues = ComparedValues(
                 .all, of: period, in: run, state.run.cluster.snapshot)
         }
 

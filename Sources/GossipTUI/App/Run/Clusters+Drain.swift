@@ -2,6 +2,12 @@ import Drawing
 import Engine
 
 /// A copy of the clusters in which no value is spreading any more.
+///
+/// A flood whose links change midway misses nodes. Under any protocol, a value that meets two
+/// topologies or two batch intervals is typical of neither. So the cluster is drained first: the
+/// clients wait until the values in flight have arrived. Clients that would not wait by themselves
+/// get an ordinary recorded command, `rate 0`, so neither the engine nor `--do` needs a special
+/// case.
 struct DrainedClusters {
     @Indirect private(set) var clusters: Clusters
     /// True if the clients were stopped, and need commands to continue.
@@ -38,8 +44,8 @@ extension Clusters {
     /// Returns whether it has stopped the clients, and whether that has replaced the rest of the
     /// run. Returns nil if the cluster cannot be drained.
     ///
-    /// Draining fails if the cluster has more than 2,000 nodes, if its values wait for a paused
-    /// node, or if they have not arrived after 20 s.
+    /// Draining fails if values are spreading in a cluster above the `drainLimit`, if they have not
+    /// arrived within its steps, or if they wait for a paused node.
     mutating func drain() -> (hasStoppedClients: Bool, isFork: Bool)? {
         settle()
         let snapshot = first.snapshot(columns: 0)
@@ -67,6 +73,7 @@ extension Clusters {
 
     /// Runs in steps of up to 50 ms until no value is spreading. Returns false if that fails.
     private mutating func waitForValues(stepLimit: Int) -> Bool {
+        // A step must not be longer than the clients' rest, or it could miss the gap.
         let step = max(
             .milliseconds(1), min(.milliseconds(50), first.scenario.workload.rest ?? .seconds(1)))
         for _ in 0..<stepLimit where !isOver {

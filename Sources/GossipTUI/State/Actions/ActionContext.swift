@@ -23,7 +23,8 @@ struct ActionContext {
         return nil
     }
 
-    /// The keys that work at the moment.
+    /// The keys that the footer may offer: those that are not refused. Once the run is over, it
+    /// also leaves out the pause and the keys that change the cluster.
     var activeBindings: [KeyBinding] {
         keys.watching.filter { binding in
             var needsTime = binding.action == .time(.togglePause)

@@ -95,7 +95,7 @@ struct RaceMode: ModeBehavior, Hashable {
 
     private func startNextValue(in state: inout DashboardState) -> ActionResult {
         let node = race.course.nextOrigin(in: state.run.cluster.snapshot)
-        return state.commands.request(
+        return state.clusterCommands.request(
             [.broadcast(at: node)],
             notice: "the next value starts at \(state.run.cluster.snapshot.names[node])")
     }

@@ -50,7 +50,7 @@ extension ChangeSummary {
     }
 
     /// Shows the `pair` of bars, with a word in place of the time of each side that misses nodes.
-    private mutating func reportMissedNodes(of sides: Pair<ComparedPeriod>, in pair: Pair<Bar>) {
+    private mutating func reportMissedNodes(of sides: Pair<ComparedValues>, in pair: Pair<Bar>) {
         let longest = max(0.001, pair.baseline.length, pair.changed.length)
         let failing = sides.sides(where: \.backlog.isDisturbed)
         var pair = pair
@@ -82,14 +82,14 @@ extension ChangeSummary {
     }
 
     private static func bar(
-        of period: ComparedPeriod, _ label: String, _ measure: LatencyMeasure,
+        of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot
     ) -> Bar {
-        guard let maximum = period.maximum(measure) else {
-            return Bar(label: label, length: 0, number: period.hasFinishedValue ? "–" : "pending")
+        guard let maximum = side.maximum(measure) else {
+            return Bar(label: label, length: 0, number: side.hasFinishedValue ? "–" : "pending")
         }
 
-        let time = snapshot.shownTime(maximum, measure, of: period)
+        let time = snapshot.shownTime(maximum, measure, of: side)
         return Bar(label: label, length: time.inSeconds, number: time.wholeMilliseconds, unit: "ms")
     }
 }

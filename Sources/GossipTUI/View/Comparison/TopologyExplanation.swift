@@ -231,7 +231,7 @@ struct TopologyExplanation {
     }
 
     /// Returns the sentence on the values of the `sides` that some node lacks.
-    func missedNodes(of sides: Pair<ComparedPeriod>) -> [String] {
+    func missedNodes(of sides: Pair<ComparedValues>) -> [String] {
         let failing = sides.sides(where: \.backlog.isDisturbed)
         guard failing.count == 1, let side = failing.first else {
             return ["On both topologies, some nodes lack values.", "Some nodes lack values."]

@@ -27,11 +27,11 @@ enum MapView: DashboardView {
             let keys = state.stepsThroughUplink ? state.keys : nil
             return UplinkPane(state.run.cluster, state.run.selection, stepKeys: keys)
         },
-        PaneSource(.comparison) { state, layout in
+        PaneSource(.changeSummary) { state, layout in
             let summary = ChangeSummary(
                 state.run.shownValue, measure: state.latencyMeasure, map: layout.mapFrame,
-                commands: state.commands)
-            return ComparisonPane(summary, of: state.run.cluster, state.preferences)
+                commands: state.clusterCommands)
+            return ChangeSummaryPane(summary, of: state.run.cluster, state.preferences)
         },
         PaneSource(.minimalRun) { state, _ in
             guard case .minimalRun(let mode) = state.run.mode else {

@@ -25,7 +25,8 @@ extension ScreenLayout {
     /// The pane in the last summary line. Advice takes priority.
     private var lastLine: PaneKind {
         if content.hasAdvice { return .challenge }
-        return content.hasComparison ? .comparison : content.hasPath ? .path : .messages
+        if content.hasChangeSummary { return .changeSummary }
+        return content.hasPath ? .path : .messages
     }
 
     /// The map over the verdict, beside the other panes. The map's frame does not depend on those
@@ -74,18 +75,19 @@ extension ScreenLayout {
             let keyRows = rest >= 22 ? 13 : rest
             return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
         }
-        // The summary of a change takes the place of the first pane, so that no pane moves.
+
         var panes =
             content.hasPath || content.hasProtocolCharts
             ? panesOfProtocol(height: height) : usualPanes(height: height)
-        // The summary takes the place of the first pane, so that the layout does not depend on it.
-        if content.hasComparison, let first = panes.firstIndex(where: { $0.1 > 0 }) {
-            panes[first].0 = .comparison
+        // The summary of a change takes the place of the first pane, so that no pane moves.
+        if content.hasChangeSummary, let first = panes.firstIndex(where: { $0.1 > 0 }) {
+            panes[first].0 = .changeSummary
         }
         return panes
     }
 
     /// Returns the result, the value sets, and a latency pane with room for two histograms.
+    /// `StatisticsView.panes` creates that pane, which the two views share.
     private func usualPanes(height: Int) -> [(PaneKind, Int)] {
         let rows = height - 2
         let values = rows < 15 ? 2 : min(max(4, rows / 5), 8)

@@ -121,7 +121,7 @@ extension Footer {
         if state.run.clock.playback == .paused, keys.words[.time(.togglePause)] == nil {
             keys = keys.calling(.time(.togglePause), "resume")
         }
-        if state.commands.toggleHeals { keys = keys.calling(.cluster(.toggleCut), "heal") }
+        if state.clusterCommands.toggleHeals { keys = keys.calling(.cluster(.toggleCut), "heal") }
         self.init(
             bindings: keys.naming(state.context.activeBindings), priorities: keys.actions,
             commandLine: state.input.popup.commandLine)

@@ -61,7 +61,7 @@ struct ScreenLayout: Hashable {
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
         /// True if the map has the effect of the latest change beside it.
-        var hasComparison = false
+        var hasChangeSummary = false
         /// True if charts of the protocol take the place of the value sets or the histogram.
         var hasProtocolCharts = false
         /// True if the nodes keep member lists.
@@ -123,7 +123,7 @@ struct ScreenLayout: Hashable {
         content.topologyRows =
             cluster.snapshot.ignoresTopology
             ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
-        content.hasComparison = cluster.comparison?.change.hasSummary == true
+        content.hasChangeSummary = cluster.comparison?.change.hasSummary == true
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
         switch state.run.mode {
         case .intro, .playground: break

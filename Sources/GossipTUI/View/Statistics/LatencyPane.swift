@@ -30,7 +30,7 @@ struct LatencyPane: Pane {
     /// True to give the mean and p95 of the deliveries before their median.
     var measuresDeliveries = false
     /// The values so far, while none of them is complete; otherwise nil.
-    var firstValues: ComparedPeriod?
+    var firstValues: ComparedValues?
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 

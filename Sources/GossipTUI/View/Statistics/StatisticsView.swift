@@ -12,7 +12,8 @@ enum StatisticsView: DashboardView {
                 return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
             let run = state.run
-            return PeriodsPane(run.cluster, run.mode, state.preferences, in: run.views.current)
+            return HistogramPairPane(
+                run.cluster, run.mode, state.preferences, in: run.views.current)
                 ?? LatencyPane(run.cluster, run.mode, state.preferences, in: run.views.current)
         },
         PaneSource(.traffic) { state, _ in
@@ -34,7 +35,7 @@ enum StatisticsView: DashboardView {
             ValuePane(
                 snapshot: state.run.cluster.snapshot, value: state.run.selection.value,
                 arrivals: state.run.cluster.details.arrivals, glyphs: state.glyphs,
-                keys: state.keys, comparison: state.run.cluster.details.earlierRun?.arrivals)
+                keys: state.keys, earlierRun: state.run.cluster.details.earlierRun?.arrivals)
         },
         PaneSource(.tradeOff) { state, _ in
             TradeOffPane(

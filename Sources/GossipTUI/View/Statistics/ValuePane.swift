@@ -24,7 +24,7 @@ struct ValuePane: Pane {
     let glyphs: GlyphSet
     var keys = KeyMap.standard
     /// The value's path in the run before the user changed it; nil if there is none.
-    var comparison: ValueArrivals?
+    var earlierRun: ValueArrivals?
 
     /// The minimum number of rows for showing the slowest hop.
     private static let fullRows = 8
@@ -54,15 +54,15 @@ struct ValuePane: Pane {
             .prefix(area.rows >= Self.fullRows ? 3 : 1)
         let smallest = CoverageChart.smallest
         // Only the chart shows the earlier run.
-        let hasComparison = comparison?.arrivals != nil && area.rows > Self.fullRows + smallest.rows
-        let chartRows = hasComparison ? smallest.rows + 1 : 0
+        let hasEarlierRun = earlierRun?.arrivals != nil && area.rows > Self.fullRows + smallest.rows
+        let chartRows = hasEarlierRun ? smallest.rows + 1 : 0
         let room = area.rows - lines.count - (lacking.isEmpty ? 0 : 1) - path.count - chartRows
         lines += hopLines(hops(of: arrivals), columns: area.columns, rows: room)
         if !lacking.isEmpty { lines.append(line("lacks", lacking, nil, columns: area.columns)) }
         lines += path
         let rest = area.droppingRows(lines.count + 1)
         if rest.rows >= smallest.rows && rest.columns >= smallest.columns {
-            CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: comparison)
+            CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierRun)
                 .draw(on: &canvas, in: rest)
         }
         canvas.write(lines, in: area)

@@ -13,7 +13,7 @@ import Text
 /// │ The heap's reach can double    │
 /// │ with each hop.                 │
 /// ```
-struct ComparisonPane: Pane {
+struct ChangeSummaryPane: Pane {
     private let content: ChangeSummary
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
@@ -118,5 +118,5 @@ struct ComparisonPane: Pane {
 
 extension PaneKind {
     /// The summary of the latest change: of the topology, a partition or the batches.
-    static let comparison = PaneKind("comparison", in: .map)
+    static let changeSummary = PaneKind("comparison", in: .map)
 }

@@ -1,9 +1,10 @@
 import Engine
 
-/// One side of a comparison: some values of the live run, or the same values in a control run.
+/// One side of a comparison: some values, and how fast they have spread. They come from a
+/// `ControlledResult`, or else from a period of the live run.
 ///
 /// Each of their deliveries is timely, late, or in the `backlog`. The run's record decides which.
-struct ComparedPeriod: Hashable {
+struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
         /// For the effect of a fault.
@@ -14,17 +15,20 @@ struct ComparedPeriod: Hashable {
         case paired
     }
 
+    /// The settings of this side, and the latencies of all its values.
     let period: RunPeriod
     let selection: Selection
-    /// The number of values that are compared, and of those that the selection leaves out.
+    /// The number of values that are compared.
     let valueCount: Int
+    /// The number of values that `undisturbed` leaves out; 0 for another selection.
     let omittedCount: Int
     /// The node at which the only value began; nil if there are several.
     let origin: NodeID?
     /// The latencies of the deliveries that were not late.
     let deliveries: LatencyHistogram
     var backlog: Backlog
-    /// False if the plans of the nodes are unknown, so that the backlog may never arrive.
+    /// False if the backlog may never arrive: the plans of the nodes are unknown or, with a control
+    /// run, a value has stalled.
     let isForeseeable: Bool
     /// True if a fault that holds deliveries up still lasts.
     let isBlocked: Bool
@@ -39,7 +43,7 @@ struct ComparedPeriod: Hashable {
     /// True if some value has spread as far as it can, and no fault has stopped it. Until then, a
     /// maximum would be too low.
     var hasFinishedValue: Bool {
-        // The other side's maximum is that of all these values.
+        // Both maxima must cover the same values, so all of them must have finished.
         if selection == .paired { return valueCount > 0 && backlog.spreadingCount == 0 }
         guard selection == .all, isHeldUp else { return valueCount > backlog.spreadingCount }
         return period.timely.propagation.count > 0
@@ -83,11 +87,11 @@ extension Backlog.Count {
 }
 
 extension ClusterSnapshot {
-    /// Returns a latency of `period` as the screen shows it. A stable latency is an estimate, and
+    /// Returns a latency of `side` as the screen shows it. A stable latency is an estimate, and
     /// has no jitter to remove.
-    func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of period: ComparedPeriod)
+    func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of side: ComparedValues)
         -> TimeSpan
     {
-        measure == .stable ? latency : nominalTime(latency, under: period.scenario)
+        measure == .stable ? latency : nominalTime(latency, under: side.scenario)
     }
 }

@@ -3,13 +3,13 @@ import Engine
 import Text
 
 /// The live histogram after a change: the baseline in grey, above the changed side in colour.
-/// It gives the `sides` of the `Comparison` their headings, and `PeriodsChart` draws them.
+/// It gives the `sides` of the `Comparison` their headings, and `HistogramPair` draws them.
 ///
 /// For a partition, these are the values before and since the cut. An extra column counts the
 /// deliveries that the cut has held up.
-struct PeriodsPane: Pane {
+struct HistogramPairPane: Pane {
     private let comparison: Comparison
-    private let sides: Pair<ComparedPeriod>
+    private let sides: Pair<ComparedValues>
     @Indirect private var snapshot: ClusterSnapshot
     private let measure: LatencyMeasure
     private let scale: LatencyScale
@@ -61,7 +61,8 @@ struct PeriodsPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard area.rows >= PeriodsChart.smallest.rows, area.columns >= PeriodsChart.smallest.columns
+        guard area.rows >= HistogramPair.smallest.rows,
+            area.columns >= HistogramPair.smallest.columns
         else {
             let headings = Pair { heading(of: $0, within: area.columns) }
             return canvas.write(headings.both, in: area)
@@ -74,7 +75,7 @@ struct PeriodsPane: Pane {
         if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
 
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
-        var chart = PeriodsChart(histograms, scale: scale, growth: growth)
+        var chart = HistogramPair(histograms, scale: scale, growth: growth)
         chart.heldUpLabel = heldUpLabel
         chart.hasLimits =
             measure == .stable && ChallengeLimits.areMeant(for: snapshot.scenario)
@@ -82,15 +83,15 @@ struct PeriodsPane: Pane {
         chart.draw(on: &canvas, in: area)
     }
 
-    private func histogram(of side: ComparisonSide, columns: Int) -> PeriodsChart.Period {
-        let period = sides[side]
-        let deliveryCount = period.valueCount * (period.scenario.nodeCount - 1)
-        var histogram = PeriodsChart.Period(
-            heading: heading(of: side, within: columns), latencies: period.timely(measure),
-            heldUpCount: period.heldUpCount(measure),
+    private func histogram(of side: ComparisonSide, columns: Int) -> HistogramPair.Histogram {
+        let compared = sides[side]
+        let deliveryCount = compared.valueCount * (compared.scenario.nodeCount - 1)
+        var histogram = HistogramPair.Histogram(
+            heading: heading(of: side, within: columns), latencies: compared.timely(measure),
+            heldUpCount: compared.heldUpCount(measure),
             expectedCount: measure == .delivery ? deliveryCount : 0)
 
-        if period.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
+        if compared.valueCount == 0 { histogram.placeholder = placeholder(of: side) }
         return histogram
     }
 
@@ -132,14 +133,15 @@ struct PeriodsPane: Pane {
 
     /// Returns the names of a side, longest first.
     private func names(of side: ComparisonSide) -> [String] {
-        let period = sides[side]
-        let place = period.origin.map { " from \(snapshot.names[$0])" }
+        let compared = sides[side]
+        let place = compared.origin.map { " from \(snapshot.names[$0])" }
         let values =
-            (comparison.result?.isFull == true ? "first " : "") + period.valueCount.grouped("value")
+            (comparison.result?.isFull == true ? "first " : "")
+            + compared.valueCount.grouped("value")
         if isAboutPartition {
             let word = side == .changed ? "since" : "before"
             let plain = ["\(word) the cut", word]
-            guard period.valueCount > 0, !period.includesEarlierValues else { return plain }
+            guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
             guard let place else { return ["\(plain[0]), \(values)"] + plain }
             return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
         }
@@ -147,12 +149,12 @@ struct PeriodsPane: Pane {
         let name = comparison.change.difference.names[side]
         let plain = [name.long, name.short]
         if side == .baseline, comparison.result != nil {
-            let same = period.valueCount == 1 ? "same value" : "same values"
+            let same = compared.valueCount == 1 ? "same value" : "same values"
             return ["the \(same) \(name.phrase)", "\(same) \(name.phrase)"]
                 + plain.map { "\(same), \($0)" } + ["same, \(name.short)", name.short]
         }
 
-        guard period.valueCount > 0 else { return plain }
+        guard compared.valueCount > 0 else { return plain }
         guard let place else { return plain.map { "\($0), \(values)" } + plain }
         return ["\(name.long), \(values)\(place)"] + plain.map { "\($0),\(place)" } + [
             "\(name.short)\(place)"
@@ -161,31 +163,31 @@ struct PeriodsPane: Pane {
 
     /// Returns the figures of a side, longest first.
     private func figures(of side: ComparisonSide) -> [StyledText] {
-        let period = sides[side]
+        let compared = sides[side]
         // Late deliveries are the result of a partition. Its maximum is known once all have come.
-        let includesLate = isAboutPartition && side == .changed && period.isHeldUp
-        let hasMaximum = includesLate ? !period.backlog.isDisturbed : period.hasFinishedValue
-        let latencies = includesLate ? period.period.latencies(measure) : period.timely(measure)
-        let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: period) : []
+        let includesLate = isAboutPartition && side == .changed && compared.isHeldUp
+        let hasMaximum = includesLate ? !compared.backlog.isDisturbed : compared.hasFinishedValue
+        let latencies = includesLate ? compared.period.latencies(measure) : compared.timely(measure)
+        let times = hasMaximum && latencies.count > 0 ? times(of: latencies, in: compared) : []
 
-        let notes = heldUpNotes(of: period)
+        let notes = heldUpNotes(of: compared)
         guard let shortestTime = times.last else {
-            return notes.isEmpty ? [pendingNote(of: period, hasMaximum: false)] : notes
+            return notes.isEmpty ? [pendingNote(of: compared, hasMaximum: false)] : notes
         }
         guard !notes.isEmpty else {
-            let pending = pendingNote(of: period, hasMaximum: true)
+            let pending = pendingNote(of: compared, hasMaximum: true)
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
         // In the end, the label of the extra column must explain the number.
-        let count = StyledText(period.heldUpCount(measure).grouped, .lagging)
+        let count = StyledText(compared.heldUpCount(measure).grouped, .lagging)
         let pairs = times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, count]]
         return pairs.map { .joining($0, by: includesLate ? ", " : " + ") }
     }
 
     /// Returns the number of samples that have yet to arrive. Beside a maximum, it matters only if
     /// they may never do so.
-    private func pendingNote(of side: ComparedPeriod, hasMaximum: Bool) -> StyledText {
+    private func pendingNote(of side: ComparedValues, hasMaximum: Bool) -> StyledText {
         let count = side.backlog.pending[measure]
         let willArrive = side.isForeseeable
         guard count > 0, !(willArrive && hasMaximum) else { return .empty }
@@ -193,7 +195,7 @@ struct PeriodsPane: Pane {
     }
 
     /// Returns the percentiles and the maximum, longest first. The last has no unit.
-    private func times(of latencies: LatencyHistogram, in side: ComparedPeriod) -> [StyledText] {
+    private func times(of latencies: LatencyHistogram, in side: ComparedValues) -> [StyledText] {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero
             let time = snapshot.shownTime(measured, measure, of: side)
@@ -209,7 +211,7 @@ struct PeriodsPane: Pane {
     }
 
     /// Returns the kinds of samples in the extra column, with their numbers.
-    private func heldUpParts(of side: ComparedPeriod) -> [(count: Int, word: String)] {
+    private func heldUpParts(of side: ComparedValues) -> [(count: Int, word: String)] {
         let parts = [
             (count: side.lateCount(measure), word: "late"),
             (count: side.backlog.heldUp[measure], word: side.heldUpWord),
@@ -219,7 +221,7 @@ struct PeriodsPane: Pane {
     }
 
     /// Returns the words for the samples in the extra column, longest first.
-    private func heldUpNotes(of side: ComparedPeriod) -> [StyledText] {
+    private func heldUpNotes(of side: ComparedValues) -> [StyledText] {
         let parts = heldUpParts(of: side).map { "\($0.count.grouped) \($0.word)" }
         let total = "\(side.heldUpCount(measure).grouped) held up"
         let texts = parts.count > 1 ? [parts.joined(separator: ", "), total] : parts

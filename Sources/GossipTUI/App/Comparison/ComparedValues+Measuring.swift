@@ -1,7 +1,7 @@
 import Drawing
 import Engine
 
-extension ComparedPeriod {
+extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`.
     init(
         _ selection: Selection, of period: RunPeriod, in run: WatchedRun,

@@ -1,7 +1,7 @@
 package import Engine
 import Text
 
-/// The histograms of two periods, one above the other, on one axis.
+/// The two histograms of a comparison on one axis: the baseline in grey, above the changed side.
 ///
 /// ```
 ///  before the cut       max 400 ms
@@ -11,17 +11,17 @@ import Text
 ///  0    200   400   600    blocked
 /// ```
 ///
-/// A bar is a share of its own period, so a long period does not dwarf a short one. What a fault
-/// has held up has a column of its own, so that the axis stays.
-package struct PeriodsChart {
-    package struct Period {
+/// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
+/// What a fault has held up has a column of its own, so that the axis stays.
+package struct HistogramPair {
+    package struct Histogram {
         let heading: StyledText
         let latencies: LatencyHistogram
         /// The samples that are late, held up or missing.
         let heldUpCount: Int
-        /// The number of samples once all values of the period have arrived.
+        /// The number of samples once all values have arrived.
         let total: Int
-        /// The reason why the period has no bars; empty if it needs none.
+        /// The reason why there are no bars; empty if it needs none.
         package var placeholder = ""
 
         package init(
@@ -33,13 +33,13 @@ package struct PeriodsChart {
             total = max(1, expectedCount, latencies.count + heldUpCount)
         }
 
-        /// Returns `count` in millionths of the period, rounded up so that one sample is visible.
+        /// Returns `count` in millionths of the total, rounded up so that one sample is visible.
         fileprivate func share(of count: Int) -> Int { (count * 1_000_000 + total - 1) / total }
     }
 
     package static let smallest = (columns: 20, rows: 5)
 
-    private let periods: Pair<Period>
+    private let histograms: Pair<Histogram>
     /// The chart of the changed side alone, which supplies the axis.
     private var changed: LatencyChart
     /// The label of the column for samples that are held up.
@@ -47,11 +47,11 @@ package struct PeriodsChart {
     /// True to mark the challenges' limits on the changed side.
     package var hasLimits = false
 
-    package init(_ periods: Pair<Period>, scale: LatencyScale, growth: LatencyChart.Growth) {
-        self.periods = periods
+    package init(_ histograms: Pair<Histogram>, scale: LatencyScale, growth: LatencyChart.Growth) {
+        self.histograms = histograms
         changed = LatencyChart(
-            latencies: periods.changed.latencies, scale: scale,
-            comparison: periods.baseline.latencies)
+            latencies: histograms.changed.latencies, scale: scale,
+            comparison: histograms.baseline.latencies)
         changed.growth = growth
     }
 
@@ -66,8 +66,9 @@ package struct PeriodsChart {
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let axis = changed.axis(columns: area.columns - Self.heldUpColumns)
-        let peaks = periods.map { period in
-            period.share(of: max(axis.bars(of: period.latencies).max() ?? 0, period.heldUpCount))
+        let peaks = histograms.map { histogram in
+            histogram.share(
+                of: max(axis.bars(of: histogram.latencies).max() ?? 0, histogram.heldUpCount))
         }
         let scales = Scales(axis: axis, peak: max(1, peaks.baseline, peaks.changed))
 
@@ -80,26 +81,26 @@ package struct PeriodsChart {
     private func draw(
         _ side: ComparisonSide, on canvas: inout Canvas, in area: Rect, _ scales: Scales
     ) {
-        let period = periods[side]
-        canvas.writeLine(period.heading, in: area)
+        let histogram = histograms[side]
+        canvas.writeLine(histogram.heading, in: area)
 
         // A tall histogram has a base line, and a row for the numbers above its bars.
         let isTall = area.rows >= 7
         let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
         if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
 
-        canvas.write(period.placeholder, wrappedIn: plot, style: .label)
+        canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
         // The bars of a single value count nodes. Other counts would not match the heights of
         // shares.
         let step = scales.axis.barColumns
         let hasCounts =
-            isTall && !hasLimits && period.total == changed.growth?.samplesPerValue
-            && "\(period.total)".count < min(step, Self.heldUpColumns + 1)
+            isTall && !hasLimits && histogram.total == changed.growth?.samplesPerValue
+            && "\(histogram.total)".count < min(step, Self.heldUpColumns + 1)
         func drawBar(_ count: Int, in place: Rect, style: Style) {
             guard count > 0 else { return }
             ColumnChart(
-                heights: [period.share(of: count)], peak: scales.peak, barColumns: place.columns
+                heights: [histogram.share(of: count)], peak: scales.peak, barColumns: place.columns
             )
             .draw(on: &canvas, in: place, style: style)
             guard hasCounts,
@@ -108,22 +109,23 @@ package struct PeriodsChart {
             canvas.write(.label("\(count)"), centeredIn: place.line(top - place.row - 1))
         }
 
-        for (bar, count) in scales.axis.bars(of: period.latencies).enumerated() {
+        for (bar, count) in scales.axis.bars(of: histogram.latencies).enumerated() {
             let place = plot.droppingColumns(bar * step).leftmost(step > 2 ? step - 1 : step)
             drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
         }
         drawBar(
-            period.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
+            histogram.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
             style: .lagging)
 
         // The labels need the free row above the bars.
-        if hasLimits, isTall, side == .changed, period.placeholder.isEmpty {
-            LimitLines(latencies: period.latencies, axis: scales.axis, plot: plot).draw(on: &canvas)
+        if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
+            LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
+                on: &canvas)
         }
     }
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
-        let isHeldUp = periods.both.contains { $0.heldUpCount > 0 }
+        let isHeldUp = histograms.both.contains { $0.heldUpCount > 0 }
         let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
         }
         ChartAxes.drawLabels(
