@@ -28,9 +28,7 @@ package struct Session: Equatable {
     var assumedModel: LegacyModel?
     /// The challenge in which the run is judged; nil if there is none.
     package var challenge: BroadcastChallenge?
-    /// The scenario of the run that this run replaced, with which the dashboard compares it; nil if
-    /// there is none. In JSON, this is `predecessor`.
-    package var predecessor: Scenario?
+    package var comparisonFacts = ComparisonFacts()
     /// A warning that the protocol does not run as it did when the session was saved.
     var protocolRemark: String?
     /// The version that has saved the session; nil unless that is another version.
@@ -78,7 +76,7 @@ package struct Session: Equatable {
             end: end?.byTimeOnly, engine: engine)
         session.protocolRemark = versionRemark
         session.challenge = challenge
-        session.predecessor = predecessor
+        session.comparisonFacts = comparisonFacts
         return session
     }
 
@@ -141,10 +139,10 @@ extension Session {
         object[RunReport.earlyEndKey] = .none
 
         let commands = zip(entries, lines).map { Self.json(of: $0.moment).with("do", .string($1)) }
-        return JSONValue.object(object).with("commands", .array(commands))
+        let session = JSONValue.object(object).with("commands", .array(commands))
             .with("end", end.map(Self.json)).with("do", typed.map { .string($0.text) })
             .with("final-faults", hasFinalFaults ? .some(true) : .none)
-            .with("predecessor", predecessor?.json)
+        return comparisonFacts.added(to: session)
     }
 
     /// Returns the session with the moments and the digest that its run had in `report`.
@@ -169,7 +167,7 @@ extension Session {
         if !report.isInterrupted, typed != derived { session.typed = typed }
         session.hasFinalFaults = report.scenario.hasFinalScriptedFaults && !report.isPartial
         session.challenge = challenge
-        session.predecessor = predecessor
+        session.comparisonFacts = comparisonFacts
         return session
     }
 
@@ -244,26 +242,7 @@ extension Session {
         isFinished = json.value(at: "partial") == nil && stored.workload.timeLimit != nil
         typed = typedScript(in: json, until: end.instant)
         hasFinalFaults = json.value(at: "final-faults") == true
-        predecessor = try json.value(at: "predecessor").flatMap {
-            try Self.predecessor(in: $0, storedPath: stored.protocolFile?.path, of: scenario)
-        }
-    }
-
-    /// Returns the predecessor in `json`, with the code that `scenario` has for the protocol file
-    /// at `storedPath`. Returns nil if it needs another file, because a session starts no code.
-    private static func predecessor(
-        in json: JSONValue, storedPath: String?, of scenario: Scenario
-    ) throws -> Scenario? {
-        let predecessor: Scenario
-        do {
-            predecessor = try Scenario(json, allowsNoTimeLimit: true)
-        } catch {
-            throw ValidationError("in 'predecessor', \(error)")
-        }
-
-        guard let stored = predecessor.protocolFile else { return predecessor }
-        guard stored.path == storedPath, let file = scenario.protocolFile else { return nil }
-        return predecessor.replacing(stored, with: file)
+        comparisonFacts = try ComparisonFacts(in: json, stored: stored, loaded: scenario)
     }
 
     /// Returns the script in `json`; nil if it has none, or if that does not lead to the `entries`.
@@ -282,7 +261,7 @@ extension Session {
     /// True if the run has advanced, or the user has given commands or has changed an earlier run.
     package var isRecorded: Bool {
         end ?? .start > .start || !entries.isEmpty || typed?.steps.isEmpty == false
-            || predecessor != nil
+            || comparisonFacts.predecessor != nil
     }
 
     /// Returns the moment in `json`. Another engine or protocol may count events differently, so

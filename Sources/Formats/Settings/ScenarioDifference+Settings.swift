@@ -15,6 +15,12 @@ extension ScenarioDifference {
             }
         }
     }
+
+    /// True if a link may have another mean latency on each side.
+    package var changesLatencies: Bool {
+        scenarios.differs { $0.network.latency.mean } || scenarios.differs { $0.network.latencyMap }
+            || scenarios.differs { $0.network.linkLatencies }
+    }
 }
 
 extension Scenario {

@@ -133,7 +133,7 @@ extension Session {
             scenario: scenario, entries: entries, end: run.moment, digest: run.digest)
         again.typed = typed
         again.hasFinalFaults = hasFinalFaults
-        again.predecessor = predecessor
+        again.comparisonFacts = comparisonFacts
         var results = RunResults(run.finalReport)
         if let replayed = try? replayed() {
             results.addDetails(

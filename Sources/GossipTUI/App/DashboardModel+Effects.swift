@@ -75,7 +75,7 @@ extension DashboardModel {
         case .commands(let commands): return apply(commands, notice: notice, drained: drained)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
-        case .closeComparison(let change): clusters.first.comparisons.closedChange = change
+        case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
         case .start(let scenes): clusters = Clusters(scenes)

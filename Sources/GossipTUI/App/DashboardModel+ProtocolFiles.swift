@@ -106,7 +106,7 @@ extension DashboardModel {
         (clusters, pace) = (replayed, SpeedMeter())
         // The run before the new code is the comparison now.
         if let change = state.run.cluster.comparison?.change.id {
-            clusters.first.comparisons.closedChange = change
+            clusters.first.comparisons.facts.closedChange = change
         }
         shownWarnings = []
         noteReplay(with: files)

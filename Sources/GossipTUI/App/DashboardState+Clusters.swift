@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 
 /// Copying the moment shown from the clusters into the state, once for each frame.
 extension DashboardState {
@@ -123,7 +124,7 @@ extension Exploration {
     mutating func noteTopologies(of clusters: Clusters) {
         guard clusters.rivals.isEmpty else { return }
         topologies.update(
-            from: clusters.first.history, after: clusters.first.comparisons.predecessor)
+            from: clusters.first.history, after: clusters.first.comparisons.facts.predecessor)
     }
 }
 

@@ -1,4 +1,5 @@
 import Engine
+import Formats
 
 /// The user's latest change of the settings or of the links: what it is, but not yet its effect.
 ///
@@ -15,16 +16,6 @@ struct LatestChange: Hashable {
         case settings
     }
 
-    /// The place of a change in its run.
-    struct ID: Hashable {
-        let start: Instant
-        /// The number of commands up to the change, which tells simultaneous changes apart.
-        let commandCount: Int
-
-        /// The place of a change that has started a new run.
-        static let newRun = ID(start: .zero, commandCount: 0)
-    }
-
     struct Healing: Hashable {
         /// The values from before the healing that some node still lacks.
         let pending: ValueStates
@@ -38,7 +29,7 @@ struct LatestChange: Hashable {
         let crossing: ValueArrivals.Arrival?
     }
 
-    let id: ID
+    let id: ChangeID
     @Indirect private(set) var kind: Kind
     /// The settings of the two sides. For a partition, they differ only if a setting has changed
     /// since the cut.

@@ -74,6 +74,10 @@ struct ComparisonSourceTests {
         ("", "protocol push-pull", ["flood", "push-pull gossip"]),
         ("", "protocol infect-and-die fanout 2", ["flood", "infect-and-die, fan-out 2"]),
         ("--protocol gossipsub", "d 8", ["6", "8"]),
+        (
+            "--protocol memberlist", "retransmit-mult 1 latency 50",
+            ["100 ms links, retransmit-mult 4", "50 ms links, retransmit-mult 1"]
+        ),
         ("--node-count 4 --gossip-mode push", "gossip-mode none", ["push gossip", "no gossip"]),
     ])
     func `The labels name what differs, but no defaults`(
@@ -93,6 +97,25 @@ struct ComparisonSourceTests {
         let names = try #require(player.comparison?.change.difference.names)
         #expect(names.baseline.long == "grid, 100 ms per link")
         #expect(names.changed.long.hasPrefix("heap, latency-map ") && names.changed.isCombination)
+    }
+
+    @Test func `The sentence does not time a graph in a network that its side lacks`() throws {
+        let map = try TemporaryFile("eu eu 5\nus us 5\neu us 20\n")
+        defer { map.remove() }
+        var player = try Player(options: "")
+        player.type("topology line latency-map \(map.path)")
+        player.play(for: 2_000)
+
+        let text = try player.text(of: .changeSummary)
+        #expect(text.contains("8 hops apart on the grid, and 24 on the line"))
+    }
+
+    @Test func `The sides of a cut name a setting that has changed since`() throws {
+        let player = try Player(
+            options: "--rate 5", doing: "partition majority@2 topology ring@3 heal@4 end@4.1")
+        let headings = try player.histogramHeadings()
+        #expect(headings[0].contains(/^before.*, grid/))
+        #expect(headings[1].contains(/^since.*, now ring/))
     }
 
     // MARK: Sessions
@@ -123,6 +146,19 @@ struct ComparisonSourceTests {
         #expect(isSame)
 
         player.press(.escape)
+        #expect(try reopen(player).comparison == nil)
+    }
+
+    @Test(arguments: ["topology heap", "partition majority"])
+    func `A comparison that was closed stays closed in the session`(line: String) throws {
+        var player = try Player(options: "--rate 5 --node-count 9")
+        player.play(for: 1_000)
+        player.type(line)
+        player.play(for: 1_000)
+        #expect(try reopen(player).comparison != nil)
+
+        player.press(.escape)
+        #expect(player.comparison == nil)
         #expect(try reopen(player).comparison == nil)
     }
 }

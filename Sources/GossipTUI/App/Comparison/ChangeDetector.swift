@@ -32,7 +32,8 @@ struct ChangeDetector {
         self.state = state
         commands = cluster.pastCommands
         survey = CommandSurvey(
-            commands, in: cluster.history.run.scenario, after: cluster.comparisons.predecessor)
+            commands, in: cluster.history.run.scenario, after: cluster.comparisons.facts.predecessor
+        )
     }
 
     /// The change to compare, and the value for the map to follow.
@@ -43,7 +44,7 @@ struct ChangeDetector {
             after: latest, isBeingRepaired: demonstration?.isBeingRepaired == true)
 
         // Closing a partition's comparison also closes that of a setting which would follow it.
-        let closed = cluster.comparisons.closedChange
+        let closed = cluster.comparisons.facts.closedChange
         let isClosed = closed != nil && (closed == compared?.id || closed == latest?.id)
         return (isClosed ? nil : compared, demonstration)
     }
@@ -117,7 +118,7 @@ struct ChangeDetector {
         guard !difference.isEmpty, !isUnusedTopology else { return nil }
 
         return LatestChange(
-            id: LatestChange.ID(start: setting.start, commandCount: setting.commands.upperBound),
+            id: ChangeID(start: setting.start, commandCount: setting.commands.upperBound),
             kind: kind(of: difference), difference: difference, setting: setting,
             antiEntropyStart: survey.antiEntropyStart)
     }
@@ -149,7 +150,7 @@ struct ChangeDetector {
 
         let start = isPartitioned ? cut.period.start : cut.period.end
         return LatestChange(
-            id: LatestChange.ID(start: start, commandCount: commandCount),
+            id: ChangeID(start: start, commandCount: commandCount),
             kind: isPartitioned ? .partition : .healing(healing(recovery)),
             difference: ScenarioDifference(
                 from: recovery.periods.baseline.scenario, to: snapshot.scenario))

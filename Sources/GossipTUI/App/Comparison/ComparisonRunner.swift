@@ -7,18 +7,11 @@ import Formats
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a partition, the values before the cut.
-///
-/// The runner also keeps `predecessor` and `closedChange`, which the history of a run lacks.
 struct ComparisonRunner: Sendable {
-    /// The scenario of the run that this run replaced; nil if the two are not compared.
-    @Indirect var predecessor: Scenario?
-    /// The change whose comparison the user has closed.
-    var closedChange: LatestChange.ID?
+    /// The run that this run replaced, and the comparison that the user has closed.
+    var facts = ComparisonFacts()
     /// The experiment of the latest change; nil if there is none. It lasts from frame to frame.
     @Indirect private(set) var experiment: ControlledExperiment?
-
-    /// The predecessor that a session needs to show the same comparison; nil if it needs none.
-    var comparedPredecessor: Scenario? { closedChange == .newRun ? nil : predecessor }
 
     /// Returns the comparison of `change` at the moment that `history` shows, whose state is
     /// `snapshot`. Returns nil if there is no change, or if its comparison has ended.
@@ -57,8 +50,8 @@ struct ComparisonRunner: Sendable {
     /// version has led to.
     mutating func adopt(_ file: ProtocolFile) {
         experiment = nil
-        guard predecessor?.protocolFile?.path == file.path else { return }
-        predecessor = predecessor?.replacingProtocolFile(with: file)
+        guard facts.predecessor?.protocolFile?.path == file.path else { return }
+        facts.predecessor = facts.predecessor?.replacingProtocolFile(with: file)
     }
 
     /// Returns the histograms of `result`; nil if it has no value, and will not get one soon.

@@ -36,7 +36,7 @@ struct ClusterRun: Sendable {
     /// Restores a saved session at its end.
     init(_ session: Session) {
         history = session.history
-        comparisons.predecessor = session.predecessor
+        comparisons.facts = session.comparisonFacts
         if failure != nil { branches.unfinished = PortableCommands(session, failedIn: history) }
     }
 
@@ -60,7 +60,7 @@ struct ClusterRun: Sendable {
         let difference = ScenarioDifference(from: previous, to: scenario)
         let changesTCP = difference.scenarios.differs { $0.network.opensConnections }
         if difference.changesTopology || difference.changesBatches || changesTCP {
-            next.comparisons.predecessor = previous
+            next.comparisons.facts.predecessor = previous
         }
         return next
     }
@@ -121,7 +121,7 @@ struct ClusterRun: Sendable {
         var session = Session(
             scenario: history.run.scenario, entries: history.entries, end: history.end,
             digest: history.live.digest)
-        session.predecessor = comparisons.comparedPredecessor
+        session.comparisonFacts = comparisons.facts
         return session
     }
 

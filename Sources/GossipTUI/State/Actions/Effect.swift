@@ -1,4 +1,5 @@
 import Engine
+import Formats
 import Lessons
 import Search
 
@@ -20,7 +21,7 @@ enum Effect: Hashable {
     /// Removes the run before the latest change in the past from the charts.
     case hideEarlierRun
     /// Takes the comparison of a change off the screen.
-    case closeComparison(LatestChange.ID)
+    case closeComparison(ChangeID)
 
     // MARK: Other runs
 

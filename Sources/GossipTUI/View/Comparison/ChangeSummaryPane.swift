@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 import Text
 
 /// The summary of the latest change. A high pane also has large digits and the plot of origins.
@@ -14,6 +15,8 @@ import Text
 /// │ with each hop.                 │
 /// ```
 struct ChangeSummaryPane: Pane {
+    private static let shortestBarColumns = 8
+
     private let content: ChangeSummary
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
@@ -23,8 +26,14 @@ struct ChangeSummaryPane: Pane {
 
     init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
         content = summary
-        topologies = cluster.comparison?.change.topologies
-        scenario = cluster.snapshot.scenario
+        let present = cluster.snapshot.scenario
+        scenario = present
+
+        // Where links differ, the plot shows times in the present network, which both sides need.
+        let change = cluster.comparison?.change
+        let isPlotFair =
+            present.network.hasEqualLinks || change?.difference.changesLatencies == false
+        topologies = isPlotFair ? change?.topologies : nil
         glyphs = preferences.glyphs
         prefersLargeDigits = preferences.isForProjector
     }
@@ -73,8 +82,10 @@ struct ChangeSummaryPane: Pane {
 
     private func barLines(columns: Int) -> [StyledText] {
         guard let longest = content.bars.map(\.length).max() else { return [] }
-        let labelColumns = min(columns * 2 / 5, content.bars.map(\.label.columns).reduce(0, max))
         let textColumns = content.bars.map(\.text.columns).reduce(0, max)
+        // A label that names several settings matters more than the length of its bar.
+        let labelLimit = max(columns * 2 / 5, columns - textColumns - 2 - Self.shortestBarColumns)
+        let labelColumns = min(labelLimit, content.bars.map(\.label.columns).reduce(0, max))
         let room = max(0, columns - labelColumns - textColumns - 2)
 
         let heading =

@@ -139,8 +139,7 @@ struct HistogramPairPane: Pane {
             (comparison.result?.isFull == true ? "first " : "")
             + compared.valueCount.grouped("value")
         if isAboutPartition {
-            let word = side == .changed ? "since" : "before"
-            let plain = ["\(word) the cut", word]
+            let plain = namesAroundCut(of: side)
             guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
             guard let place else { return ["\(plain[0]), \(values)"] + plain }
             return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
@@ -159,6 +158,17 @@ struct HistogramPairPane: Pane {
         return ["\(name.long), \(values)\(place)"] + plain.map { "\($0),\(place)" } + [
             "\(name.short)\(place)"
         ]
+    }
+
+    /// Returns the names of a side of a partition, with any setting that has changed since the cut.
+    private func namesAroundCut(of side: ComparisonSide) -> [String] {
+        let word = side == .changed ? "since" : "before"
+        let difference = comparison.change.difference
+        guard !difference.isEmpty else { return ["\(word) the cut", word] }
+
+        // The first values since the cut may still have had the old setting.
+        let setting = (side == .changed ? "now " : "") + difference.names[side].short
+        return ["\(word) the cut, \(setting)", "\(word), \(setting)", word]
     }
 
     /// Returns the figures of a side, longest first.

@@ -139,7 +139,10 @@ extension SettingName {
         case (_, .flag(let isSet)):
             let state = isSet ? "on" : "off"
             self.init("\(label) \(state)", short: isAlone ? state : nil)
-        default: self.init("\(label) \(value)", short: value)
+        default:
+            // Among other parts, a number without a unit would name nothing.
+            let needsLabel = !isAlone && Double(value) != nil
+            self.init("\(label) \(value)", short: needsLabel ? nil : value)
         }
     }
 }

@@ -1,5 +1,6 @@
 import Drawing
 import Engine
+import Formats
 import Text
 
 /// The sentences that explain the measured times of two topologies. Each comes in several lengths,
@@ -67,10 +68,11 @@ struct TopologyExplanation {
         return (snapshot.names[origin], hops)
     }
 
-    /// The longest distance in each graph.
+    /// The longest distance in each graph. Where links differ, that is a time, unless the sides
+    /// have different latencies: the graphs' times are computed for the present network only.
     private var longestDistances: [String] {
         guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.result }
-        guard verdict.countsHops else {
+        guard verdict.countsHops || comparison.change.difference.changesLatencies else {
             guard !topologies.isTie else { return [] }
             let winner = topologies.winner.overlay
             let loser = topologies.loser.overlay

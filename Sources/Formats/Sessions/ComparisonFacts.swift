@@ -1,0 +1,85 @@
+import ArgumentParser
+package import Engine
+import JSON
+
+/// The place of a change in its run.
+package struct ChangeID: Hashable, Sendable {
+    /// The place of a change that has started a new run.
+    package static let newRun = ChangeID(start: .zero, commandCount: 0)
+
+    package let start: Instant
+    /// The number of commands up to the change, which tells simultaneous changes apart.
+    let commandCount: Int
+
+    package init(start: Instant, commandCount: Int) {
+        self.start = start
+        self.commandCount = commandCount
+    }
+}
+
+/// What the dashboard's comparison depends on, apart from the history of its run. A session stores
+/// it, and so reopens with the same comparison.
+///
+///     "predecessor": {"topology": "grid", …},
+///     "closed-comparison": {"us": 1200000, "commands": 1}
+package struct ComparisonFacts: Equatable, Sendable {
+    /// The scenario of the run that this run replaced; nil if the two are not compared.
+    @Indirect package var predecessor: Scenario?
+    /// The change whose comparison the user has closed.
+    package var closedChange: ChangeID?
+
+    package init() {}
+}
+
+extension ComparisonFacts {
+    /// Reads the facts from the JSON of a session, whose scenario was `stored` there and has become
+    /// `loaded`, with the code of its protocol file.
+    init(in json: JSONValue, stored: Scenario, loaded: Scenario) throws {
+        self.init()
+        if let member = json.value(at: "predecessor") {
+            predecessor = try Self.predecessor(in: member, stored: stored, loaded: loaded)
+        }
+        closedChange = try json.value(at: "closed-comparison").map(Self.change)
+    }
+
+    /// Returns the JSON of a `session` with these facts added.
+    func added(to session: JSONValue) -> JSONValue {
+        let closed = closedChange.map { change -> JSONValue in
+            [
+                "us": JSONValue(change.start.microseconds),
+                "commands": JSONValue(change.commandCount),
+            ]
+        }
+        return session.with("predecessor", predecessor?.json).with("closed-comparison", closed)
+    }
+
+    /// Returns nil if the predecessor needs another protocol file than the run itself, because a
+    /// session starts no code.
+    private static func predecessor(in json: JSONValue, stored: Scenario, loaded: Scenario) throws
+        -> Scenario?
+    {
+        let predecessor: Scenario
+        do {
+            predecessor = try Scenario(json, allowsNoTimeLimit: true)
+        } catch {
+            throw ValidationError("in 'predecessor', \(error)")
+        }
+
+        guard let own = predecessor.protocolFile else { return predecessor }
+        guard own.path == stored.protocolFile?.path, let file = loaded.protocolFile else {
+            return nil
+        }
+        return predecessor.replacing(own, with: file)
+    }
+
+    private static func change(in json: JSONValue) throws -> ChangeID {
+        guard let microseconds = json.value(at: "us")?.integer,
+            let commandCount = json.value(at: "commands")?.integer
+        else {
+            throw ValidationError("'closed-comparison' must have the numbers 'us' and 'commands'")
+        }
+
+        return ChangeID(
+            start: Instant(microseconds: Int64(microseconds)), commandCount: commandCount)
+    }
+}
