@@ -107,14 +107,14 @@ extension BlockedLinks {
     /// Returns the union with `other`, without computing its sides. Neither operand may be empty.
     /// Destinations that share a source set in both operands also share a set in the result.
     private func merged(with other: BlockedLinks) -> BlockedLinks {
-        struct Pair: Hashable {
+        struct IndexPair: Hashable {
             let left: Int32
             let right: Int32
         }
         var merged = BlockedLinks()
-        var indexOfPair = [Pair(left: -1, right: -1): Int32(-1)]
+        var indexOfPair = [IndexPair(left: -1, right: -1): Int32(-1)]
         merged.sourceSetIndex = zip(sourceSetIndex, other.sourceSetIndex).map { left, right in
-            let pair = Pair(left: left, right: right)
+            let pair = IndexPair(left: left, right: right)
             if let index = indexOfPair[pair] { return index }
             let leftSet = left < 0 ? NodeSet() : sourceSets[Int(left)]
             let rightSet = right < 0 ? NodeSet() : other.sourceSets[Int(right)]

@@ -17,15 +17,15 @@ package struct ChangeID: Hashable, Sendable {
     }
 }
 
-/// What the dashboard's comparison depends on, apart from the history of its run. A session stores
-/// it, and so reopens with the same comparison.
+/// The facts on which the dashboard's comparison depends, apart from the history of its run. A
+/// session stores them, and so reopens with the same comparison.
 ///
 ///     "predecessor": {"topology": "grid", …},
 ///     "closed-comparison": {"us": 1200000, "commands": 1}
 package struct ComparisonFacts: Equatable, Sendable {
     /// The scenario of the run that this run replaced; nil if the two are not compared.
     @Indirect package var predecessor: Scenario?
-    /// The change whose comparison the user has closed.
+    /// The change whose comparison has been closed, with Esc or by reloading a protocol file.
     package var closedChange: ChangeID?
 
     package init() {}
@@ -76,7 +76,7 @@ extension ComparisonFacts {
         guard let microseconds = json.value(at: "us")?.integer,
             let commandCount = json.value(at: "commands")?.integer
         else {
-            throw ValidationError("'closed-comparison' must have the numbers 'us' and 'commands'")
+            throw ValidationError("'closed-comparison' needs the integers 'us' and 'commands'")
         }
 
         return ChangeID(

@@ -29,7 +29,7 @@ extension Scenario {
     /// `d 8` implies `d-low 6`.
     package var impliedSettings: [Setting] {
         var implied = self
-        implied.broadcastProtocol = BroadcastProtocol(.flood)
+        implied.broadcastProtocol = Scenario().broadcastProtocol
         if let name = textbookGossipName { implied = implied.adoptingProtocol(called: name) }
 
         var settings: [Setting] = []

@@ -3,10 +3,9 @@ import Engine
 
 /// Starting a new run, for a change that the present run cannot show.
 ///
-/// Usually a change needs no new run: `apply` drains the cluster, and then applies it. But if
-/// draining is not possible, or if the run has one result, a new topology gets a new run. In a run
-/// that ends in a verdict, so does a new batch interval. Real nodes get the new topology at once,
-/// to show how they cope.
+/// Usually a change needs no new run: `apply` drains the cluster, and then applies it. A run that
+/// ends in a verdict starts again for a new topology or batch interval. `needsStart` has the other
+/// cases in which a topology does. Real nodes get the new topology at once, to show how they cope.
 extension DashboardModel {
     /// Prepares the screen's state for a new run, if `commands` need one, and says so in `notice`.
     /// Returns its scenario for `restart(as:after:)`; nil if the commands can be applied to the

@@ -34,7 +34,7 @@ struct LatestChange: Hashable {
     /// The settings of the two sides. For a partition, they differ only if a setting has changed
     /// since the cut.
     let difference: ScenarioDifference
-    /// What a control run must leave out; nil for a partition.
+    /// The commands that a control run must leave out; nil for a partition.
     var setting: SettingChange?
     /// The latest time at which a command switched anti-entropy on; zero if none has.
     var antiEntropyStart = Instant.zero

@@ -157,6 +157,13 @@ struct RandomSettingsTests {
             guard let setting = differing.first(where: { $0.name == name }),
                 setting.value(changed) != .absent
             else { continue }
+
+            // The label "without batches" need not name a batch clock.
+            let isSwitchedOff =
+                setting.inactiveReason(in: changed) != nil
+                && setting.inactiveReason(in: baseline) == nil
+            if isSwitchedOff { continue }
+
             let others = try? before.changed(by: Array(typed.filter { $0 != words }.joined()))
             let isDefault = setting.inactiveReason(in: before) != nil || setting.group == .repair
             if isDefault, others.map(setting.value) == setting.value(changed) { continue }

@@ -8,7 +8,7 @@ import Formats
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a partition, the values before the cut.
 struct ComparisonRunner: Sendable {
-    /// The run that this run replaced, and the comparison that the user has closed.
+    /// The run that this run replaced, and the comparison that has been closed.
     var facts = ComparisonFacts()
     /// The experiment of the latest change; nil if there is none. It lasts from frame to frame.
     @Indirect private(set) var experiment: ControlledExperiment?

@@ -1,7 +1,7 @@
 import Engine
 
-/// What a run keeps when its history is rewritten, by a command in the past or by another version
-/// of its protocol file.
+/// The parts of a run that are kept when its history is rewritten, by a command in the past or by
+/// another version of its protocol file.
 struct Branches: Sendable {
     /// The run before the latest rewrite, and the time at which the two part; nil if there is none.
     @Indirect var replaced: (run: WatchedRun, statistics: RunFigures, fork: Instant)?

@@ -33,8 +33,8 @@ struct ChangeSummary {
 }
 
 extension ChangeSummary {
-    /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none. `map` is the
-    /// frame of the map, after which the sides of a partition are named.
+    /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none. `map` is
+    /// the frame of the map, after which the sides of a partition are named.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let comparison = shown.cluster.comparison else { return }
