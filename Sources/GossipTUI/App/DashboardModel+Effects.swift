@@ -53,6 +53,8 @@ extension DashboardModel {
 
         // The next key may depend on this change.
         if !hasQuit { updateState() }
+        // A combination may add a verdict, so only now is it known whether its map still fits.
+        if action == .pareto(.run) { state.revealCluster() }
         // A large cluster may have taken longer than the notice lasts.
         state.notice.restartTimer(at: clock.now)
     }

@@ -134,8 +134,6 @@ extension DashboardState {
     /// Applies the chosen combination to the cluster, without a restart if possible.
     mutating func runCombination() -> ActionResult {
         guard let choice = paretoSearch.choice else { return .done }
-        // The cluster must be visible.
-        if !ScreenLayout(self).includes(.cluster) { run.views.current = .map }
 
         let present = run.cluster.snapshot.scenario
         let scenario = choice.scenario(from: present)
@@ -145,7 +143,10 @@ extension DashboardState {
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
         // Beside the name, the notice has up to 60 columns.
         let name = choice.name.count + 60 <= columns ? choice.name : choice.label
-        guard scenario != present else { return .notice("the cluster is \(name) already") }
+        guard scenario != present else {
+            revealCluster()
+            return .notice("the cluster is \(name) already")
+        }
 
         paretoSearch.made = scenario
         if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
@@ -154,6 +155,11 @@ extension DashboardState {
         }
         run = run.next(scenario)
         return .perform(.restart(scenario), notice: "a new run of \(name)\(load)\(back)")
+    }
+
+    /// Opens the map if the present view has no room for the cluster.
+    mutating func revealCluster() {
+        if !ScreenLayout(self).includes(.cluster) { run.views.current = .map }
     }
 
     /// True if the cluster is a combination that the user has chosen, and not the user's own.

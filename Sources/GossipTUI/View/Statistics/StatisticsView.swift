@@ -68,10 +68,12 @@ enum StatisticsView: DashboardView {
         let isWanted = !content.measuresDeliveries || content.mainPane == .tradeOff
         let tradeOff = PaneClaim(
             .tradeOff, rows: hasValues && hasRoomForChart && isWanted ? 14 : 0, weight: 2)
+        // Trying combinations fills the table, which must not displace the cluster that runs them.
+        let mapAndTable = content.mainPane == .tradeOff ? [.map, table] : [table, .map]
         layout.layOutColumns(
             layout.isWide
-                ? [[latency, traffic], [hops, path, tradeOff], [verdict, table, .map]]
-                : [[latency, traffic, table, .map], [verdict, hops, path, tradeOff]])
+                ? [[latency, traffic], [hops, path, tradeOff], [verdict] + mapAndTable]
+                : [[latency, traffic] + mapAndTable, [verdict, hops, path, tradeOff]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {
