@@ -20,6 +20,8 @@ from time_limit import Countdown
 
 # Modes of a terminal (CSI ? n h).
 AUTOWRAP, CURSOR, ALTERNATE_SCREEN = 7, 25, 1049
+# The borders of a frame in synchronized output.
+FRAME_BEGIN, FRAME_END = b"\x1b[?2026h", b"\x1b[?2026l"
 
 
 class Emulator(pyte.Screen):
@@ -76,8 +78,18 @@ class Emulator(pyte.Screen):
 
 
 class EmulatorStream(pyte.ByteStream):
+    """Shows a frame only once it is whole, because a read may end anywhere in it."""
+
     csi = {**pyte.ByteStream.csi, "b": "repeat", "S": "scroll_up", "T": "scroll_down"}
     events = pyte.ByteStream.events | {"repeat", "scroll_up", "scroll_down"}
+    unfinished_frame = b""
+
+    def feed(self, data):
+        data = self.unfinished_frame + data
+        begin = data.rfind(FRAME_BEGIN)
+        whole = begin if begin > data.rfind(FRAME_END) else len(data)
+        self.unfinished_frame = data[whole:]
+        super().feed(data[:whole])
 
 
 def prepare_process():

@@ -9,6 +9,7 @@ import subprocess
 import pytest
 
 from programs import DASHBOARD, PATIENCE
+from terminal_session import FRAME_BEGIN, FRAME_END, Emulator, EmulatorStream
 
 ESCAPE, ENTER, BACKSPACE, CTRL_C, UP = "\x1b", "\r", "\x7f", "\x03", "\x1bOA"
 # A change to one of the terminal's six hues.
@@ -59,11 +60,21 @@ def test_each_frame_comes_in_one_piece(dashboard):
     session = dashboard()
     session.wait_for("nodes have value")
     session.assert_quits()
-    begin, end = b"\x1b[?2026h", b"\x1b[?2026l"
-    frames = [frame.split(end) for frame in session.output.split(begin)[1:]]
+    frames = [frame.split(FRAME_END) for frame in session.output.split(FRAME_BEGIN)[1:]]
     assert len(frames) > 20
     # Nothing is drawn between two frames.
     assert all(len(parts) == 2 and parts[0] and not parts[1] for parts in frames[:-1])
+
+
+def test_the_emulator_shows_no_half_of_a_frame():
+    emulator = Emulator(8, 1)
+    stream = EmulatorStream(emulator)
+    stream.feed(FRAME_BEGIN + b"old" + FRAME_END + FRAME_BEGIN + b"\rne")
+    assert emulator.display == ["old     "]
+    stream.feed(b"w" + FRAME_END[:3])
+    assert emulator.display == ["old     "]
+    stream.feed(FRAME_END[3:] + b" text")
+    assert emulator.display == ["new text"]
 
 
 def test_it_draws_without_a_locale(dashboard):

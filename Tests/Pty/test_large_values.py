@@ -20,6 +20,7 @@ def test_the_first_screen_says_why_the_last_node_was_late(dashboard, environment
 def test_a_given_speed_stays(dashboard):
     session = dashboard(*OPTIONS, "--speed", "2")
     session.wait_for("was last")
-    assert "x2 speed" in session.text
+    # On a busy machine, the actual speed takes the place of the word "speed".
+    assert "▶ x2 " in session.row(0)
     assert b"slow motion" not in session.output
     session.assert_quits()

@@ -128,9 +128,13 @@ def test_the_nodes_run_at_the_speed_of_the_screen(watch):
     """Five minutes in seconds, then from one message to the next, and then no further."""
     start = time.monotonic()
     session = watch(*LONG, "--speed", "x1000")
-    session.wait_for("5:0", limit=PATIENCE)
+    session.wait_until(
+        lambda: re.search(r" ([5-9]|\d\d):\d\d\.\d\d$", session.row(0)), "five minutes or more",
+        limit=PATIENCE)
     assert time.monotonic() - start < 290
-    session.press(" ")
+    # The pause shows before the clock has its last step. The export is answered after that step.
+    session.press(" :export paused.txt\r")
+    session.wait_for("wrote paused.txt")
     session.wait_for("‖ x1000")
     clock = lambda: session.row(0).split()[-1]
     moments = [clock()]
