@@ -59,6 +59,18 @@ import Testing
         }
     }
 
+    @Test func `The title of the front names only keys that work`() {
+        var state = choosing()
+        #expect(render(state).text.contains("← → choose, Enter runs"))
+
+        state.run.views.current = .statistics
+        #expect(state.action(for: .enter) == .menu(.open))
+        #expect(render(state).text.contains("best for 25 nodes ── press 5 to choose"))
+
+        _ = press("5", in: &state)
+        #expect(state.action(for: .enter) == .pareto(.run))
+    }
+
     @Test func `Enter turns the running cluster into the chosen combination`() throws {
         var state = choosing()
         state.run.cluster.snapshot.scenario.workload.rate = 2

@@ -40,7 +40,8 @@ enum StatisticsView: DashboardView {
         PaneSource(.tradeOff) { state, _ in
             TradeOffPane(
                 snapshot: state.run.cluster.snapshot, search: state.paretoSearch,
-                glyphs: state.glyphs, keys: state.keys)
+                glyphs: state.glyphs, keys: state.keys,
+                isMain: state.run.views.mainPane == .tradeOff)
         },
     ]
 

@@ -27,6 +27,8 @@ struct TradeOffPane: Pane {
     @Indirect var search: ParetoSearch
     let glyphs: GlyphSet
     let keys: KeyMap
+    /// True if this is the main pane. Otherwise the arrow keys and Enter do something else.
+    var isMain = true
 
     /// The smallest size of a readable chart.
     private static let smallest = (columns: 24, rows: 7)
@@ -35,9 +37,10 @@ struct TradeOffPane: Pane {
     private static let challengeRanges = (latencies: 70.0...12_000.0, messages: 0.25...800.0)
 
     var title: String {
-        search.choice == nil
-            ? "trade-off ── messages against latency"
-            : "best for \(search.plan.subject.nodeCount) nodes ── ← → choose, Enter runs"
+        guard search.choice != nil else { return "trade-off ── messages against latency" }
+        let key = keys.label(for: .view(.show(.tradeOff)))
+        let hint = isMain ? "← → choose, Enter runs" : "press \(key) to choose"
+        return "best for \(search.plan.subject.nodeCount) nodes ── \(hint)"
     }
 
     private var isChallenge: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
