@@ -88,6 +88,24 @@ struct ComparisonSourceTests {
         #expect(player.comparison?.change.difference.names.map(\.short).both == labels)
     }
 
+    @Test(arguments: [
+        ("topology heap tcp", true), ("topology heap latency 300", true),
+        ("topology ring latency 20", true), ("topology heap latency 50", false),
+        ("topology heap", false),
+    ])
+    func `If the shorter paths lose, the summary points to the other settings`(
+        line: String, isReversed: Bool
+    ) throws {
+        var player = try Player(options: "", columns: 160, rows: 50)
+        player.type(line)
+        player.play(for: 2_000)
+
+        let summary = try player.text(of: .changeSummary)
+        #expect(summary.contains(" beats "))
+        #expect(summary.contains("other settings differ too") == isReversed)
+        #expect(summary.contains("twice as many nodes") == !isReversed)
+    }
+
     @Test func `A latency map that only one side has is named`() throws {
         let map = try TemporaryFile("eu eu 150\nus us 150\neu us 400\n")
         defer { map.remove() }

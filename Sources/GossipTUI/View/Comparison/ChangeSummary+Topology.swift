@@ -42,10 +42,14 @@ extension ChangeSummary {
         titles = Self.verdict(on: pair, with: maxima)
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
 
-        let remark = explanation.gossipRemark(on: maxima, measure)
-        if !remark.isEmpty {
-            reason = remark
+        // 4. If the hops do not explain the times, a remark says what else matters.
+        let gossipRemark = explanation.gossipRemark(on: maxima, measure)
+        let settingsRemark = explanation.settingsRemark(on: maxima)
+        if !gossipRemark.isEmpty {
+            reason = gossipRemark
             consequence = explanation.distances
+        } else if !settingsRemark.isEmpty {
+            consequence = settingsRemark
         }
     }
 

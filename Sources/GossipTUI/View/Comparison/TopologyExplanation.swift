@@ -30,10 +30,11 @@ struct TopologyExplanation {
     private var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
+    /// True if the sides differ in more than their links.
+    private var hasOtherSettings: Bool { comparison.change.difference.names.changed.isCombination }
+
     /// True if both sides flood and differ only in their links, so that the graphs decide.
-    private var isDecidedByGraphs: Bool {
-        verdict.isAboutFlood && !comparison.change.difference.names.changed.isCombination
-    }
+    private var isDecidedByGraphs: Bool { verdict.isAboutFlood && !hasOtherSettings }
 
     // MARK: The graphs
 
@@ -141,6 +142,26 @@ struct TopologyExplanation {
         ]
     }
 
+    /// Returns a remark if the shorter path has not won, and other settings differ too.
+    func settingsRemark(on maxima: Pair<TimeSpan>) -> [String] {
+        let isUnexpected = ComparisonSide.allCases.contains {
+            keepsUpOnLongerPath($0, among: maxima)
+        }
+        guard hasOtherSettings, isUnexpected else { return [] }
+        return [
+            "But hops alone do not decide here, because other settings differ too.",
+            "But other settings differ too.",
+        ]
+    }
+
+    /// Returns true if a `side` has the longer path, but not the longer time.
+    private func keepsUpOnLongerPath(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
+        let other = side.opposite
+        guard let floods = graphs.mapBoth(slowestFlood), floods[side].length > floods[other].length
+        else { return false }
+        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
+    }
+
     /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
     /// graph was not searched from any of them.
     private func slowestFlood(in graph: TopologyTable.Row) -> FloodProfile.Flood? {
@@ -198,13 +219,9 @@ struct TopologyExplanation {
         return isExact && maxima[side] < latency.mean * Int64(flood.hopCount)
     }
 
-    /// Returns true if a `side` has the longer path, but not the longer time.
+    /// Returns true if a `side` has not lost, although only its longer path sets it apart.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        let other = side.opposite
-        guard isDecidedByGraphs, fault == nil, let floods = graphs.mapBoth(slowestFlood),
-            floods[side].length > floods[other].length
-        else { return false }
-        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
+        isDecidedByGraphs && fault == nil && keepsUpOnLongerPath(side, among: maxima)
     }
 
     // MARK: Faults
