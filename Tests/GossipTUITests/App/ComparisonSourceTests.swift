@@ -89,21 +89,22 @@ struct ComparisonSourceTests {
     }
 
     @Test(arguments: [
-        ("topology heap tcp", true), ("topology heap latency 300", true),
-        ("topology ring latency 20", true), ("topology heap latency 50", false),
-        ("topology heap", false),
+        ("topology heap tcp", true), ("topology heap latency 900", true),
+        ("topology ring latency 20", true), ("topology heap", false),
     ])
-    func `If the shorter paths lose, the summary points to the other settings`(
-        line: String, isReversed: Bool
+    func `The summary credits the paths only if nothing else differs`(
+        line: String, hasOtherSettings: Bool
     ) throws {
         var player = try Player(options: "", columns: 160, rows: 50)
         player.type(line)
-        player.play(for: 2_000)
 
-        let summary = try player.text(of: .changeSummary)
-        #expect(summary.contains(" beats "))
-        #expect(summary.contains("other settings differ too") == isReversed)
-        #expect(summary.contains("twice as many nodes") == !isReversed)
+        // Before and after the times are known.
+        for milliseconds in [50, 4_000] {
+            player.play(for: milliseconds)
+            let summary = try player.text(of: .changeSummary)
+            #expect(summary.contains("Other settings differ too") == hasOtherSettings)
+            #expect(summary.contains("twice as many nodes") == !hasOtherSettings)
+        }
     }
 
     @Test func `A latency map that only one side has is named`() throws {

@@ -25,7 +25,8 @@ import Testing
         _ snapshot: ClusterSnapshot, _ front: ParetoSearch = .example,
         glyphs: GlyphSet = .braille
     ) -> TradeOffPane {
-        TradeOffPane(snapshot: snapshot, search: front, glyphs: glyphs, keys: .standard)
+        TradeOffPane(
+            snapshot: snapshot, search: front, glyphs: glyphs, keys: .standard, isMain: true)
     }
 
     // MARK: The picture

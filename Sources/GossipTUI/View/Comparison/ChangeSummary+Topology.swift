@@ -42,14 +42,10 @@ extension ChangeSummary {
         titles = Self.verdict(on: pair, with: maxima)
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
 
-        // 4. If the hops do not explain the times, a remark says what else matters.
-        let gossipRemark = explanation.gossipRemark(on: maxima, measure)
-        let settingsRemark = explanation.settingsRemark(on: maxima)
-        if !gossipRemark.isEmpty {
-            reason = gossipRemark
+        let remark = explanation.gossipRemark(on: maxima, measure)
+        if !remark.isEmpty {
+            reason = remark
             consequence = explanation.distances
-        } else if !settingsRemark.isEmpty {
-            consequence = settingsRemark
         }
     }
 

@@ -98,7 +98,17 @@ struct TopologyExplanation {
 
     /// The most useful fact after the `distances`.
     var consequence: [String] {
-        [verdict.remainingGap, detour, luckyOrigin, cost, doubling].first { !$0.isEmpty } ?? []
+        let facts = [verdict.remainingGap, detour, otherSettings, luckyOrigin, cost, doubling]
+        return facts.first { !$0.isEmpty } ?? []
+    }
+
+    /// A warning if the shorter paths may lose, because the sides differ in more than their links.
+    private var otherSettings: [String] {
+        guard hasOtherSettings else { return [] }
+        return [
+            "Other settings differ too, so the paths alone do not decide.",
+            "Other settings differ too.",
+        ]
     }
 
     /// A warning if the only origin hides the longer paths of one graph.
@@ -140,26 +150,6 @@ struct TopologyExplanation {
             "In the heap, each hop reaches up to twice as many nodes as the hop before.",
             "The heap's reach can double with each hop.",
         ]
-    }
-
-    /// Returns a remark if the shorter path has not won, and other settings differ too.
-    func settingsRemark(on maxima: Pair<TimeSpan>) -> [String] {
-        let isUnexpected = ComparisonSide.allCases.contains {
-            keepsUpOnLongerPath($0, among: maxima)
-        }
-        guard hasOtherSettings, isUnexpected else { return [] }
-        return [
-            "But hops alone do not decide here, because other settings differ too.",
-            "But other settings differ too.",
-        ]
-    }
-
-    /// Returns true if a `side` has the longer path, but not the longer time.
-    private func keepsUpOnLongerPath(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        let other = side.opposite
-        guard let floods = graphs.mapBoth(slowestFlood), floods[side].length > floods[other].length
-        else { return false }
-        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }
 
     /// Returns the slowest flood in `graph` from the origins of the measured values; nil if a large
@@ -219,9 +209,13 @@ struct TopologyExplanation {
         return isExact && maxima[side] < latency.mean * Int64(flood.hopCount)
     }
 
-    /// Returns true if a `side` has not lost, although only its longer path sets it apart.
+    /// Returns true if a `side` has the longer path, but not the longer time.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
-        isDecidedByGraphs && fault == nil && keepsUpOnLongerPath(side, among: maxima)
+        let other = side.opposite
+        guard isDecidedByGraphs, fault == nil, let floods = graphs.mapBoth(slowestFlood),
+            floods[side].length > floods[other].length
+        else { return false }
+        return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
     }
 
     // MARK: Faults

@@ -28,7 +28,7 @@ struct TradeOffPane: Pane {
     let glyphs: GlyphSet
     let keys: KeyMap
     /// True if this is the main pane. Otherwise the arrow keys and Enter do something else.
-    var isMain = true
+    let isMain: Bool
 
     /// The smallest size of a readable chart.
     private static let smallest = (columns: 24, rows: 7)
