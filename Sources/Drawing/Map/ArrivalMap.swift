@@ -36,6 +36,9 @@ package struct ArrivalMap: Hashable, Sendable {
     private let lateNodes: NodeSet
     /// False to leave the expected time out of the legend, where it would answer a question.
     package var namesTimes = true
+    /// The hops that decide the blue colours in place of the times; nil unless the map is that of a
+    /// large tree.
+    private(set) var hops: HopCounts?
 
     /// The upper bounds of the blue colours, in sixteenths of the expected time. They lie between
     /// the hops of a small cluster, because messages arrive slightly late.
@@ -57,12 +60,12 @@ package struct ArrivalMap: Hashable, Sendable {
         var repairedNodes = NodeSet()
         // A node that lost the value in a crash may get it again; the latest arrival counts.
         for arrival in arrivals.arrivals {
-            times[arrival.node.index] = arrival.at - arrivals.acceptedAt
             if hasRepairs && arrival.isByAntiEntropy {
                 repairedNodes.insert(arrival.node)
-            } else {
+            } else if times[arrival.node.index] != nil {
                 repairedNodes.remove(arrival.node)
             }
+            times[arrival.node.index] = arrival.at - arrivals.acceptedAt
         }
         self.times = times
         self.repairedNodes = repairedNodes
@@ -87,6 +90,12 @@ package struct ArrivalMap: Hashable, Sendable {
         self.usual = Self.scale(usual, covering: longest)
     }
 
+    /// Gives the nodes of a large tree the colours of their hops. `path` is that of this map.
+    package mutating func colorByHop(_ path: ValueArrivals, in snapshot: ClusterSnapshot) {
+        hops = HopCounts(
+            path, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
+    }
+
     /// Returns `usual`, doubled until its colours cover `time`. Doubling keeps the colours from
     /// changing often.
     package static func scale(_ usual: TimeSpan, covering time: TimeSpan) -> TimeSpan {
@@ -97,35 +106,6 @@ package struct ArrivalMap: Hashable, Sendable {
         return end
     }
 
-    /// Returns the time within which a value should reach every node, with any topology.
-    ///
-    /// In a small cluster, each of the first hops has its own colour; in a large cluster, hops
-    /// share colours. Pass `stepCount`, in hops, if paths are longer, as on a line or from the
-    /// corner of a large grid.
-    package static func expectedTime(in scenario: Scenario, stepCount: Int = 0) -> TimeSpan {
-        // The hops of slow senders are too long for a generous estimate of their number.
-        let isCompact = scenario.hasSlowSenders && scenario.overlay.outline == .free
-        let side = isCompact ? 0 : Overlay.gridSide(nodeCount: scenario.nodeCount)
-        // Rounds with random peers take logarithmic time, whatever the links are.
-        let spreading = scenario.broadcastProtocol
-        let isEpidemic = spreading.routing == .random && spreading.roundInterval != nil
-        let doublings = Int.bitWidth - scenario.nodeCount.leadingZeroBitCount
-        let hopCount = Int64(isEpidemic ? max(8, doublings + 2) : max(8, side, stepCount))
-        // On average, a value waits for half of the batch interval.
-        let batch = scenario.broadcastProtocol.batching.interval ?? .zero
-        let network = scenario.network
-        // If links differ, most hops are short, and few paths have more than three long hops.
-        let means = network.meanLatencies
-        // Random gossip needs about two rounds to reach a given neighbour.
-        let rounds = (scenario.broadcastProtocol.roundInterval ?? .zero) * 2
-        // A useful copy waits for about two others in its sender's uplink.
-        let sending = spreading.validationTime + scenario.uploadTime * 3
-        let hop = max(rounds, .microseconds(batch.microseconds / 2) + means.lowerBound) + sending
-        let detour = network.hasEqualLinks ? .zero : means.upperBound * 3
-        // Real nodes take some time even if their messages take none.
-        return max(hop * hopCount + detour, .milliseconds(10) * hopCount)
-    }
-
     /// True if anti-entropy or another repair has brought the value to a node that was late.
     package var isRepaired: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
 
@@ -134,6 +114,7 @@ package struct ArrivalMap: Hashable, Sendable {
     func age(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
         guard let delay, isLate(at: node) else {
+            if let hops { return hops.age(ofHop: hops.hop(of: node)) }
             return Self.expectedBounds.firstIndex {
                 time.microseconds * 16 < usual.microseconds * $0
             }
@@ -142,6 +123,13 @@ package struct ArrivalMap: Hashable, Sendable {
         let late = (time - delay).microseconds * 16
         let index = Self.lateBounds.firstIndex { late < usual.microseconds * $0 }
         return Self.expectedBounds.count + (index ?? Self.lateBounds.count)
+    }
+
+    /// Returns the digit that stands for the colour `age` of a node: the last digit of its hop, if
+    /// hops decide the colours.
+    func digit(at node: Int, age: Int) -> Unicode.Scalar {
+        guard let hops, !isLate(at: node) else { return GlyphSet.digits[age] }
+        return GlyphSet.digits[hops.hop(of: node) % 10]
     }
 
     /// The time for which each unit of a `mark` stands: a hop, in a small cluster.
@@ -224,9 +212,12 @@ package struct ArrivalMap: Hashable, Sendable {
     private func scale(_ heading: String, width: Int = 1) -> [StyledText] {
         let steps = Style.heard.map { StyledText.sign(" ", $0, count: width) }
         let count = Self.expectedBounds.count
-        let early =
-            .faint("\(heading)0 ") + steps.prefix(count).reduce(.empty, +)
-            + .faint(" \(usual.brief)")
+        let blue = steps.prefix(count).reduce(.empty, +)
+        var early = .faint("\(heading)0 ") + blue + .faint(" \(usual.brief)")
+        if let colored = hops?.coloredHops {
+            let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
+            early = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)")
+        }
         guard let late = lateTimes else { return [early, .empty] }
 
         let orange = steps.dropFirst(count).reduce(.empty, +)
@@ -247,7 +238,10 @@ package struct ArrivalMap: Hashable, Sendable {
         }
         let count = Self.expectedBounds.count
         // The first four digits count eighths of the expected time.
-        let early: StyledText = .faint(heading) + entry(3, "\((markUnit * 3).brief), 4-5 more")
+        var early: StyledText = .faint(heading) + entry(3, "\((markUnit * 3).brief), 4-5 more")
+        if let hops {
+            early = .faint(hops.coloredHops.upperBound < 10 ? "digit: hop" : "digit: hop (0 = 10)")
+        }
         guard let late = lateTimes else { return [early, .empty] }
         let first = entry(count, late.lowerBound.brief)
         let last = entry(count + Self.lateBounds.count, "over \(late.upperBound.brief)")

@@ -63,9 +63,6 @@ package struct ClusterGlyphs {
         glyphs == .braille ? head(heading) : arrows[heading.rawValue]
     }
 
-    /// A batch in place of a label's arrow. Its size would read as a part of the label's number.
-    var batchOnLabel: Unicode.Scalar { pick(batch, batch, "*") }
-
     /// Returns the character for the current glyph set.
     package func pick(
         _ braille: Unicode.Scalar, _ blocks: Unicode.Scalar, _ ascii: Unicode.Scalar

@@ -34,6 +34,19 @@ extension ClusterLayout {
         }
     }
 
+    /// The needs of the screen around a picture.
+    package struct Options: Hashable, Sendable {
+        /// True if the nodes get no room for their values.
+        var hasOnlyNames = false
+        /// True if other clusters are beside this one, so that its nodes need equal areas.
+        var hasRivals = false
+
+        package init(hasOnlyNames: Bool = false, hasRivals: Bool = false) {
+            self.hasOnlyNames = hasOnlyNames
+            self.hasRivals = hasRivals
+        }
+    }
+
     /// Everything in a snapshot that the layout depends on.
     struct Key: Equatable {
         private let overlay: Overlay
@@ -44,11 +57,11 @@ extension ClusterLayout {
         private let serviceCount: Int
         private let ignoresLinks: Bool
         private let hasValues: Bool
-        private let hasOnlyNames: Bool
+        private let options: Options
         private let bounds: Rect
 
-        init(_ snapshot: ClusterSnapshot, bounds: Rect, hasOnlyNames: Bool) {
-            self.hasOnlyNames = hasOnlyNames
+        init(_ snapshot: ClusterSnapshot, bounds: Rect, options: Options) {
+            self.options = options
             overlay = snapshot.drawnOverlay
             neighbors = snapshot.drawnLinks
             center = snapshot.protocolState.center

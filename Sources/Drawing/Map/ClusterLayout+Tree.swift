@@ -55,7 +55,7 @@ extension ClusterLayout.Region {
     private static let tallestFork = 7
 
     /// The nodes of each layer, from the root down.
-    private static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {
+    static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {
         var layers: [Range<Int>] = []
         var first = 0
         while first < nodeCount {

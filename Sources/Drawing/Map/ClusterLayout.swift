@@ -1,5 +1,4 @@
 package import Engine
-import Platform
 import Text
 
 /// The positions and size of a cluster's nodes in a picture, arranged to suit the topology.
@@ -56,6 +55,10 @@ package struct ClusterLayout: Hashable, Sendable {
     private(set) var services: [Rect] = []
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
+    /// The levels of a territory that is a tree; nil if it is a `TileGrid`.
+    private(set) var levels: TreeLevels?
+    /// The rows of the `HopBar` below the nodes; nil if there is none.
+    private(set) var hopBar: Rect?
 
     init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
         (self.size, self.positions, self.isTerritory) = (size, positions, isTerritory)
@@ -136,9 +139,9 @@ package struct ClusterLayout: Hashable, Sendable {
         return fits ? layout : nil
     }
 
-    /// Lays out a snapshot's cluster, including its services and latency groups if they fit. With
-    /// `hasOnlyNames`, the nodes get no room for their values.
-    package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, hasOnlyNames: Bool = false) {
+    /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
+    package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options = Options())
+    {
         let nodeCount = snapshot.neighbors.count
         guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
@@ -146,19 +149,22 @@ package struct ClusterLayout: Hashable, Sendable {
             return
         }
         let key = Key(
-            snapshot, bounds: Rect(columns: columns, rows: rows), hasOnlyNames: hasOnlyNames)
+            snapshot, bounds: Rect(columns: columns, rows: rows), options: options)
         self = Self.cache.value(for: key) {
             ClusterLayout(
-                arranging: snapshot, columns: columns, rows: rows, hasOnlyNames: hasOnlyNames)
+                arranging: snapshot, columns: columns, rows: rows, options: options)
         }
     }
 
-    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, hasOnlyNames: Bool) {
+    private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options) {
         let (serviceCount, service) = (snapshot.services.count, Self.serviceSize)
         let hasServices =
             serviceCount > 0 && rows >= Self.minRowsWithServices
             && columns >= serviceCount * (service.columns + 1)
-        let nodeRows = rows - (hasServices ? service.rows + 1 : 0)
+        let hasHopBar =
+            snapshot.isLargeTree && !options.hasRivals && !hasServices
+            && rows >= Self.minRowsWithHopBar
+        let nodeRows = rows - (hasServices ? service.rows + 1 : 0) - (hasHopBar ? HopBar.rows : 0)
         if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
             self.init(
                 size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
@@ -168,13 +174,19 @@ package struct ClusterLayout: Hashable, Sendable {
             let nodeCount = snapshot.neighbors.count
             self.init(
                 overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns,
-                rows: nodeRows, content: NodeContent(snapshot, hasOnlyNames: hasOnlyNames))
+                rows: nodeRows, content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
+            if isTerritory, !options.hasRivals, let arity = snapshot.treeArity {
+                let area = Rect(columns: columns, rows: nodeRows)
+                levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)
+                if let levels { positions = (0..<nodeCount).map(levels.middle) }
+            }
             if let center = snapshot.protocolState.center, !isTerritory {
                 // A star has its first position in the middle. The other nodes stay in order.
                 let middle = positions.removeFirst()
                 positions.insert(middle, at: center.index)
             }
         }
+        if hasHopBar { hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows) }
         guard hasServices else { return }
         services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {
             Rect(column: $0, row: rows - service.rows, columns: service.columns, rows: service.rows)
@@ -184,6 +196,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The size of a service, whose name has at most seven characters.
     private static let serviceSize = NodeSize(columns: 11, rows: 3)
     private static let minRowsWithServices = 9
+    private static let minRowsWithHopBar = 11
 
     /// The largest grid that is drawn with names. Larger grids are drawn as a `TileGrid`.
     private static let largestNamedGrid = 225
@@ -274,85 +287,9 @@ package struct ClusterLayout: Hashable, Sendable {
                 Point(column: between(start.column, end.column), row: between(start.row, end.row))
             }, isTerritory: isTerritory)
         (layout.services, layout.widths, layout.labels) = (services, widths, labels)
+        layout.levels = levels
+        layout.hopBar = hopBar
         return layout
-    }
-}
-
-extension ClusterLayout {
-    /// The cells in which the middles of nodes may be.
-    struct Region {
-        let nodeCount: Int
-        let size: NodeSize
-        var columns: Int
-        let rows: Int
-        /// False to spread even a few rows of nodes from edge to edge.
-        var hasMargins = true
-        /// True to leave rows for labels below the leaves of a tree.
-        var hasLabels = false
-
-        /// Nil if the area has no room for a single node.
-        init?(nodeCount: Int, size: NodeSize, area: Rect) {
-            (self.nodeCount, self.size) = (nodeCount, size)
-            columns = area.columns - size.columns + 1
-            rows = area.rows - size.rows + 1
-            if columns < 1 || rows < 1 { return nil }
-        }
-
-        /// Returns the middle cells of all nodes.
-        func positions(of outline: Overlay.Outline) -> [Point] {
-            let points =
-                switch outline {
-                case .square: inRows(of: Overlay.gridSide(nodeCount: nodeCount))
-                case .line: serpentine()
-                case .tree(let arity): tree(arity: arity)
-                case .star: [center] + ellipse(of: nodeCount - 1)
-                case .circle, .free: nodeCount == 1 ? [center] : ellipse(of: nodeCount)
-                }
-            return points.map(middle)
-        }
-
-        /// Returns the middle cell of a node whose top left cell is `corner`.
-        func middle(of corner: Point) -> Point {
-            Point(column: corner.column + size.columns / 2, row: corner.row + size.rows / 2)
-        }
-
-        private var center: Point { Point(column: columns / 2, row: rows / 2) }
-
-        /// Points on an ellipse, the first one at the top, clockwise.
-        private func ellipse(of count: Int) -> [Point] {
-            let (width, height) = (Double(columns - 1) / 2, Double(rows - 1) / 2)
-            return (0..<count).map { index in
-                let angle = 2 * Double.pi * Double(index) / Double(count)
-                return Point(
-                    column: Int((width + width * sin(angle)).rounded()),
-                    row: Int((height - height * cos(angle)).rounded()))
-            }
-        }
-
-        /// Rows of `length` nodes, left to right; with `turning`, every second row goes right to
-        /// left.
-        func inRows(of length: Int, turning: Bool = false) -> [Point] {
-            let across = Self.evenly(length, over: columns, hasMargins: hasMargins || length < 3)
-            let rowCount = (nodeCount + length - 1) / length
-            let down = Self.evenly(
-                rowCount, over: rows, hasMargins: hasMargins && (!turning || rows >= 3 * rowCount))
-            return (0..<nodeCount).map { index in
-                let (row, position) = index.quotientAndRemainder(dividingBy: length)
-                let isTurned = turning && row % 2 == 1
-                return Point(
-                    column: across[isTurned ? length - 1 - position : position], row: down[row])
-            }
-        }
-
-        /// Returns `count` positions in `length` cells, evenly spaced if there are enough cells. Up
-        /// to three positions keep a margin; more extend to the ends.
-        static func evenly(_ count: Int, over length: Int, hasMargins: Bool = true) -> [Int] {
-            guard length >= count else { return (0..<count).map { $0 * length / count } }
-            let margin = count <= 3 && hasMargins ? length / (2 * max(1, count)) : 0
-            let step = max(0, length - 1 - 2 * margin) / max(1, count - 1)
-            let start = (length - 1 - step * (count - 1)) / 2
-            return (0..<count).map { start + $0 * step }
-        }
     }
 }
 

@@ -46,7 +46,7 @@ extension ClusterPane {
     private func essentials(in layout: ClusterLayout) -> [StyledText] {
         let values = tileValues(in: layout)
         let counts = values?.areCounts == true ? values?.legends ?? [] : []
-        let batches = layout.isTerritory ? [] : batchLegends(in: layout)
+        let batches = layout.isTerritory || hasFastLinks ? [] : batchLegends(in: layout)
         guard let shortest = batches.last else { return counts }
 
         let long = counts.first ?? .empty
@@ -59,6 +59,20 @@ extension ClusterPane {
         let marked = lines.filter { $0.columns > short.columns + shortest.columns + 2 }
             .flatMap { line in antiEntropyLegends.map { StyledText.joining([line, $0]) } }
         return marked.sorted { $0.columns > $1.columns } + lines
+    }
+
+    /// The explanations of the trails, longest first.
+    private var trailLegends: [StyledText] {
+        let signs = ClusterGlyphs(glyphs)
+        let spreading = snapshot.scenario.broadcastProtocol
+        let trail = StyledText(
+            snapshot.showsLinks ? signs.trailSample : signs.extraTrailSample, .useful)
+        let long = trail + .faint(" just arrived")
+        guard spreading.antiEntropy != nil, !spreading.rule.sendsNothing else {
+            return [trail + .faint(" message that just arrived"), long]
+        }
+        let gossip = StyledText(signs.extraTrailSample, gossipTrailStyle) + .faint(" gossip")
+        return [.joining([long, gossip]), .joining([trail + .faint(" sent"), gossip]), gossip]
     }
 
     /// The explanations of the mark of anti-entropy, longest first.
@@ -118,9 +132,7 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let bracketed = ClusterGlyphs.batch(of: 3)
         let overlay = snapshot.drawnOverlay.base
-        if overlay.hasMinorLinks, layout.size.columns == 3 {
-            return [bracketed, "\(signs.batchOnLabel)"]
-        }
+        if overlay.hasMinorLinks, layout.size.columns == 3 { return [bracketed] }
         guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
             return [bracketed]
         }
@@ -222,13 +234,15 @@ extension ClusterPane {
     private func symbols(in layout: ClusterLayout) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         if layout.isTerritory && !layout.isGrouped {
-            let node = StyledText.sign("·", .frame) + .faint(" node")
+            let lacking = TerritoryPicture.lackingCell(in: layout, scale: scale(in: layout))
+            let node = StyledText.sign(lacking.glyph, lacking.style) + .faint(" node")
             guard arrivalMap != nil else { return [node] }
             let origin = StyledText.sign(signs.fullNode, .plain) + .faint(" origin")
-            let next = StyledText.sign("░", .frame) + .faint(" next")
+            let next = StyledText.sign("░", lacking.style) + .faint(" next")
             let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
             return [long, [origin, next, node], [origin, next]].map { .joining($0) }
         }
+        if hasFastLinks, crossing == nil { return trailLegends }
         guard focus != nil, !snapshot.sendsBatches, crossing == nil else { return [] }
         let new = StyledText.sign(signs.head(.right), .focus)
         let copy = StyledText.sign(signs.hollowHead(.right), .focus)

@@ -37,8 +37,13 @@ package struct ClusterPane {
     package var misbehaving = NodeSet()
     /// True if the links are those that real nodes use, and not those of their topology.
     package var hasObservedLinks = false
-    /// The minimum simulated time for which something must be drawn to be noticed.
-    package var glimpse = TimeSpan.zero
+    /// The messages that were too quick to be seen in flight, newest first.
+    package var trails: [MessageTrail] = []
+    /// True if the links are so fast, at the present speed, that most messages are trails.
+    package var hasFastLinks = false
+    /// True if other clusters are beside this one. All nodes of a territory then have the same
+    /// area, so that the eye can compare how far a value has spread.
+    package var hasRivals = false
     /// The animation after a change of topology; nil if there is none.
     package var transition: LayoutTransition?
     /// The link that the user is drawing; nil for none.
@@ -79,16 +84,11 @@ package struct ClusterPane {
         canvas.writeLine(caption, in: below.lowest(1))
     }
 
-    /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`. If
-    /// the picture shows only messages that were too quick to be seen, returns their number.
+    /// Returns the number of messages in flight: `312 messages in flight`, or `312 in flight`.
     package func inFlight(isBrief: Bool) -> StyledText {
-        var (count, words) = (snapshot.messages.count + snapshot.omittedMessageCount, "in flight")
-        if count == 0, snapshot.serviceMessages.isEmpty {
-            count = ClusterPicture.visibleMessages(in: self).count
-            if count > 0 { words = "just arrived" }
-        }
+        let count = snapshot.messages.count + snapshot.omittedMessageCount
         let noun = isBrief ? "" : count == 1 ? " message" : " messages"
-        return StyledText(count.grouped, count > 0 ? .metric : .label) + .label("\(noun) \(words)")
+        return StyledText(count.grouped, count > 0 ? .metric : .label) + .label("\(noun) in flight")
     }
 
     /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
@@ -118,7 +118,9 @@ package struct ClusterPane {
     /// Returns the layout of a picture in `area`, without any animation.
     package func restingLayout(in area: Rect) -> ClusterLayout {
         ClusterLayout(
-            snapshot, columns: area.columns, rows: area.rows, hasOnlyNames: valueForm == .hidden)
+            snapshot, columns: area.columns, rows: area.rows,
+            options: ClusterLayout.Options(hasOnlyNames: valueForm == .hidden, hasRivals: hasRivals)
+        )
     }
 
     private func layout(columns: Int, rows: Int) -> ClusterLayout {
@@ -134,7 +136,8 @@ package struct ClusterPane {
         var input = LinkPlan.Input(
             boxes: nodes + layout.services,
             neighbors: layout.isGrouped || !snapshot.showsLinks ? [] : drawnNeighbors,
-            bounds: Rect(columns: columns, rows: rows), glyphs: glyphs, names: snapshot.names)
+            bounds: Rect(columns: columns, rows: layout.hopBar?.row ?? rows), glyphs: glyphs,
+            names: snapshot.names)
         input.isMoving = transition.map { $0.share < 1 } ?? false
         input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
@@ -164,13 +167,17 @@ package struct ClusterPane {
         let layout = layout(columns: columns, rows: rows)
         var drawn =
             layout.isTerritory && !layout.isGrouped
-            ? TerritoryPicture(belowMarks, columns: columns, rows: rows).canvas
+            ? TerritoryPicture(belowMarks, layout: layout, columns: columns, rows: rows).canvas
             : ClusterPicture(belowMarks, layout: layout, columns: columns, rows: rows).canvas
         membership?.draw(on: &drawn, layout: layout, of: self)
         marks?.draw(on: &drawn, layout: layout, of: self)
         drawSymbols(on: &drawn, layout: layout)
         drawMeshLetters(on: &drawn, layout: layout)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
+        if let place = layout.hopBar, let hops = arrivalMap?.hops {
+            HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
+                .draw(on: &drawn, in: place)
+        }
         canvas.draw(drawn, column: area.column, row: area.row)
         return layout
     }

@@ -7,7 +7,7 @@ import Text
 /// the motion.
 ///
 /// ```
-/// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short      5→n6   a label
+/// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short
 /// ```
 extension ClusterPicture {
     private struct Batch {
@@ -96,15 +96,10 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns a cell at the label of a batch, or the free cell of its line that is nearest to it;
-    /// nil if there is none.
+    /// Returns the free cell of a batch's line that is nearest to it; nil if there is none, or if
+    /// its link is a label.
     private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
-        if let label = plan.label(from: message.source, to: message.destination) {
-            guard messageAt[label.markCell] < 0 else { return nil }
-            if label.hasArrow { return label.markCell }
-            let next = Point(column: label.area.endColumn, row: label.area.row)
-            return isVacant(next) && canvas[next] == .blank ? next : nil
-        }
+        guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
         guard let link = plan.link(from: message.source, to: message.destination) else {
             let cell = place(of: message, isProminent: false)?.head
             return cell.flatMap { leavesLineVisible($0) ? $0 : nil }
@@ -223,28 +218,10 @@ extension ClusterPicture {
 
     // MARK: Labels
 
-    /// Draws the size before a label or, between close labels, a square in place of its arrow.
-    /// There, the size would read as a part of a label's number.
+    /// Lights up a label. It gets no size, which would read as the number of a node.
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
         guard messageAt[label.markCell] < 0 else { return }
-
-        let size = Array(ClusterGlyphs.batchSize(batch.size).unicodeScalars)
-        let start = Point(column: label.markCell.column - size.count, row: label.area.row)
-        let isApart =
-            layout.size.columns > 3 && !isCovered(start.moved(.left)) && canvas[start] == .blank
-        let isLoop = label.isLoop
-        write(label, style: batch.standsOut ? .useful : .faint)
-
-        let isBefore =
-            isApart && (label.hasArrow || isLoop)
-            && put(size, at: start, for: batch)
-        if !isBefore, label.hasArrow || isLoop {
-            canvas[label.markCell] = Cell(glyph: glyphs.batchOnLabel, style: batch.style)
-            let next = label.markCell.moved(.right)
-            if !label.hasArrow, isVacant(next) { canvas[next] = Cell(glyph: "↺", style: .faint) }
-        } else if !isBefore {
-            write(label, style: batch.style)
-        }
+        write(label, style: batch.style == .label ? .useful : batch.style)
         messageAt.fill(label.area, with: Int32(batch.index))
     }
 }

@@ -51,7 +51,10 @@ extension ClusterPicture {
         {
             let (mark, isTravelled) = (head(.right), canvas[label.markCell].style == .tree)
             if !isQuiet || !isTravelled { write(label, style: mark.style) }
-            if !isQuiet && label.hasArrow { canvas[label.markCell] = mark }
+            let isArrow = Direction.all.contains {
+                [glyphs.head($0), glyphs.hollowHead($0), arrows[$0.rawValue]].contains(mark.glyph)
+            }
+            if !isQuiet && label.hasArrow && isArrow { canvas[label.markCell] = mark }
             messageAt.fill(label.area, with: Int32(index))
         }
         guard !isQuiet else { return }

@@ -34,29 +34,17 @@ extension ClusterPicture {
 
     private var focusValue: ValueID? { pane.focus?.value }
 
-    /// Returns the messages to draw: those that have left their uplinks, and those that were too
-    /// quick to be seen, slowed down. A message in an uplink's queue is not on its link yet.
+    /// Returns the messages to draw. A message in an uplink's queue is not on its link yet.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
-        if snapshot.arrivedMessages.isEmpty && snapshot.serviceMessages.isEmpty {
-            var messages = snapshot.messages
-            if snapshot.scenario.network.hasBandwidthLimit {
-                messages.removeAll {
-                    $0.departure > snapshot.now && $0.number != pane.selectedMessage
-                }
-            }
-            return snapshot.showsOneMesh ? pane.messagesBesideMesh(messages) : messages
+        var messages = snapshot.messages
+        if snapshot.scenario.network.hasBandwidthLimit {
+            messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
         }
+        if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
+
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
-        let quick: [InFlightMessage] = (snapshot.arrivedMessages + snapshot.serviceMessages)
-            .compactMap { message in
-                let isQuick = (message.arrivesAt - message.sentAt) * 4 < pane.glimpse
-                guard isQuick, message.sentAt + pane.glimpse > snapshot.now else { return nil }
-                var slow = message
-                slow.arrivesAt = message.sentAt + pane.glimpse
-                return slow
-            }
-        return snapshot.messages + calls + quick
+        return calls.isEmpty ? messages : messages + calls
     }
 
     /// Draws the messages, most important first, and then their tails into the cells left over.
@@ -206,15 +194,16 @@ extension ClusterPicture {
         case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
         case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
-        case .redundant where isAntiEntropy(message): Cell(glyph: glyphs.repair, style: .redundant)
+        case .redundant where isAntiEntropy(message.content):
+            Cell(glyph: glyphs.repair, style: .redundant)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)
         }
     }
 
     /// Returns true for gossip that repairs losses, and is not the protocol's only way to spread.
-    private func isAntiEntropy(_ message: InFlightMessage) -> Bool {
-        guard message.content.kind != .dissemination else { return false }
+    func isAntiEntropy(_ content: Message.Content) -> Bool {
+        guard content.kind != .dissemination else { return false }
         let spreading = snapshot.scenario.broadcastProtocol
         return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
     }
@@ -247,13 +236,10 @@ extension ClusterPicture {
     {
         if let groups = layout.groups, max(source.index, destination.index) < layout.positions.count
         {
-            let ends = (groups.groupOfNode[source.index], groups.groupOfNode[destination.index])
-            let sorted = [min(ends.0, ends.1), max(ends.0, ends.1)]
-            guard let cells = groups.links.first(where: { $0.ends == sorted })?.cells else {
-                return nil
-            }
+            guard let cells = groups.link(from: source, to: destination)?.cells else { return nil }
+            let isForward = groups.groupOfNode[source.index] < groups.groupOfNode[destination.index]
             return Self.place(at: share, count: cells.count) {
-                cells[ends.0 < ends.1 ? $0 : cells.count - 1 - $0]
+                cells[isForward ? $0 : cells.count - 1 - $0]
             }
         }
         guard !plan.isIndirect(from: source, to: destination) else {
@@ -306,10 +292,10 @@ extension ClusterPicture {
 
     /// Marks lost messages near their sender.
     mutating func drawLosses() {
-        for message in pane.losses where message.source != message.destination {
-            guard let place = place(from: message.source, to: message.destination, at: 0.25) else {
-                continue
-            }
+        let quick = pane.trails.filter { $0.result == .lost }.map { ($0.source, $0.destination) }
+        for (source, destination) in pane.losses.map({ ($0.source, $0.destination) }) + quick
+        where source != destination {
+            guard let place = place(from: source, to: destination, at: 0.25) else { continue }
             canvas[place.head] = Cell(glyph: glyphs.lost, style: .warning)
         }
     }

@@ -153,7 +153,7 @@ extension ClusterPicture {
                 guard (0..<width).contains(offset) else {
                     return !isCovered(cell) && messageAt[cell] < 0
                 }
-                return isVacant(cell) && canvas[cell] == .blank
+                return isVacant(cell) && canvas[cell] == .blank && wall?.cells[cell] == nil
             }
         }
         guard let start else { return false }

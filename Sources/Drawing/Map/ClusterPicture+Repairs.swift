@@ -29,19 +29,55 @@ extension ClusterPicture {
             }
             canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
         }
-        drawCrossing()
+        if !plan.input.isMoving { drawRepairLines() }
     }
 
-    private mutating func drawCrossing() {
-        guard let crossing = pane.crossing, let source = crossing.source, !plan.input.isMoving
-        else { return }
-        guard !layout.isGrouped, let route = crossingRoute(from: source, to: crossing.node) else {
-            crossingEnds = NodeSet([source, crossing.node])
-            annotate(source.index, with: "from", style: .crossing)
-            annotate(crossing.node.index, with: "to", style: .crossing)
-            return
+    /// Draws the message that crossed the cut, and the repairs that were too quick to be seen.
+    private mutating func drawRepairLines() {
+        var repairs: [(arc: LinkPlan.Arc, names: [String])] = []
+        if let crossing = pane.crossing, let source = crossing.source {
+            let names = crossing.isByAntiEntropy ? [pane.repairName] : []
+            repairs.append((LinkPlan.Arc(from: source, to: crossing.node), names))
+        }
+        for trail in pane.repairs where !layout.isGrouped {
+            let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
+            if !repairs.contains(where: { $0.arc == arc }) {
+                repairs.append((arc, [pane.repairName]))
+            }
         }
 
+        var lines: [LinkPlan.Arc: LinkRoute] = [:]
+        for (arc, _) in repairs {
+            let source = NodeID(arc.source)
+            let destination = NodeID(arc.destination)
+            // Two nodes that repair each other share a line.
+            if let back = lines[LinkPlan.Arc(from: destination, to: source)] {
+                canvas[back.steps[0].cell].glyph = glyphs.largeArrow(back.steps[0].backward)
+            } else if let route = freeRoute(from: source, to: destination) {
+                drawHeavy(route)
+                lines[arc] = route
+            } else {
+                crossingEnds = crossingEnds.union(NodeSet([source, destination]))
+                annotate(source.index, with: "from", style: .crossing)
+                annotate(destination.index, with: "to", style: .crossing)
+            }
+        }
+
+        // The words come last, so that no line runs through them.
+        for (arc, names) in repairs {
+            if let route = lines[arc] { drawName(names, along: route, style: .crossing) }
+        }
+    }
+
+    /// Returns the line for a repair; nil if there is none, or if it runs along another repair.
+    private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
+        guard !layout.isGrouped, let route = crossingRoute(from: source, to: destination) else {
+            return nil
+        }
+        return route.steps.count { canvas[$0.cell].style == .crossing } <= 1 ? route : nil
+    }
+
+    private mutating func drawHeavy(_ route: LinkRoute) {
         // Without colours, a heavy line would look like the cut.
         let weight = scale == .digits ? LineWeight.double : strongLines
         for step in route.steps {
@@ -51,19 +87,28 @@ extension ClusterPicture {
         }
         let end = route.steps[route.steps.count - 1]
         canvas[end.cell].glyph = glyphs.largeArrow(end.forward)
-        if let name = pane.name(of: crossing) { drawName(name, along: route) }
     }
 
-    /// Writes `name` beside a line, as near to its middle as possible.
-    private mutating func drawName(_ name: String, along route: LinkRoute) {
-        let starts = route.steps.indices.ordered(from: route.steps.count / 2).flatMap {
-            index -> [Point] in
-            let cell = route.steps[index].cell
-            return route.steps[index].forward.isHorizontal
-                ? [-1, 1].map { Point(column: cell.column - name.columns / 2, row: cell.row + $0) }
-                : [2, -1 - name.columns].map { Point(column: cell.column + $0, row: cell.row) }
+    /// Writes the first of `names` that fits beside a line, as near to its middle as possible.
+    /// Returns false if none does.
+    @discardableResult
+    mutating func drawName(_ names: [String], along route: LinkRoute, style: Style) -> Bool {
+        let steps = route.steps.indices.ordered(from: route.steps.count / 2).map { route.steps[$0] }
+        for name in names {
+            let starts = steps.flatMap { step -> [Point] in
+                let cell = step.cell
+                guard step.forward.isHorizontal else {
+                    return [2, -1 - name.columns].map {
+                        Point(column: cell.column + $0, row: cell.row)
+                    }
+                }
+                return [-1, 1].map {
+                    Point(column: cell.column - name.columns / 2, row: cell.row + $0)
+                }
+            }
+            if write(name, atFirstFreeOf: starts, style: style) { return true }
         }
-        write(name, atFirstFreeOf: starts, style: .crossing)
+        return false
     }
 
     /// Returns the link between two nodes, or else a line of its own; nil if no clean line fits.
@@ -99,13 +144,36 @@ extension ClusterPicture {
             }
         }
     }
-
 }
 
 extension ClusterPane {
-    /// Returns the word for the message of an arrival; nil unless it is known to be a repair.
-    func name(of crossing: ValueArrivals.Arrival) -> String? {
-        guard crossing.isByAntiEntropy else { return nil }
+    /// The largest number of repairs whose lines can be told apart.
+    private static let maxRepairs = 3
+
+    /// The trails of the repairs that brought the most values, largest first.
+    var repairs: [MessageTrail] {
+        let all = trails.filter { $0.result == .repaired }
+        return Array(all.sorted { $0.newValueCount > $1.newValueCount }.prefix(Self.maxRepairs))
+    }
+
+    /// Returns a sentence about the largest repair whose trail is on the map, in at most `columns`;
+    /// nil if there is none, or if the map is about the value that crossed a cut.
+    package func repairCaption(within columns: Int) -> StyledText? {
+        guard crossing == nil, let repair = repairs.first else { return nil }
+
+        let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
+        let source = snapshot.names[repair.source]
+        let receiver = snapshot.names[repair.destination]
+        let values = repair.newValueCount.grouped("missing value")
+        let sentences = [
+            "from \(source) has brought \(values) to \(receiver).",
+            "brought \(values) to \(receiver).",
+        ].map { StyledText(name, .crossing) + .label(" \($0)") }
+        return sentences.first { $0.columns <= columns }
+    }
+
+    /// The word for a message that repairs a loss.
+    var repairName: String {
         let spreading = snapshot.scenario.broadcastProtocol
         return spreading.antiEntropy == nil ? spreading.repair?.name ?? "repair" : "gossip"
     }

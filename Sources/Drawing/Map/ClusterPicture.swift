@@ -1,7 +1,8 @@
 import Engine
 import Text
 
-/// The picture of the cluster. From bottom to top: links, labels, repairs, messages, nodes.
+/// The picture of the cluster. From bottom to top: links, labels, trails, repairs, messages and
+/// nodes.
 struct ClusterPicture {
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
@@ -36,6 +37,10 @@ struct ClusterPicture {
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         canvas = plan.canvas
+        if layout.hopBar != nil {
+            canvas = Canvas(columns: columns, rows: rows)
+            canvas.draw(plan.canvas, column: 0, row: 0)
+        }
         sendsBatches = pane.snapshot.sendsBatches
         messages = Self.visibleMessages(in: pane)
         loadedCount = sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
@@ -52,10 +57,12 @@ struct ClusterPicture {
         drawStubs()
         if !layout.isGrouped, pane.crossing == nil { drawRepairPaths() }
         drawLabels()
+        let stops = drawTrails()
         drawRepairs()
         drawMessages()
         drawLosses()
         drawWall()
+        for cell in stops { canvas[cell] = Cell(glyph: glyphs.cut, style: .cut) }
         drawFaultMarks()
         drawFaultsOnLabels()
         if let groups = layout.groups { drawMarks(of: groups) }

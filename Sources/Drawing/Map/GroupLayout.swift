@@ -194,3 +194,12 @@ struct GroupLayout: Hashable {
         }
     }
 }
+
+extension GroupLayout {
+    /// Returns the line between the groups of two nodes; nil if there is none.
+    func link(from source: NodeID, to destination: NodeID) -> GroupLink? {
+        guard max(source, destination).index < groupOfNode.count else { return nil }
+        let ends = [groupOfNode[source.index], groupOfNode[destination.index]].sorted()
+        return links.first { $0.ends == ends }
+    }
+}

@@ -29,6 +29,11 @@ struct LinkRoute: Sendable {
     /// The steps; never empty.
     let steps: [Step]
 
+    private init(steps: [Step]) { self.steps = steps }
+
+    /// Returns the start of the route, up to the step with this index.
+    func prefix(through index: Int) -> LinkRoute { LinkRoute(steps: Array(steps[...index])) }
+
     init(reversing route: LinkRoute) {
         steps = route.steps.reversed().map {
             Step(cell: $0.cell, stroke: $0.stroke, forward: $0.backward, backward: $0.forward)

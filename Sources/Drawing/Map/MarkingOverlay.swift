@@ -40,7 +40,7 @@ struct MarkingOverlay {
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
         let states = pane.snapshot.nodeStates
         if layout.isTerritory && !layout.isGrouped {
-            return drawTiles(on: &canvas, nodeCount: states.count)
+            return drawTiles(on: &canvas, layout: layout)
         }
         let sets = marking.value == nil ? nil : pane.tileValues(in: layout)
         for index in layout.positions.indices.prefix(states.count) where states[index] == .running {
@@ -87,16 +87,16 @@ struct MarkingOverlay {
     }
 
     /// Draws a large cluster, with the first node of each cell. Walls and markers stay visible.
-    private func drawTiles(on canvas: inout Canvas, nodeCount: Int) {
-        let tiles = TileGrid(nodeCount: nodeCount, columns: canvas.columns, rows: canvas.rows)
+    private func drawTiles(on canvas: inout Canvas, layout: ClusterLayout) {
+        let tiles = layout.territory(in: canvas.bounds)
         let markers: [Style] = [.cut, .crashed, .paused, .selected]
         // In colour, one symbol in the middle of a node's tile is enough.
-        let isSparse = scale == .colors && canvas.columns >= 2 * tiles.side
+        let side = Overlay.gridSide(nodeCount: layout.positions.count)
+        let isSparse = scale == .colors && canvas.columns >= 2 * side
         for row in 0..<canvas.rows {
-            let first = tiles.nodeRows(at: row).lowerBound * tiles.side
             for column in 0..<canvas.columns where !markers.contains(canvas[column, row].style) {
-                let index = first + tiles.nodeColumns(at: column).lowerBound
-                guard index < nodeCount else { continue }
+                let nodes = tiles.nodes(in: Point(column: column, row: row))
+                guard let index = nodes.first?.lowerBound else { continue }
                 let isMiddle = tiles.middle(of: index).column == column
                 guard let mark = marking.mark(of: NodeID(index)) else {
                     // The picture below would show a neighbour in the same cell as a fourth state.

@@ -32,7 +32,9 @@ struct NodeAppearance {
         if holds, let age = picture.pane.arrivalMap?.age(at: node.index) {
             self.age = age
             fillStyle = ArrivalMap.ground(age: age, picture.scale)
-            if picture.scale != .colors { digit = GlyphSet.digits[age] }
+            if picture.scale != .colors {
+                digit = picture.pane.arrivalMap?.digit(at: node.index, age: age)
+            }
             if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
             // Other tiles have this mark beside them.
             let layout = picture.layout

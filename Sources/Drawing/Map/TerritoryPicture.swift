@@ -8,18 +8,33 @@ import Engine
 struct TerritoryPicture {
     @Indirect private var pane: ClusterPane
     private let glyphs: ClusterGlyphs
-    private let territory: TileGrid
+    private let territory: any Territory
+    /// True if the territory is the levels of a tree, whose shape shows before a value fills it.
+    private let isTree: Bool
+    /// The cell for nodes without the value.
+    private let lackingCell: Cell
     private(set) var canvas: Canvas
+    /// The nodes that have the value in focus; nil if all do.
+    private let holders: NodeSet?
+    private let states: [NodeState]
+    private let arrivalMap: ArrivalMap?
+    private let scale: ArrivalScale
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
     /// Each node's side of the partition.
     private let sides: [Int]
 
-    init(_ pane: ClusterPane, columns: Int, rows: Int) {
+    init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         let (snapshot, nodeCount) = (pane.snapshot, pane.snapshot.neighbors.count)
         (self.pane, glyphs) = (pane, ClusterGlyphs(pane.glyphs))
         canvas = Canvas(columns: columns, rows: rows)
-        territory = TileGrid(nodeCount: nodeCount, columns: columns, rows: rows)
+        territory = layout.territory(in: canvas.bounds)
+        isTree = layout.levels != nil
+        scale = pane.scale(in: layout)
+        lackingCell = isTree ? Self.lackingCell(in: layout, scale: scale) : .blank
+        holders = pane.focus?.holders ?? (snapshot.valueCount > 0 ? nil : NodeSet())
+        states = snapshot.nodeStates
+        arrivalMap = pane.arrivalMap
         sides = snapshot.sides
         isArriving = Array(repeating: false, count: nodeCount)
         if let focus = pane.focus {
@@ -29,11 +44,11 @@ struct TerritoryPicture {
             }
         }
         drawAreas()
-        drawNodes()
+        if let levels = layout.levels { levels.drawOutline(on: &canvas) } else { drawNodes() }
         drawWalls()
         drawRepairPaths()
         markRepairedNodes()
-        for (index, state) in snapshot.nodeStates.enumerated() {
+        for (index, state) in states.enumerated() where state != .running {
             if let sign = state.sign(in: glyphs) { canvas[territory.middle(of: index)] = sign }
         }
         if let node = pane.selectedNode {
@@ -43,62 +58,72 @@ struct TerritoryPicture {
 
     // MARK: Areas
 
+    /// Returns the mark of a node without the value.
+    static func lackingCell(in layout: ClusterLayout, scale: ArrivalScale) -> Cell {
+        let isGrey = layout.levels != nil && scale == .colors
+        return isGrey ? Cell(glyph: " ", style: .tile) : Cell(glyph: "·", style: .frame)
+    }
+
     /// Fills each cell by the nodes in it. Neighbouring cells often have the same nodes.
     private mutating func drawAreas() {
-        let pane = pane
-        let nodeColumns = (0..<canvas.columns).map { territory.nodeColumns(at: $0) }
+        var previous: [Range<Int>] = []
+        var cell = Cell.blank
         for row in 0..<canvas.rows {
-            let nodeRows = territory.nodeRows(at: row)
-            var cell = Cell.blank
             for column in 0..<canvas.columns {
-                if column == 0 || nodeColumns[column] != nodeColumns[column - 1] {
-                    cell = self.cell(nodeColumns[column], nodeRows, of: pane)
-                }
+                let nodes = territory.nodes(in: Point(column: column, row: row))
+                if nodes != previous { cell = nodes.isEmpty ? .blank : self.cell(for: nodes) }
                 canvas[column, row] = cell
+                previous = nodes
             }
         }
     }
 
-    /// Returns the cell for a block of nodes. It shows their latest arrival time once all live
-    /// ones have the value, and is half filled from half of them on.
-    private func cell(_ columns: ClosedRange<Int>, _ rows: ClosedRange<Int>, of pane: ClusterPane)
-        -> Cell
-    {
+    /// Returns the cell for some rows of nodes. It shows their latest arrival once all live ones
+    /// have the value, and is half filled from half of them on.
+    private func cell(for rows: [Range<Int>]) -> Cell {
         var nodeCount = 0
         var holderCount = 0
-        var age = -1
+        var latest: (age: Int, node: Int)?
         var isExpected = false
-        var lackingRow: Int?
-        for nodeRow in rows {
-            for nodeColumn in columns {
-                let index = nodeRow * territory.side + nodeColumn
-                guard index < territory.nodeCount else { continue }
-                nodeCount += 1
-                if pane.focus?.holders.contains(NodeID(index)) ?? (pane.snapshot.valueCount > 0) {
+        var lackingRow: Range<Int>?
+        // In a band with several levels, the few nodes of the upper ones must not decide.
+        for row in isTree ? rows.suffix(1) : rows[...] {
+            nodeCount += row.count
+            for index in row {
+                if holders?.contains(NodeID(index)) ?? true {
                     holderCount += 1
-                    age = max(age, pane.arrivalMap?.age(at: index) ?? -1)
-                } else if pane.snapshot.nodeStates[index] != .down {
-                    lackingRow = lackingRow ?? nodeRow
+                    if let age = arrivalMap?.age(at: index), age > latest?.age ?? -1 {
+                        latest = (age, index)
+                    }
+                } else if states[index] != .down {
+                    lackingRow = lackingRow ?? row
                 }
                 if isArriving[index] { isExpected = true }
             }
         }
-        guard nodeCount > 0 && 2 * holderCount >= nodeCount else {
-            return isExpected ? Cell(glyph: "░", style: .frame) : .blank
+
+        guard 2 * holderCount >= nodeCount else {
+            let ground = isTree ? lackingCell.style : .frame
+            // The first hops in a tree reach single nodes, far apart.
+            let hasHolder =
+                isTree && rows.joined().contains { holders?.contains(NodeID($0)) ?? true }
+            if hasHolder { return Cell(glyph: glyphs.useful, style: ground) }
+            return isExpected ? Cell(glyph: "░", style: ground) : lackingCell
         }
-        if let lackingRow {
-            return Cell(glyph: lackingRow == rows.lowerBound ? "▄" : "▀", style: .bar)
-        }
-        guard age >= 0 else { return Cell(glyph: "█", style: .informed) }
-        return ArrivalMap.cell(age: age, pane.scale == .digits ? .digits : .colors)
+        if let lackingRow { return Cell(glyph: lackingRow == rows[0] ? "▄" : "▀", style: .bar) }
+        guard let latest, let arrivalMap else { return Cell(glyph: "█", style: .informed) }
+
+        var cell = ArrivalMap.cell(age: latest.age, scale)
+        if scale != .colors { cell.glyph = arrivalMap.digit(at: latest.node, age: latest.age) }
+        return cell
     }
 
     // MARK: Markers
 
     /// Draws a dot for each node without the value, if that leaves enough space between the dots.
     private mutating func drawNodes() {
-        guard 2 * canvas.columns * canvas.rows >= 5 * territory.nodeCount else { return }
-        for index in 0..<territory.nodeCount {
+        guard 2 * canvas.columns * canvas.rows >= 5 * states.count else { return }
+        for index in states.indices {
             let point = territory.middle(of: index)
             if canvas[point] == .blank { canvas[point] = Cell(glyph: "·", style: .frame) }
         }
@@ -124,12 +149,9 @@ struct TerritoryPicture {
         }
     }
 
-    /// Returns the side of the partition of the last node in a cell; nil if there is none.
+    /// Returns the side of the partition that a cell belongs to; nil if there is none.
     private func side(_ column: Int, _ row: Int) -> Int? {
-        guard column < canvas.columns, row < canvas.rows else { return nil }
-        let nodeRow = territory.nodeRows(at: row).upperBound
-        let index = nodeRow * territory.side + territory.nodeColumns(at: column).lowerBound
-        return index < territory.nodeCount ? sides[index] : nil
+        territory.owner(of: Point(column: column, row: row)).map { sides[$0] }
     }
 
     /// Draws the paths of anti-entropy messages that deliver the value, across nodes that lack it.
@@ -142,7 +164,10 @@ struct TerritoryPicture {
                 to: territory.middle(of: repairPath.destination.index), resolution: .cell)
             for step in 0...path.lastStep {
                 let cell = path.cell(at: step)
-                guard canvas[cell] == .blank || canvas[cell].glyph == "·" else { continue }
+                guard [.blank, lackingCell].contains(canvas[cell]) || canvas[cell].glyph == "·"
+                else {
+                    continue
+                }
                 canvas[cell] = Cell(glyph: glyphs.useful, style: .repair)
             }
         }
@@ -150,7 +175,7 @@ struct TerritoryPicture {
 
     /// Marks the origin and, unless there are too many, the nodes that anti-entropy reached.
     private mutating func markRepairedNodes() {
-        guard let arrivalMap = pane.arrivalMap else { return }
+        guard let arrivalMap else { return }
         canvas[territory.middle(of: arrivalMap.origin.index)].glyph = glyphs.fullNode
         guard 8 * arrivalMap.repairedNodes.count < canvas.columns * canvas.rows else { return }
         for node in arrivalMap.repairedNodes {

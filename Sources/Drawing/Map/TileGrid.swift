@@ -2,7 +2,7 @@ import Engine
 
 /// A square tiling in which each node of a large cluster has an area of about the same size. The
 /// nodes are in rows, as in a grid.
-struct TileGrid {
+struct TileGrid: Territory {
     let nodeCount: Int
     /// The number of nodes in a row.
     let side: Int
@@ -17,14 +17,20 @@ struct TileGrid {
     /// The number of rows of nodes.
     var sideRows: Int { (nodeCount + side - 1) / side }
 
-    /// Returns the columns of nodes in a column of cells.
-    func nodeColumns(at column: Int) -> ClosedRange<Int> {
-        Self.nodes(at: column, of: columns, count: side)
+    func nodes(in cell: Point) -> [Range<Int>] {
+        guard cell.row < rows else { return [] }
+        let across = Self.nodes(at: cell.column, of: columns, count: side)
+        return Self.nodes(at: cell.row, of: rows, count: sideRows).compactMap { row in
+            let first = row * side + across.lowerBound
+            return first < nodeCount ? first..<min(first + across.count, nodeCount) : nil
+        }
     }
 
-    /// Returns the rows of nodes in a row of cells.
-    func nodeRows(at row: Int) -> ClosedRange<Int> {
-        Self.nodes(at: row, of: rows, count: sideRows)
+    func owner(of cell: Point) -> Int? {
+        guard cell.column < columns, cell.row < rows else { return nil }
+        let row = Self.nodes(at: cell.row, of: rows, count: sideRows).upperBound
+        let index = row * side + Self.nodes(at: cell.column, of: columns, count: side).lowerBound
+        return index < nodeCount ? index : nil
     }
 
     private static func nodes(at position: Int, of length: Int, count: Int) -> ClosedRange<Int> {
@@ -32,7 +38,6 @@ struct TileGrid {
         return first...max(first, ((position + 1) * count - 1) / length)
     }
 
-    /// Returns the middle cell of a node's area.
     func middle(of node: Int) -> Point {
         let (row, column) = node.quotientAndRemainder(dividingBy: side)
         return Point(

@@ -47,7 +47,8 @@ extension LatencyAxis {
     }
 }
 
-/// A linear axis whose bars and ticks are round numbers of milliseconds.
+/// A linear axis whose ticks are round numbers of milliseconds. So are its bars, or else they are
+/// a whole number of hops.
 ///
 /// The round number is the middle of its bar, so that multiples of a constant latency (whole hops)
 /// do not fall on the edge between two bars.
@@ -56,7 +57,7 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     let barMilliseconds: Int
     let barColumns: Int
     let barCount: Int
-    /// The distance between two ticks, a multiple of a bar.
+    /// The distance between two ticks.
     let tickMilliseconds: Int
     let hop: TimeSpan
 
@@ -64,21 +65,30 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     /// latencies are multiples of a `hop`, the bars are as wide as that allows.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
         self.hop = hop
-        let widestBar = 6
         var bar = 1
         while Double(Self.nextRoundNumber(than: bar)) <= hop.inMilliseconds {
             bar = Self.nextRoundNumber(than: bar)
         }
+        let finest = bar
         while Self.bars(upTo: maximum, each: bar) > max(1, columns / narrowestBar) {
             bar = Self.nextRoundNumber(than: bar)
         }
+
+        // Wide bars would merge the hops of a short path beside a long one, and round numbers are
+        // so far apart that they can leave much of the axis empty.
+        let roundBar = bar
+        if hop > .zero, roundBar > finest {
+            let step = finest * max(1, roundBar / finest / 10)
+            let choices = stride(from: step, through: 2 * roundBar, by: step)
+            bar = choices.first { Self.fills(columns, upTo: maximum, each: $0) } ?? roundBar
+        }
         barMilliseconds = bar
-        barColumns = max(1, min(widestBar, columns / Self.bars(upTo: maximum, each: bar)))
+        barColumns = Self.barColumns(count: Self.bars(upTo: maximum, each: bar), in: columns)
         barCount = max(1, columns / barColumns)
 
         let labelColumns = (bar * (barCount - 1)).grouped.columns + 2
-        var tick = bar
-        while tick % bar != 0 || tick / bar * barColumns < labelColumns {
+        var tick = roundBar
+        while tick % roundBar != 0 || tick * barColumns / bar < labelColumns {
             tick = Self.nextRoundNumber(than: tick)
         }
         tickMilliseconds = tick
@@ -98,6 +108,17 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     func bar(of latency: TimeSpan) -> Int? {
         let bar = (Int(latency.microseconds) / (barMilliseconds * 500) + 1) / 2
         return bar < barCount ? bar : nil
+    }
+
+    /// Returns true if bars of this many milliseconds take at least three quarters of `columns`.
+    private static func fills(_ columns: Int, upTo maximum: TimeSpan, each bar: Int) -> Bool {
+        let count = bars(upTo: maximum, each: bar)
+        return count <= columns && 4 * count * barColumns(count: count, in: columns) >= 3 * columns
+    }
+
+    private static func barColumns(count: Int, in columns: Int) -> Int {
+        let widestBar = 6
+        return max(1, min(widestBar, columns / count))
     }
 
     private static func bars(upTo maximum: TimeSpan, each milliseconds: Int) -> Int {

@@ -28,7 +28,7 @@ package struct LatencyChart {
     /// The expectations that keep the axes of a live histogram steady.
     package struct Growth {
         /// The latency that the axis covers even while all latencies are shorter.
-        let expectedLatency: TimeSpan
+        package var expectedLatency: TimeSpan
         /// The number of samples that a value adds on its way through the cluster.
         let samplesPerValue: Int
         /// The time of which all latencies are about multiples; zero if there is none.
@@ -40,8 +40,11 @@ package struct LatencyChart {
         }
 
         /// Returns the end of an axis that covers `maximum`: the expected latency times 1, 1.5, 2,
-        /// 3, 4, 6 …. A sixtieth of the axis is tolerance, which the last bar covers.
+        /// 3 or 4. A sixtieth of the axis is tolerance, which the last bar covers.
         func end(covering maximum: TimeSpan) -> TimeSpan {
+            // So far beyond the estimate, as after a partition, only the data say what fits.
+            guard maximum <= expectedLatency * 4 else { return maximum }
+
             var (end, isPowerOfTwo) = (expectedLatency.microseconds, true)
             while end + end / 60 < maximum.microseconds {
                 end = isPowerOfTwo ? end * 3 / 2 : end * 4 / 3

@@ -34,6 +34,8 @@ package struct ValueSetChart {
     static let labelColumns = 5
     /// The number of columns that one name heads.
     private static let groupSize = 5
+    /// The heading in the corner of a matrix.
+    private static let corner = "value "
 
     package init(
         _ sets: ValueSets, in snapshot: ClusterSnapshot, glyphs: GlyphSet, selectedNode: NodeID?,
@@ -129,7 +131,7 @@ package struct ValueSetChart {
 
     /// Says that the numbers are values, in the corner of a matrix, if there is room.
     private func drawHeading(on canvas: inout Canvas, in corner: Rect) {
-        let heading = "value "
+        let heading = Self.corner
         guard heading.columns <= corner.columns else { return }
         let start = corner.endColumn - heading.columns
         canvas.write(heading, column: start, row: corner.row, style: .label)
@@ -141,7 +143,7 @@ package struct ValueSetChart {
         of nodes: Range<Int>, on canvas: inout Canvas, in block: Rect
     ) -> [(place: Rect, value: ValueID)] {
         let entries = entries
-        let (headings, gap) = headings(of: entries, in: block)
+        let (headings, gap, indent) = headings(of: entries, in: block)
         let firstRow = block.row + (headings.first?.count ?? 1)
 
         for (offset, index) in nodes.enumerated() {
@@ -151,8 +153,8 @@ package struct ValueSetChart {
                 canvas[block.column + nameColumns - 2, row] = sign
             }
         }
-        drawHeading(on: &canvas, in: block.leftmost(nameColumns))
-        var rest = block.droppingColumns(nameColumns)
+        drawHeading(on: &canvas, in: block.leftmost(indent))
+        var rest = block.droppingColumns(indent)
         return zip(entries, headings).map { entry, heading in
             let style = sets.style(of: entry)
             let place = rest.leftmost(heading.map(\.columns).reduce(0, max))
@@ -166,19 +168,25 @@ package struct ValueSetChart {
         }
     }
 
-    /// Returns the lines above each column, and the gap between two columns. Words need more room
-    /// than numbers, or the headings would read as one phrase.
+    /// Returns the lines above each column, the gap between two columns, and the columns before the
+    /// first. Words need more room than numbers, or the headings would read as one phrase.
     private func headings(
         of entries: [ValueSets.Entry], in block: Rect
-    ) -> (lines: [[String]], gap: Int) {
-        let short = (entries.map { [$0.heading] }, 1)
-        let hasWords = entries.contains { !$0.names.isEmpty }
-        guard hasWords, block.rows >= states.count + 2 else { return short }
+    ) -> (lines: [[String]], gap: Int, indent: Int) {
+        let short = (entries.map { [$0.heading] }, 1, nameColumns)
+        guard entries.contains(where: { !$0.names.isEmpty }) else { return short }
 
-        let tall = entries.map(\.tallHeading)
-        let used = tall.reduce(nameColumns) { $0 + $1.map(\.columns).reduce(0, max) }
-        let gap = min(6, (block.columns - used) / max(1, entries.count - 1))
-        return gap >= 2 ? (tall, gap) : short
+        // In a single line, the corner must say that the columns are values.
+        let tall = (lines: entries.map(\.tallHeading), indent: nameColumns)
+        let wide = (
+            lines: entries.map { [$0.label()] }, indent: max(nameColumns, Self.corner.columns)
+        )
+        for (lines, indent) in block.rows >= states.count + 2 ? [tall, wide] : [wide] {
+            let used = lines.reduce(indent) { $0 + $1.map(\.columns).reduce(0, max) }
+            let gap = min(6, (block.columns - used) / max(1, entries.count - 1))
+            if gap >= 2 { return (lines, gap, indent) }
+        }
+        return short
     }
 
     // MARK: A column for each node

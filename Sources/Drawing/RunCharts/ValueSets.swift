@@ -31,7 +31,7 @@ package struct ValueSets {
         /// True if some node holds only a part of the values.
         var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
 
-        /// The label for the head of a column, where long names would run together.
+        /// The label for the head of a column if there is little room.
         var heading: String { names.dropFirst().first ?? label() }
 
         /// The same label in two lines, in which it needs no abbreviation.
@@ -65,6 +65,7 @@ package struct ValueSets {
     private var side: NodeSet?
     /// The names of that side and of the other side.
     private var sideNames: [String] = []
+    private var areSidesPlaces = false
 
     /// The largest number of newest values that are unfolded to fill spare room.
     private static let maxUnfolded = 12
@@ -164,8 +165,9 @@ package struct ValueSets {
 
 extension ValueSets {
     /// Gathers values by the side of a partition that holds them. `names` are those of `side` and
-    /// of the other side.
-    package mutating func gather(by side: NodeSet, names: [String]) {
+    /// of the other side: places such as `left` if `arePlaces`, or else lists of nodes.
+    package mutating func gather(by side: NodeSet, names: [String], arePlaces: Bool) {
+        areSidesPlaces = arePlaces
         self.side = side
         sideNames = names
     }
@@ -187,8 +189,12 @@ extension ValueSets {
         // A narrow chart has room for "left" and "right", but not for lists of nodes.
         let brief =
             sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns } ? [] : ["side"]
+        // Beside the names of nodes, a side that is named after its nodes would read as one of them.
+        func labels(_ name: String) -> [String] {
+            areSidesPlaces ? ["\(name) only", name] : ["from \(name)", name]
+        }
         let sides = zip(own, sideNames).compactMap {
-            Entry(gathering: $0, as: ["\($1) only", $1] + brief)
+            Entry(gathering: $0, as: labels($1) + brief)
         }
         guard !sides.isEmpty else { return nil }
 

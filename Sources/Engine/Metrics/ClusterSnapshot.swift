@@ -44,7 +44,7 @@ public struct ClusterSnapshot: Hashable, Sendable {
     package var ignoresTopology = false
     /// The spread of a value that the user follows, and that is too old for `recentValues`.
     package var olderValue: ValueSpread?
-    /// Messages of real nodes that have just arrived. Many would otherwise be too fast to see.
+    /// Messages of real nodes that have arrived in the last quarter of a second.
     public var arrivedMessages: [InFlightMessage] = []
     /// The services that real nodes have called.
     public var services: [UsedService] = []

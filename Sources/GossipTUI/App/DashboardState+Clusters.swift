@@ -59,6 +59,9 @@ extension DashboardState {
         let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
+        let times = run.clock.pictureSpeed.trailTimes
+        run.cluster.details.trails = clusters.all.map { $0.history.run.trails(times) }
+
         for rival in clusters.rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)
             run.cluster.details.rivalArrivals.append(arrivals)

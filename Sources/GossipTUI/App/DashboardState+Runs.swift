@@ -185,7 +185,7 @@ extension DashboardState {
         input.popup = .closed
         run.views.current = .map
 
-        let times = scenarios.map { max(ArrivalMap.expectedTime(in: $0), $0.gossipTime) }
+        let times = scenarios.map { max($0.expectedTime(), $0.gossipTime) }
         let race = Race(
             names: names, course: RaceCourse(scenarios), scenarios: scenarios,
             expectedTime: times.reduce(.zero, max))

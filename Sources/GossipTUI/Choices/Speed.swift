@@ -26,8 +26,13 @@ struct Speed: Hashable {
     /// True if the speed is at least real time.
     var isReal: Bool { thousandths >= 1_000 }
 
-    /// The minimum simulated duration that is visible at this speed.
-    var glimpse: TimeSpan { .microseconds(150 * Int64(thousandths)) }
+    /// The times of trails at this speed. In slow motion, the frame rate may drop from 25 to 10. A
+    /// trail outlasts the longest time between two full redraws.
+    var trailTimes: TrailTimes {
+        TrailTimes(
+            frame: clusterTime(of: .milliseconds(isReal ? 40 : 100)),
+            life: clusterTime(of: .milliseconds(250)))
+    }
 
     /// Returns the time at which a command given at `now` takes effect. It is rounded up to keep
     /// shared commands short, by too little to notice.

@@ -22,7 +22,7 @@ struct AutomaticSpeed {
 
     var speed: Speed {
         guard isValueStarting || isValueSpreading else { return .real }
-        let slow = Speed.slowMotion(of: ArrivalMap.expectedTime(in: snapshot.scenario))
+        let slow = Speed.slowMotion(of: snapshot.scenario.expectedTime())
         return slow.isReal ? .real : slow
     }
 

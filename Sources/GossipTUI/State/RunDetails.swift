@@ -16,6 +16,8 @@ struct RunDetails: Hashable {
     @Indirect var messageWindow = MessageWindow()
     /// Messages that the network has just lost.
     var losses: [Message] = []
+    /// For each cluster, the messages that were too quick to be seen in flight.
+    var trails: [[MessageTrail]] = []
     /// Entry i is the load of node i; empty unless the load tab is open.
     var loads: [NodeLoad] = []
     /// The path of the followed value; nil if there is none, or if it is too old.
@@ -51,6 +53,8 @@ struct RunDetails: Hashable {
     var heldRanges: [HeldRange]?
     /// The membership lists of all nodes; nil if they run no failure detector.
     var membership: MembershipMatrix?
+
+    func trails(inCluster side: Int) -> [MessageTrail] { side < trails.count ? trails[side] : [] }
 
     func crossing(inCluster side: Int) -> ValueArrivals.Arrival? {
         side < crossings.count ? crossings[side] : nil

@@ -66,7 +66,7 @@ struct ShownValue {
         // In a race, all maps share one scale.
         let expected = zip(cluster.snapshots, paths).map { snapshot, arrivals in
             let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
-            let time = ArrivalMap.expectedTime(in: snapshot.scenario, stepCount: stepCount ?? 0)
+            let time = snapshot.scenario.expectedTime(stepCount: stepCount ?? 0)
             return paths.count == 1 ? time : max(time, snapshot.scenario.gossipTime)
         }
 

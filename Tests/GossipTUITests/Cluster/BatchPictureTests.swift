@@ -57,11 +57,16 @@ struct BatchPictureTests {
         #expect(pictures.allSatisfy { $0.text.contains("[2]▶") && !$0.text.contains("[3]") })
     }
 
-    @Test func `A label shows the size of its batch only apart from its own number`() {
+    @Test func `A label lights up for a batch, and gets no size`() {
         let heap = batching(.heap, nodeCount: 25).sending(
             .useful, from: 17, to: 10, hundredths: 50, values: [1, 2, 3])
-        #expect(heap.picture(72, 33, about: 0).text.contains(" 3→n10 "))
-        #expect(heap.picture(44, 17, about: 0).text.contains(" ■10 "))
+        for (columns, rows, label) in [(72, 33, "→n10"), (44, 17, "→10")] {
+            let picture = heap.picture(columns, rows, about: 0)
+            let lit = picture.cells(styled: .useful).map {
+                String(picture[$0.column, $0.row].glyph)
+            }
+            #expect(lit.joined() == label && picture.text.contains(" \(label) "))
+        }
     }
 
     @Test func `An empty batch is a dot on a link without values, and anti-entropy has no size`() {

@@ -81,7 +81,7 @@ struct CutWallTests {
         let odd = (0..<100).filter { $0 % 3 == 1 }
         let snapshot = ClusterSnapshot.example(.heap, nodeCount: 100).cut(off: odd)
         let picture = snapshot.picture(72, 33)
-        let positions = snapshot.layout(72, 33).positions
+        let positions = ClusterLayout(snapshot, columns: 72, rows: 33).positions
         for node in odd {
             let cell = picture[positions[node].column, positions[node].row]
             #expect(cell.glyph == "○" && cell.style == .cut, "n\(node)")

@@ -167,10 +167,10 @@ struct GroupTests {
     }
 
     @Test func `Long links do not make arrivals late`() {
-        let usual = ArrivalMap.expectedTime(in: cluster().scenario)
+        let usual = cluster().scenario.expectedTime()
         // Eight links of 1 ms and three of 100 ms.
         #expect(usual == .milliseconds(308))
-        #expect(ArrivalMap.expectedTime(in: Scenario()) == .milliseconds(800))
+        #expect(Scenario().expectedTime() == .milliseconds(800))
     }
 
     // MARK: Messages and faults

@@ -21,16 +21,8 @@ struct TileGridTests {
             for columns in [1, 2, 3, 17, 40, 64, 118, 200] {
                 for rows in [1, 2, 7, 16, 33, 60] {
                     let territory = TileGrid(nodeCount: nodeCount, columns: columns, rows: rows)
-                    let nodeColumns = (0..<columns).map(territory.nodeColumns)
-                    let nodeRows = (0..<rows).map(territory.nodeRows)
-                    #expect(Set(nodeColumns.joined()) == Set(0..<territory.side))
-                    #expect(Set(nodeRows.joined()) == Set(0..<territory.sideRows))
-                    for node in [0, nodeCount / 3, nodeCount / 2, nodeCount - 1] {
-                        let middle = territory.middle(of: node)
-                        let (row, column) = node.quotientAndRemainder(dividingBy: territory.side)
-                        #expect(nodeColumns[middle.column].contains(column))
-                        #expect(nodeRows[middle.row].contains(row))
-                    }
+                    expectEveryNode(
+                        of: nodeCount, in: territory, Rect(columns: columns, rows: rows))
                 }
             }
         }
@@ -83,13 +75,19 @@ struct TileGridTests {
                     ValueArrivals.Arrival(
                         node: NodeID(node), at: .zero + .milliseconds(Int64(node % 32 * 400)))
                 }), nodeCount: 1_024, usual: .milliseconds(3_200))
-        let colored = TerritoryPicture(pane, columns: columns, rows: rows).canvas
+        let colored = TerritoryPicture(
+            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            columns: columns, rows: rows
+        ).canvas
         #expect(
             (0..<6).map { colored[$0, 4].style } == [
                 .heard0, .heard0, .heard1, .heard1, .heard2, .heard2,
             ])
         pane.scale = .digits
-        let lines = TerritoryPicture(pane, columns: columns, rows: rows).canvas.text
+        let lines = TerritoryPicture(
+            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            columns: columns, rows: rows
+        ).canvas.text
             .split(separator: "\n")
         // The circle marks the node that heard it first.
         #expect(lines.first == "0●1122░░")
@@ -97,7 +95,10 @@ struct TileGridTests {
         // Gossip leaves the coloured area as it is.
         pane.scale = .colors
         pane.snapshot = pane.snapshot.sending(.repair, from: 0, to: 1_023, hundredths: 50)
-        let line = TerritoryPicture(pane, columns: columns, rows: rows).canvas
+        let line = TerritoryPicture(
+            pane, layout: pane.restingLayout(in: Rect(columns: columns, rows: rows)),
+            columns: columns, rows: rows
+        ).canvas
             .cells(styled: .repair)
         #expect(!line.isEmpty && line.allSatisfy { $0.column >= 6 })
     }
@@ -165,5 +166,23 @@ struct TileGridTests {
             let picture = snapshot.picture(columns, rows, about: 0)
             #expect(picture.text.contains { !$0.isWhitespace }, "\(columns)x\(rows)")
         }
+    }
+}
+
+/// Checks that each node is in some cell of `area`, and that some nodes are in their middle cells.
+func expectEveryNode(of nodeCount: Int, in territory: some Territory, _ area: Rect) {
+    var isCovered = [Bool](repeating: false, count: nodeCount)
+    for row in area.rowRange {
+        for column in area.columnRange {
+            for node in territory.nodes(in: Point(column: column, row: row)).joined() {
+                isCovered[node] = true
+            }
+        }
+    }
+    #expect(!isCovered.contains(false), "\(nodeCount) nodes in \(area)")
+
+    for node in [0, nodeCount / 3, nodeCount / 2, nodeCount - 1] {
+        let isInMiddle = territory.nodes(in: territory.middle(of: node)).joined().contains(node)
+        #expect(isInMiddle, "n\(node) of \(nodeCount) in \(area)")
     }
 }

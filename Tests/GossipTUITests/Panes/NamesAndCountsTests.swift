@@ -25,18 +25,4 @@ struct NamesAndCountsTests {
         pane.hasObservedLinks = true
         #expect(pane.size == "4 nodes, 4 links in use")
     }
-
-    @Test func `Messages that the map shows after their arrival are counted as arrived`() throws {
-        var run = WatchedRun(Scenario())
-        run.run(until: .zero + .seconds(1))
-        var snapshot = run.snapshot(newest: 1)
-        var message = try #require(snapshot.messages.first)
-        message.arrivesAt = message.sentAt
-        (snapshot.messages, snapshot.arrivedMessages) = ([], [message])
-        snapshot.omittedMessageCount = 0
-        var pane = ClusterPane(snapshot: snapshot, glyphs: .braille)
-        #expect(plain(pane.inFlight(isBrief: true)) == "0 in flight")
-        pane.glimpse = .seconds(2)
-        #expect(plain(pane.inFlight(isBrief: true)) == "1 just arrived")
-    }
 }

@@ -107,7 +107,7 @@ struct OneFigureTests {
         #expect(try player.text(of: .changeSummary).hasPrefix("heap against grid"))
     }
 
-    @Test(arguments: [(80, 24, ["side", "side"]), (120, 40, ["n0-n9 only", "n10-n24 only"])])
+    @Test(arguments: [(80, 24, ["side", "side"]), (120, 40, ["from n0-n9", "from n10-n24"])])
     func `The values of each side are labelled as such`(columns: Int, rows: Int, labels: [String])
         throws
     {
@@ -115,7 +115,7 @@ struct OneFigureTests {
         player.press("p")
         player.play(for: 1_500)
         let text = try player.text(of: .values)
-        #expect(text.matches(of: /\S+ only|side\b/).map { "\($0.0)" } == labels)
+        #expect(text.matches(of: /from \S+|side\b/).map { "\($0.0)" } == labels)
     }
 
     @Test func `The table of topologies says what it adds for batches`() throws {

@@ -74,6 +74,13 @@ struct HistogramPairPane: Pane {
         var growth = LatencyChart.Growth(of: measure, in: unbatched)
         if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
 
+        // After `t`, the value starts where it has the longest way to go in one of the topologies.
+        if let graphs = comparison.change.topologies?.graphs {
+            let hopCount = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
+            growth.expectedLatency = max(
+                growth.expectedLatency, unbatched.expectedTime(stepCount: hopCount))
+        }
+
         let histograms = Pair { histogram(of: $0, columns: area.columns) }
         var chart = HistogramPair(histograms, scale: scale, growth: growth)
         chart.heldUpLabel = heldUpLabel

@@ -16,6 +16,8 @@ struct PartitionSides {
     private(set) var both: [Side]
     private let homeIndex: Int
     private var isFirstOnTheRight = false
+    /// True if the sides are called left and right.
+    private(set) var arePlaces = false
 
     /// The largest cluster whose sides are looked up on the map.
     private static let maxPlacedNodes = 400
@@ -73,6 +75,7 @@ struct PartitionSides {
         guard isBalanced, abs(middles[0] - middles[1]) * 3 > width,
             orders == [middles[0] < middles[1]]
         else { return }
+        arePlaces = true
         isFirstOnTheRight = middles[0] > middles[1]
         both[0].name = isFirstOnTheRight ? "right" : "left"
         both[1].name = isFirstOnTheRight ? "left" : "right"

@@ -15,6 +15,16 @@ extension MapView {
         pane.scale = state.arrivalScale
         pane.arrivalMap = shown.arrivalMaps[side]
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
+        pane.hasRivals = !cluster.rivals.isEmpty
+        if snapshot.isLargeTree, !pane.hasRivals, !state.run.views.showsSpread,
+            let path = shown.arrivals[side]
+        {
+            pane.arrivalMap?.colorByHop(path, in: snapshot)
+        }
+
+        let frame = state.run.clock.pictureSpeed.trailTimes.frame
+        pane.hasFastLinks = snapshot.scenario.network.meanLatencies.upperBound < frame
+        pane.trails = cluster.details.trails(inCluster: side)
         if snapshot.blockedLinks.isEmpty {
             pane.crossing = cluster.details.crossing(inCluster: side)
         }
@@ -38,7 +48,6 @@ extension MapView {
         pane.losses = details.losses
         pane.drops = run.mode.traits.drops
         pane.misbehaving = run.cluster.realNodes?.misbehaving ?? NodeSet()
-        pane.glimpse = run.clock.pictureSpeed.glimpse
         pane.transition = run.views.transition
 
         // Without a selection, a picture of one mesh would have no links at all.
@@ -70,6 +79,10 @@ extension MapView {
         }
         // A chapter has its own words for a cluster without values.
         if traits.isNarrated, snapshot.valueCount == 0 { return .empty }
+
+        if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
+            return repair
+        }
 
         // Beside a challenge's latencies, a true latency would seem to contradict them.
         let isFollowed = state.run.selection.followedValue != nil

@@ -61,7 +61,8 @@ struct ValuesPane: Pane {
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
         (sets.end, sets.selected, sets.focus) = (end, selected, focus)
         if let sides, sides.count == 2 {
-            sets.gather(by: sides.both[0].nodes, names: sides.both.map(\.name))
+            sets.gather(
+                by: sides.both[0].nodes, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
         }
         return sets
     }

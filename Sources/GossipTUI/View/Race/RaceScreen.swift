@@ -188,7 +188,6 @@ struct RaceScreen {
     private func clusterPane(_ side: Int) -> ClusterPane {
         var pane = MapView.map(of: state, side: side)
         pane.selectedNode = state.run.selection.markedNode
-        pane.glimpse = state.run.clock.pictureSpeed.glimpse
         // Beside a cluster that only spreads values, estimates would hide the race.
         if cluster.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }),
             !pane.snapshot.runsProtocolFile

@@ -52,7 +52,9 @@ struct ClusterLegend {
         let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
         add(arrow, "a link, and the end that receives")
         add(.faint("→n6"), "a link to n6 without a line")
-        add(StyledText("\(signs.head(.right))n6", .useful), "a message on that link")
+        add(
+            StyledText("\(signs.head(.right))n6", .useful),
+            "a message on that link; a batch only lights it up")
         if glyphs == .braille { add(.label("↺"), "a link to the node itself") }
         add(StyledText("──", .tree) + .sign(signs.arrows[0], .tree), "the path that the value took")
         add(
@@ -85,6 +87,10 @@ struct ClusterLegend {
         add(
             StyledText("\(tail)\(signs.hollowHead(.right)) \(tail)\(signs.hollow)", .redundant),
             "a redundant message")
+        add(
+            StyledText(signs.trailSample, .useful),
+            "the trail of a message that was too quick to see")
+        add(StyledText(signs.extraTrailSample, .repair), "the trail of gossip")
         add(.label("[3] 3"), "a batch of three values")
         add(StyledText("[3]", .batch), "a batch with the followed value")
         add(.sign(signs.emptyBatch, .label), "an empty batch")

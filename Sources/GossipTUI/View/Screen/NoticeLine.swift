@@ -8,15 +8,15 @@ struct NoticeLine {
     /// The parts of `text` that begin their own lines if it needs several; empty for none.
     var paragraphs: [String] = []
 
-    /// Draws the notice. `clearColumns` is the width that it can take in its last row without
-    /// touching other text.
-    func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: Int) {
+    /// Draws the notice. `clearColumns` are the widths that it can take in its last row without
+    /// leaving a part of other text.
+    func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: ClosedRange<Int>) {
         let width = max(0, canvas.columns - 1)
         let parts = text.columns > width && paragraphs.count > 1 ? paragraphs : [text]
         let lines = parts.flatMap { $0.wrapped(to: width, style: .notice) }
         var area = canvas.bounds.highest(row + 1).lowest(min(lines.count, max(1, canvas.rows / 2)))
-        if lines.count == 1, lines[0].columns + 3 <= clearColumns {
-            area = area.leftmost(lines[0].columns + 3)
+        if lines.count == 1, lines[0].columns + 3 <= clearColumns.upperBound {
+            area = area.leftmost(max(lines[0].columns + 3, clearColumns.lowerBound))
         }
         canvas.fill(area, with: .blank)
         canvas.write(lines, in: area.droppingColumns(1))

@@ -66,7 +66,7 @@ struct Screen {
         FailureBox(state)?.draw(on: &canvas, in: layout)
 
         let notice = NoticeLine.text(of: state)
-        var clearColumns = 0
+        var clearColumns = 0...0
         if let row = layout.timelineRow {
             let timeline = TimelineBar(
                 cluster, state.run.clock, state.preferences, columns: canvas.columns)
@@ -74,7 +74,7 @@ struct Screen {
             if notice == nil, let step = TourStep.next(in: state.run, state.preferences) {
                 timeline.drawHint(for: step, on: &canvas, row: row)
             }
-            clearColumns = timeline.lineColumns
+            clearColumns = timeline.labelColumns...timeline.lineColumns
         }
         if let notice {
             NoticeLine(text: notice, paragraphs: state.notice.paragraphs)

@@ -22,7 +22,8 @@ struct ScreenGeometry {
         let area = clusterArea
         return ClusterLayout(
             run.cluster.snapshot, columns: area?.columns ?? state.columns,
-            rows: area?.rows ?? state.rows)
+            rows: area?.rows ?? state.rows,
+            options: ClusterLayout.Options(hasRivals: !run.cluster.rivals.isEmpty))
     }
 
     /// The pictures of clusters on the screen, with the places of their nodes.

@@ -73,6 +73,8 @@ struct ScreenLayout: Hashable {
         var hasUplinkBesideMap = false
         /// True if the statistics count per delivery, and not per client operation.
         var measuresDeliveries = false
+        /// True if a search has given the trade-off chart something to compare, or is about to.
+        var hasTradeOff = false
         var frame = Frame.main
         var filling = Filling.view
     }
@@ -107,6 +109,7 @@ struct ScreenLayout: Hashable {
         let cluster = state.run.cluster
         var content = Content(nodeCount: cluster.snapshot.scenario.nodeCount)
         content.mainPane = state.run.views.mainPane
+        content.hasTradeOff = state.paretoSearch.isSearching || state.paretoSearch.choice != nil
         content.isZoomed = state.run.views.isZoomed
         content.hasSpread = state.run.views.spread.isShown
         content.outcomeRows = OutcomeBar.rows(for: state)

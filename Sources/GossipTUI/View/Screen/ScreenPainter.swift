@@ -7,6 +7,8 @@ import Engine
 struct ScreenPainter {
     /// The time between full redraws in seconds. It is just under 0.1 to allow for jitter.
     private static let interval = 0.09
+    /// The time until the next full redraw at the usual frame rate.
+    private static let longestWait = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
@@ -35,12 +37,17 @@ struct ScreenPainter {
     }
 
     /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
-    /// or if its clusters have other links.
+    /// if its clusters have other links, or if a message would never be drawn.
     private func movingOnlyMessages(of state: DashboardState) -> DashboardState? {
         guard let whole else { return nil }
         let old = whole.cluster.snapshots
         let new = state.run.cluster.snapshots
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
+
+        // Few messages stay as they are until the next full redraw, which must not miss one.
+        let nextRedraw = whole.cluster.now + state.run.clock.speed.clusterTime(of: Self.longestWait)
+        guard !new.contains(where: { $0.hasMessage(after: whole.cluster.now, before: nextRedraw) })
+        else { return nil }
 
         let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: whole.selection.value) }
         var state = state
@@ -63,13 +70,20 @@ extension ClusterSnapshot {
     /// The largest number of messages among which those with the value in focus are kept apart.
     private static let maxExchangedMessages = 2_000
 
+    /// Returns true if there are few messages in flight, and one of them is sent after `start` and
+    /// arrives before `end`.
+    fileprivate func hasMessage(after start: Instant, before end: Instant) -> Bool {
+        messages.count <= Self.maxCountableMessages
+            && messages.contains { $0.sentAt > start && $0.arrivesAt < end }
+    }
+
     /// Returns this snapshot with the time and the messages of a later snapshot, as far as they
     /// agree with the rest. A message that has delivered the value in focus waits at its receiver.
     fileprivate func movingMessages(to later: ClusterSnapshot, focus: ValueID?) -> ClusterSnapshot {
         var moved = self
         moved.now = later.now
         guard messages.count > Self.maxCountableMessages else { return moved }
-        (moved.messages, moved.arrivedMessages) = (later.messages, later.arrivedMessages)
+        moved.messages = later.messages
         if let focus, spread(of: focus)?.holderCount != later.spread(of: focus)?.holderCount {
             // Among so many, nobody misses the newest, and sorting them out would take long.
             guard messages.count <= Self.maxExchangedMessages else {

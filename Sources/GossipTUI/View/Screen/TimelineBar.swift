@@ -41,6 +41,9 @@ struct TimelineBar {
         length = max(0, columns - start - words.columns - 4)
     }
 
+    /// The columns up to the end of the word before the line.
+    var labelColumns: Int { start - 1 }
+
     /// The columns before the words at the right end.
     var lineColumns: Int { start + length }
 

@@ -273,7 +273,7 @@ extension LatencyChart.Growth {
         let isJudged = measure == .stable && ChallengeLimits.areMeant(for: scenario)
         self.init(
             expectedLatency: isJudged
-                ? ChallengeLimits.challenge3d.median : scenario.expectedLatency,
+                ? ChallengeLimits.challenge3d.median : scenario.expectedTime(),
             samplesPerValue: measure == .delivery ? scenario.nodeCount - 1 : 1)
         if measure != .stable { hop = scenario.constantHop }
     }
@@ -281,13 +281,6 @@ extension LatencyChart.Growth {
 
 /// The axis of a histogram.
 extension Scenario {
-    /// The time that the axis covers from the start.
-    var expectedLatency: TimeSpan {
-        let isInstant =
-            network.meanLatencies.upperBound == .zero && broadcastProtocol.batching == .eager
-        return isInstant ? .milliseconds(8) : ArrivalMap.expectedTime(in: self)
-    }
-
     /// The time of each hop; zero if it varies.
     var constantHop: TimeSpan {
         guard network.latency.distribution == .constant, network.hasEqualLinks,

@@ -66,7 +66,8 @@ enum StatisticsView: DashboardView {
         let path = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
         let hops = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
         // The trade-off is that of Maelstrom's measures.
-        let isWanted = !content.measuresDeliveries || content.mainPane == .tradeOff
+        let isWanted =
+            (content.hasTradeOff && !content.measuresDeliveries) || content.mainPane == .tradeOff
         let tradeOff = PaneClaim(
             .tradeOff, rows: hasValues && hasRoomForChart && isWanted ? 14 : 0, weight: 2)
         // Trying combinations fills the table, which must not displace the cluster that runs them.

@@ -1,0 +1,200 @@
+import Engine
+import Text
+
+/// The trails of messages that came and went between two frames. A trail covers the whole way and
+/// stands still, so it cannot be taken for a message in flight, which is a head that moves.
+///
+/// ```
+/// ┅┅┅┅▸   useful      ┄┄┄┄▸   redundant      ┅┅╳      stopped by a cut
+/// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
+/// ```
+extension ClusterPicture {
+    /// The curves of gossip between neighbours, which keep it apart from their link.
+    private static let bulgesBesideLink: [Double] = [4.5, -4.5, 6, -6, 3, -3]
+
+    /// The largest number of lines outside the links. More would be a tangle, or would hide a
+    /// repair, so further trails mark only their receivers.
+    private var maxExtraLines: Int {
+        guard pane.crossing == nil, pane.repairs.isEmpty else { return 0 }
+        return plan.links.isEmpty ? 10 : 4
+    }
+
+    /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
+    /// after the line of the cut is drawn.
+    mutating func drawTrails() -> [Point] {
+        guard !pane.trails.isEmpty, !plan.input.isMoving else { return [] }
+        guard !layout.isGrouped else {
+            drawTrailsBetweenGroups()
+            return []
+        }
+
+        // A link with a message in flight already shows that it is in use.
+        var takenLinks = Set(messages.compactMap { plan.link(from: $0.source, to: $0.destination) })
+        var extraLineCount = 0
+        var stops: [Point] = []
+        var hasNamedStop = false
+        let maxExtraLines = maxExtraLines
+
+        for trail in shownTrails {
+            let isGossip = isAntiEntropy(trail.content)
+            let link = plan.link(from: trail.source, to: trail.destination)
+            var route: LinkRoute?
+            if let link, !isGossip {
+                guard takenLinks.insert(link).inserted else { continue }
+                route = plan.links[link].route(from: trail.source)
+            } else if let label = plan.label(from: trail.source, to: trail.destination), !isGossip {
+                if trail.result != .stopped { write(label, style: style(of: trail)) }
+                continue
+            } else if extraLineCount < maxExtraLines {
+                extraLineCount += 1
+                route = extraRoute(of: trail, isBesideLink: link != nil)
+            }
+
+            guard let route else {
+                markReceiver(of: trail)
+                continue
+            }
+            guard trail.result == .stopped else {
+                draw(trail, along: route, isOnLink: link != nil && !isGossip)
+                continue
+            }
+            let part = route.prefix(through: stopIndex(on: route))
+            draw(trail, along: part, isOnLink: link != nil && !isGossip)
+            stops.append(part.steps[part.steps.count - 1].cell)
+            if isGossip, !hasNamedStop {
+                hasNamedStop = drawName(["gossip stopped", "gossip"], along: part, style: .repair)
+            }
+        }
+        return stops
+    }
+
+    /// The trails that get a thin line: the most important one of each kind on each arc, most
+    /// important first.
+    private var shownTrails: [MessageTrail] {
+        let meshNode = snapshot.showsOneMesh ? pane.selectedNode : nil
+        let heavy = pane.repairs
+        let candidates = pane.trails.filter { trail in
+            let isInMesh = meshNode.map { $0 == trail.source || $0 == trail.destination } ?? true
+            let hasLine = trail.result != .lost && trail.source != trail.destination
+            return isInMesh && hasLine && !trail.content.isEmptyBatch
+                && !(trail.result == .repaired && heavy.contains(trail))
+        }
+
+        // Anti-entropy and the flood can use the same arc.
+        var seen = [Set<LinkPlan.Arc>(), Set<LinkPlan.Arc>()]
+        return candidates.sorted { $0.result.rawValue < $1.result.rawValue }.filter { trail in
+            let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
+            return seen[isAntiEntropy(trail.content) ? 1 : 0].insert(arc).inserted
+        }
+    }
+
+    private func style(of trail: MessageTrail) -> Style {
+        if isAntiEntropy(trail.content) { return pane.gossipTrailStyle }
+        guard trail.result != .redundant else { return .label }
+        let hasFocus = pane.focus.map { trail.content.carries($0.value) } ?? false
+        return hasFocus ? .focus : .useful
+    }
+
+    /// Returns a line for a trail that does not follow a link; nil if no line passes the nodes.
+    private func extraRoute(of trail: MessageTrail, isBesideLink: Bool) -> LinkRoute? {
+        guard let source = boxIndex(of: trail.source),
+            let destination = boxIndex(of: trail.destination)
+        else { return nil }
+
+        // The line to a service is straight, whatever it passes.
+        guard max(source, destination) < layout.positions.count else {
+            return plan.direct(from: source, to: destination)
+        }
+        let bulges = isBesideLink ? Self.bulgesBesideLink + [0] : LinkPlan.bulges
+        return plan.router.curve(from: source, to: destination, bulges: bulges)
+    }
+
+    /// Returns the index of a node or a service among the boxes of the plan; nil if it has none.
+    private func boxIndex(of node: NodeID) -> Int? {
+        if node.index < layout.positions.count { return node.index }
+        let service = snapshot.services.prefix(layout.services.count).firstIndex {
+            $0.service == node
+        }
+        return service.map { layout.positions.count + $0 }
+    }
+
+    /// Returns the step at which a route meets the line of the cut, or else its middle.
+    private func stopIndex(on route: LinkRoute) -> Int {
+        route.steps.firstIndex { wall?.cells[$0.cell] != nil } ?? route.steps.count / 2
+    }
+
+    private mutating func draw(_ trail: MessageTrail, along route: LinkRoute, isOnLink: Bool) {
+        let style = style(of: trail)
+        for step in route.steps where !isCovered(step.cell) {
+            if isOnLink {
+                let isStrong = trail.result != .redundant
+                let dash = glyphs.dash(for: plan.router.strokes[step.cell], isStrong: isStrong)
+                canvas[step.cell] = Cell(glyph: dash ?? step.stroke.glyph, style: style)
+            } else if plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText {
+                // Without braille, a slanted line would look like one more link.
+                let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
+                canvas[step.cell] = Cell(glyph: glyph, style: style)
+            }
+        }
+
+        let end = route.steps[route.steps.count - 1]
+        guard trail.result != .stopped, !isCovered(end.cell) else { return }
+        canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
+    }
+
+    /// Draws an arrowhead at the receiver of a trail without a line, if it brought a new value.
+    private mutating func markReceiver(of trail: MessageTrail) {
+        guard trail.newValueCount > 0, trail.destination.index < layout.positions.count,
+            let port = port(of: trail.destination)
+        else { return }
+        let glyph = glyphs.arrows[port.heading.rawValue]
+        canvas[port.cell] = Cell(glyph: glyph, style: style(of: trail))
+    }
+
+    /// Lights up the lines between the groups of a latency map.
+    private mutating func drawTrailsBetweenGroups() {
+        guard let groups = layout.groups else { return }
+        for trail in shownTrails.reversed() where trail.result != .stopped {
+            let cells = groups.link(from: trail.source, to: trail.destination)?.cells ?? []
+            let style = style(of: trail)
+            for cell in cells where canvas[cell].style != .cut { canvas[cell].style = style }
+        }
+    }
+}
+
+extension ClusterPane {
+    /// The style of a trail of gossip. Without colours, that of a repair would underline each dot.
+    var gossipTrailStyle: Style { scale == .digits ? .label : .repair }
+}
+
+extension ClusterGlyphs {
+    /// Returns the dashed form of a straight piece of a link; nil for any other piece.
+    func dash(for stroke: LinkRoute.Stroke?, isStrong: Bool) -> Unicode.Scalar? {
+        switch stroke {
+        case .box(Direction.left.bit | Direction.right.bit):
+            pick(isStrong ? "┅" : "┄", "·", ".")
+        case .box(Direction.up.bit | Direction.down.bit):
+            pick(isStrong ? "┇" : "┆", ":", ":")
+        default: nil
+        }
+    }
+
+    /// A sample of a useful trail on a link, for legends.
+    package var trailSample: String {
+        let dash = pick("┅", "·", ".")
+        return "\(dash)\(dash)\(arrows[0])"
+    }
+
+    /// A sample of a trail outside the links.
+    package var extraTrailSample: String {
+        let dots = pick("⠒", "·", ".")
+        return "\(dots)\(dots)\(arrows[0])"
+    }
+}
+
+extension Cell {
+    /// True for a letter or a digit, which a line passes behind.
+    fileprivate var isText: Bool {
+        glyph.properties.isAlphabetic || GlyphSet.digits.contains(glyph)
+    }
+}

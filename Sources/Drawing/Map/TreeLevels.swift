@@ -1,0 +1,166 @@
+import Engine
+import Text
+
+/// The territory of a large tree in heap order. The top is drawn as a tree. Below that, the nodes
+/// merge into a band for each level, whose height is in proportion to its nodes.
+///
+/// ```
+///   1 node       █
+///   2       █────┴────█       In every level, children are below their parents.
+///   ⋮                         Levels without room for a band join the band below.
+/// 256    ████████████████
+///
+/// 489    ██████████████
+///        ██████████████
+/// ```
+struct TreeLevels: Hashable, Sendable {
+    /// The rows of one level, or of several that share them.
+    private struct Band: Hashable {
+        let levels: Range<Int>
+        let area: Rect
+    }
+
+    private let arity: Int
+    /// Entry i holds the nodes of level i. Only the last level may lack some.
+    private let levels: [Range<Int>]
+    /// The number of levels whose nodes are single cells with forks between them.
+    private let forkedCount: Int
+    /// All rows with nodes, from the top.
+    private var bands: [Band] = []
+
+    /// The columns for the number of nodes in each level.
+    private static let labelColumns = 6
+    private static let smallest = (columns: 20, rows: 7)
+
+    /// Lays out a tree with `arity` children per node; nil if `area` is too small.
+    init?(nodeCount: Int, arity: Int, in area: Rect) {
+        self.arity = arity
+        levels = ClusterLayout.Region.layers(nodeCount: nodeCount, arity: arity)
+        guard area.columns >= Self.smallest.columns, area.rows >= Self.smallest.rows,
+            levels.count > 1
+        else { return nil }
+
+        // The forks take at most half of the rows, and need a free cell between two nodes.
+        let field = area.droppingColumns(Self.labelColumns)
+        let sparseCount = levels.dropLast().count { 2 * $0.count <= field.columns }
+        forkedCount = min(sparseCount, (area.rows + 1) / 4)
+
+        bands = (0..<forkedCount).map { Band(levels: $0..<$0 + 1, area: field.line(2 * $0)) }
+        addBands(in: field.droppingRows(2 * forkedCount - 1))
+    }
+
+    /// Adds the levels below the forks, each band below an empty row.
+    private mutating func addBands(in area: Rect) {
+        // With four rows for each, the bands have room to grow.
+        let wanted = max(min(3, area.rows / 2), area.rows / 4)
+        let count = min(levels.count - forkedCount, wanted)
+        let firstSingle = levels.count - count + 1
+        let groups = [forkedCount..<firstSingle] + (firstSingle..<levels.count).map { $0..<$0 + 1 }
+
+        // A last level that is half empty needs the height of a full one for the same area.
+        let weights = groups.map { group in
+            let level = group.upperBound - 1
+            return min(slotCount(of: level), 2 * levels[level].count)
+        }
+        var rest = area
+        for (group, extraRows) in zip(groups, weights.apportioning(area.rows - 2 * count)) {
+            let rows = rest.droppingRows(1).highest(1 + extraRows)
+            bands.append(Band(levels: group, area: rows))
+            rest = rest.droppingRows(1 + rows.rows)
+        }
+    }
+
+    /// Returns the number of nodes that a level has when it is full.
+    private func slotCount(of level: Int) -> Int { levels[level].lowerBound * (arity - 1) + 1 }
+
+    /// Returns the nodes of `level` at a cell of its band. They fill the band column by column.
+    private func nodes(of level: Int, at cell: Point, in band: Band) -> Range<Int> {
+        let area = band.area
+        let column = Self.part(
+            cell.column - area.column, of: area.columns, in: slotCount(of: level))
+        let row = Self.part(max(0, cell.row - area.row), of: area.rows, in: column.count)
+        let first = levels[level].lowerBound + column.lowerBound + row.lowerBound
+        return (first..<first + row.count).clamped(to: levels[level])
+    }
+
+    /// Returns one of `partCount` parts of `0..<count`. If there are fewer elements than parts,
+    /// neighbouring parts have the same element.
+    private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
+        let end = ((index + 1) * count + partCount - 1) / partCount
+        let start = (index * count + partCount - 1) / partCount
+        return min(start, end - 1)..<end
+    }
+
+    /// Returns the middle column of a node in a level that has a column for each.
+    private func column(ofSlot slot: Int, in level: Int) -> Int {
+        let area = bands[0].area
+        let edges = [slot, slot + 1].map { $0 * area.columns / slotCount(of: level) }
+        return area.column + (edges[0] + edges[1]) / 2
+    }
+
+    /// Draws the forks, and the number of nodes beside each level.
+    func drawOutline(on canvas: inout Canvas) {
+        for band in bands {
+            let count = levels[band.levels.upperBound - 1].count
+            let label = count.compact.rightAligned(to: Self.labelColumns - 1)
+            let row = band.area.row
+            canvas.write(label + (row == 0 ? " node" : ""), column: 0, row: row, style: .label)
+            if band.levels.count > 1 {
+                canvas[Self.labelColumns - 2, row - 1] = Cell(glyph: "⋮", style: .label)
+            }
+        }
+
+        for parent in 0..<levels[forkedCount - 1].lowerBound {
+            let stem = middle(of: parent)
+            let children = (1...arity).map { middle(of: arity * parent + $0).column }
+            for column in children[0]...children[arity - 1] {
+                let sides: [(Direction, Bool)] = [
+                    (.up, column == stem.column), (.down, children.contains(column)),
+                    (.left, column > children[0]), (.right, column < children[arity - 1]),
+                ]
+                let mask = sides.reduce(0) { $1.1 ? $0 | $1.0.bit : $0 }
+                canvas[column, stem.row + 1] = Cell(
+                    glyph: LineWeight.light[Int(mask)], style: .link)
+            }
+        }
+    }
+}
+
+extension TreeLevels: Territory {
+    func middle(of node: Int) -> Point {
+        let level = levels.firstIndex { node < $0.upperBound } ?? levels.count - 1
+        let area = (bands.first { $0.levels.contains(level) } ?? bands[0]).area
+        let slot = node - levels[level].lowerBound
+        let slotCount = slotCount(of: level)
+        guard slotCount > area.columns else {
+            return Point(column: column(ofSlot: slot, in: level), row: area.middle.row)
+        }
+
+        let column = slot * area.columns / slotCount
+        let slots = Self.part(column, of: area.columns, in: slotCount)
+        let row = (slot - slots.lowerBound) * area.rows / slots.count
+        return Point(column: area.column + column, row: area.row + row)
+    }
+
+    func nodes(in cell: Point) -> [Range<Int>] {
+        guard let band = bands.first(where: { cell.row < $0.area.endRow }), band.area.contains(cell)
+        else { return [] }
+
+        let ranges = band.levels.map { nodes(of: $0, at: cell, in: band) }.filter { !$0.isEmpty }
+        guard band.levels.lowerBound < forkedCount else { return ranges }
+        return ranges.filter { middle(of: $0.lowerBound) == cell }
+    }
+
+    /// A row without nodes belongs to the level below it, so that a cut has no gaps.
+    func owner(of cell: Point) -> Int? {
+        guard let band = bands.first(where: { cell.row < $0.area.endRow }),
+            band.area.columnRange.contains(cell.column)
+        else { return nil }
+        return nodes(of: band.levels.upperBound - 1, at: cell, in: band).first
+    }
+}
+
+extension Int {
+    /// The number in at most five cells, if it is below ten million: `8,192`, `16k`.
+    var compact: String { self < 10_000 ? grouped : "\(self / 1_000)k" }
+}

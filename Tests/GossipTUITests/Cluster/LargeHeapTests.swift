@@ -1,0 +1,109 @@
+import Engine
+import Testing
+
+@testable import Drawing
+@testable import GossipTUI
+
+/// The picture of a heap that is too large for its links, and the scales around it.
+struct LargeHeapTests {
+    private func finished(_ nodeCount: Int, from origin: Int, size: (Int, Int) = (120, 40)) throws
+        -> Player
+    {
+        var player = try Player(
+            options: "--topology heap --node-count \(nodeCount) --rate 0", columns: size.0,
+            rows: size.1)
+        player.play(for: 2_000)
+        player.type("broadcast n\(origin)")
+        player.play(for: 1_300)
+        return player
+    }
+
+    @Test(arguments: [2, 3, 4])
+    func `Every node of a tree has a cell, in any size`(arity: Int) throws {
+        for nodeCount in [30, 100, 128, 1_000, 1_030, 20_000] {
+            for (columns, rows) in [(20, 7), (44, 14), (72, 30), (131, 47)] {
+                let area = Rect(columns: columns, rows: rows)
+                let levels = try #require(TreeLevels(nodeCount: nodeCount, arity: arity, in: area))
+                expectEveryNode(of: nodeCount, in: levels, area)
+            }
+        }
+    }
+
+    @Test(arguments: [100, 1_000, 100_000, 1_000_000])
+    func `Children are below their parents, and the last full level is the thickest`(nodeCount: Int)
+        throws
+    {
+        let area = Rect(columns: 44, rows: 14)
+        let levels = try #require(TreeLevels(nodeCount: nodeCount, arity: 2, in: area))
+        for child in stride(from: 15, to: nodeCount, by: nodeCount / 50) {
+            let parent = levels.middle(of: (child - 1) / 2)
+            #expect(abs(parent.column - levels.middle(of: child).column) <= 3)
+        }
+
+        let filled = area.rowRange.map { levels.nodes(in: Point(column: 6, row: $0)).isEmpty }
+        let heights = filled.split(separator: true).map(\.count)
+        #expect(heights == [1, 2, 3])
+    }
+
+    @Test(arguments: [(120, 40), (80, 24)])
+    func `A bar shows the doubling of a value from a leaf`(size: (Int, Int)) throws {
+        let lines = try finished(1_000, from: 700, size: size).lines(of: .cluster)
+        let bar = try #require(lines.firstIndex { $0.hasPrefix("new nodes per hop") }) - 1
+        #expect(lines[bar].hasPrefix("2 4 8 ") && lines[bar].hasSuffix("64 124 239 478 32"))
+        #expect(lines.contains { $0.hasPrefix("1 node") } && lines.contains { $0.hasPrefix("489") })
+    }
+
+    @Test func `A heap that still has its links has the bar too`() throws {
+        #expect(try finished(100, from: 0).text(of: .cluster).contains("2 4 8 16 32 37 new nodes"))
+    }
+
+    @Test func `Each of the last hops has its own colour`() throws {
+        let player = try finished(1_000, from: 0)
+        let map = try #require(MapView.map(of: player.state).arrivalMap)
+        #expect([31, 63, 127, 255, 511].map(map.age) == [0, 1, 2, 3, 4])
+    }
+
+    @Test func `Arrow keys and clicks select nodes in the levels`() throws {
+        let geometry = ScreenGeometry(state: try finished(1_000, from: 0).state)
+        #expect(geometry.neighbor(of: NodeID(1), toward: .up) == NodeID(0))
+        #expect([3, 4].contains(geometry.neighbor(of: NodeID(1), toward: .down).index))
+
+        let area = try #require(geometry.clusterArea)
+        for node in [0, 5, 100, 700] {
+            let cell = geometry.clusterLayout.positions[node]
+            let point = Point(column: area.column + cell.column, row: area.row + cell.row)
+            #expect(geometry.node(at: point) == NodeID(node))
+        }
+    }
+
+    @Test func `A cut is a line through all levels`() throws {
+        var player = try finished(1_000, from: 0)
+        player.press(.character("p"))
+        #expect(try player.lines(of: .cluster).count { $0.contains("┃") } >= 28)
+    }
+
+    @Test func `Clusters side by side give each node the same area`() throws {
+        var player = try finished(1_000, from: 0)
+        player.type("race grid heap")
+        let layouts = ScreenGeometry(state: player.state).pictures.map(\.layout)
+        #expect(layouts.count == 2 && layouts.allSatisfy { $0.isTerritory && $0.levels == nil })
+    }
+
+    @Test(arguments: [("heap", 1_000...1_100), ("star", 800...800), ("grid", 3_200...3_200)])
+    func `The expected time follows the topology`(topology: String, range: ClosedRange<Int>) throws
+    {
+        let player = try Player(options: "--topology \(topology) --node-count 1000 --rate 0")
+        #expect(range.contains(Int(player.clusters.first.scenario.expectedTime().inMilliseconds)))
+    }
+
+    @Test(arguments: [27, 39, 60])
+    func `An axis of many hops ends soon after its maximum`(columns: Int) {
+        for hopCount in 30...700 {
+            let hop = TimeSpan.milliseconds(100)
+            let axis = LinearLatencyAxis(upTo: hop * Int64(hopCount), columns: columns, hop: hop)
+            let end = axis.barCount * axis.barMilliseconds
+            #expect(axis.bar(of: hop * Int64(hopCount)) != nil)
+            #expect(end <= 150 * hopCount, "\(hopCount) hops end at \(end) ms")
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import Engine
+import Testing
+
+@testable import Drawing
+@testable import GossipTUI
+
+/// Labels that must not read as something else, and panes that must not be empty.
+struct PlainLabelsTests {
+    @Test(arguments: [(120, 40), (80, 24), (160, 50)])
+    func `A batch lights up a label, and leaves its text alone`(size: (Int, Int)) throws {
+        var player = try Player(
+            options: "--preset blog-heap-batched", columns: size.0, rows: size.1)
+        player.play(for: 2_000)
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
+        let pane = MapView.mainMap(of: player.state, in: nil)
+        let picture = ClusterPicture(
+            pane, layout: pane.restingLayout(in: area), columns: area.columns, rows: area.rows)
+
+        #expect(picture.plan.labels.count >= 12)
+        for label in picture.plan.labels {
+            let cells = label.area.columnRange.map { picture.canvas[$0, label.area.row] }
+            #expect(String(String.UnicodeScalarView(cells.map(\.glyph))) == label.text)
+            #expect([.useful, .batch].contains(cells[0].style))
+            let before = picture.canvas[label.area.column - 1, label.area.row]
+            #expect(!GlyphSet.digits.contains(before.glyph))
+        }
+    }
+
+    @Test func `The values of a side are not named like a node`() throws {
+        var player = try Player(options: "--preset blog-fault-tolerant")
+        player.play(for: 8_000)
+        #expect(try player.lines(of: .values)[1].hasPrefix("value from n0-n3 from n4"))
+    }
+
+    @Test func `The trade-off has a pane only on request, or after a search`() throws {
+        var player = try Player(options: "--preset blog-heap-batched")
+        player.type("view statistics")
+        #expect(ScreenLayout(player.state).shows(.traffic))
+        #expect(!ScreenLayout(player.state).includes(.tradeOff))
+        player.press(.character("5"))
+        #expect(ScreenLayout(player.state).shows(.tradeOff))
+    }
+
+    @Test func `A short notice covers the whole label of the timeline`() throws {
+        var player = try Player(options: "")
+        player.play(for: 500)
+        player.state.notice.show(Notice("heal"), at: player.model.clock.now)
+        let lines = render(player.state).text.split(separator: "\n")
+        #expect(lines[lines.count - 2].hasPrefix(" heal     ◀"))
+    }
+}
