@@ -132,6 +132,23 @@ package struct ArrivalMap: Hashable, Sendable {
         return GlyphSet.digits[hops.hop(of: node) % 10]
     }
 
+    /// Returns the cell for the latest arrival at the `holders` among `nodes`; nil for none.
+    func cell(
+        forLatestOf nodes: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
+    ) -> Cell? {
+        var latest = (age: -1, node: 0)
+        for range in nodes {
+            for node in range where holders.contains(NodeID(node)) {
+                if let age = age(at: node), age > latest.age { latest = (age, node) }
+            }
+        }
+        guard latest.age >= 0 else { return nil }
+
+        var cell = Self.cell(age: latest.age, form)
+        if form != .colors { cell.glyph = digit(at: latest.node, age: latest.age) }
+        return cell
+    }
+
     /// The time for which each unit of a `mark` stands: a hop, in a small cluster.
     private var markUnit: TimeSpan { .microseconds(max(1, usual.microseconds / 8)) }
 

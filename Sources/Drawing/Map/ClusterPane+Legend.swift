@@ -46,7 +46,10 @@ extension ClusterPane {
     private func essentials(in layout: ClusterLayout) -> [StyledText] {
         let values = tileValues(in: layout)
         let counts = values?.areCounts == true ? values?.legends ?? [] : []
-        let batches = layout.isTerritory || hasFastLinks ? [] : batchLegends(in: layout)
+        // Without latency, no batch is ever in flight.
+        let isInstant = snapshot.scenario.network.meanLatencies.upperBound == .zero
+        let batches =
+            layout.isTerritory || (hasFastLinks && isInstant) ? [] : batchLegends(in: layout)
         guard let shortest = batches.last else { return counts }
 
         let long = counts.first ?? .empty

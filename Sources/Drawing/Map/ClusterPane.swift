@@ -37,7 +37,7 @@ package struct ClusterPane {
     package var misbehaving = NodeSet()
     /// True if the links are those that real nodes use, and not those of their topology.
     package var hasObservedLinks = false
-    /// The messages that were too quick to be seen in flight, newest first.
+    /// The messages that were too quick to be seen in flight, most important first.
     package var trails: [MessageTrail] = []
     /// True if the links are so fast, at the present speed, that most messages are trails.
     package var hasFastLinks = false
@@ -174,7 +174,7 @@ package struct ClusterPane {
         drawSymbols(on: &drawn, layout: layout)
         drawMeshLetters(on: &drawn, layout: layout)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
-        if let place = layout.hopBar, let hops = arrivalMap?.hops {
+        if let place = layout.hopBar, let hops = belowMarks.arrivalMap?.hops {
             HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
                 .draw(on: &drawn, in: place)
         }
@@ -296,9 +296,12 @@ extension ClusterPane {
 
     /// The number of components in a partition, with their sizes if there are at most four.
     private var partition: [String] {
+        guard snapshot.sides.contains(1) else {
+            return onlyCutLink.map { [$0] } ?? parts
+        }
         let sizes = Dictionary(grouping: snapshot.sides) { $0 }.values.map(\.count).sorted(by: >)
             .map(\.grouped)
-        guard (2...4).contains(sizes.count) else { return onlyCutLink.map { [$0] } ?? parts }
+        guard sizes.count <= 4 else { return parts }
         let most = sizes.dropLast().joined(separator: ", ")
         return ["\(sizes.count) parts of \(most) and \(sizes[sizes.count - 1])"]
     }

@@ -194,7 +194,7 @@ extension ClusterPicture {
         case .carryingFocus: Cell(glyph: glyphs.hollowHead(heading), style: .focus)
         case .useful: Cell(glyph: glyphs.useful, style: isBusy ? .faint : .label)
         case .redundant where message.content.isControl: Cell(glyph: glyphs.control, style: .label)
-        case .redundant where isAntiEntropy(message.content):
+        case .redundant where isAntiEntropy(message.content.kind):
             Cell(glyph: glyphs.repair, style: .redundant)
         case .redundant: Cell(glyph: glyphs.hollow, style: .redundant)
         case .lost: Cell(glyph: glyphs.hollow, style: .faint)
@@ -202,8 +202,8 @@ extension ClusterPicture {
     }
 
     /// Returns true for gossip that repairs losses, and is not the protocol's only way to spread.
-    func isAntiEntropy(_ content: Message.Content) -> Bool {
-        guard content.kind != .dissemination else { return false }
+    func isAntiEntropy(_ kind: Message.Kind) -> Bool {
+        guard kind != .dissemination else { return false }
         let spreading = snapshot.scenario.broadcastProtocol
         return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
     }

@@ -153,7 +153,7 @@ extension ClusterPane {
     /// The trails of the repairs that brought the most values, largest first.
     var repairs: [MessageTrail] {
         let all = trails.filter { $0.result == .repaired }
-        return Array(all.sorted { $0.newValueCount > $1.newValueCount }.prefix(Self.maxRepairs))
+        return Array(all.sorted { $0.repairedCount > $1.repairedCount }.prefix(Self.maxRepairs))
     }
 
     /// Returns a sentence about the largest repair whose trail is on the map, in at most `columns`;
@@ -164,7 +164,7 @@ extension ClusterPane {
         let name = repairName.prefix(1).uppercased() + repairName.dropFirst()
         let source = snapshot.names[repair.source]
         let receiver = snapshot.names[repair.destination]
-        let values = repair.newValueCount.grouped("missing value")
+        let values = repair.repairedCount.grouped("missing value")
         let sentences = [
             "from \(source) has brought \(values) to \(receiver).",
             "brought \(values) to \(receiver).",

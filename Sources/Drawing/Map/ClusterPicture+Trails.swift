@@ -16,7 +16,7 @@ extension ClusterPicture {
     /// repair, so further trails mark only their receivers.
     private var maxExtraLines: Int {
         guard pane.crossing == nil, pane.repairs.isEmpty else { return 0 }
-        return plan.links.isEmpty ? 10 : 4
+        return plan.links.isEmpty ? max(4, canvas.rows / 4) : 4
     }
 
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
@@ -36,63 +36,60 @@ extension ClusterPicture {
         let maxExtraLines = maxExtraLines
 
         for trail in shownTrails {
-            let isGossip = isAntiEntropy(trail.content)
+            let isGossip = isAntiEntropy(trail.kind)
             let link = plan.link(from: trail.source, to: trail.destination)
+            if !isGossip, let label = plan.label(from: trail.source, to: trail.destination) {
+                if trail.result != .stopped { write(label, style: style(of: trail)) }
+                continue
+            }
+
             var route: LinkRoute?
             if let link, !isGossip {
                 guard takenLinks.insert(link).inserted else { continue }
                 route = plan.links[link].route(from: trail.source)
-            } else if let label = plan.label(from: trail.source, to: trail.destination), !isGossip {
-                if trail.result != .stopped { write(label, style: style(of: trail)) }
-                continue
-            } else if extraLineCount < maxExtraLines {
+            } else if extraLineCount < maxExtraLines, mayCrossPicture(trail) {
                 extraLineCount += 1
                 route = extraRoute(of: trail, isBesideLink: link != nil)
             }
-
-            guard let route else {
+            guard var route else {
                 markReceiver(of: trail)
                 continue
             }
-            guard trail.result == .stopped else {
-                draw(trail, along: route, isOnLink: link != nil && !isGossip)
-                continue
-            }
-            let part = route.prefix(through: stopIndex(on: route))
-            draw(trail, along: part, isOnLink: link != nil && !isGossip)
-            stops.append(part.steps[part.steps.count - 1].cell)
+
+            let isStopped = trail.result == .stopped
+            if isStopped { route = route.prefix(through: stopIndex(on: route)) }
+            draw(trail, along: route, isOnLink: link != nil && !isGossip)
+
+            guard isStopped else { continue }
+            stops.append(route.steps[route.steps.count - 1].cell)
             if isGossip, !hasNamedStop {
-                hasNamedStop = drawName(["gossip stopped", "gossip"], along: part, style: .repair)
+                hasNamedStop = drawName(["gossip stopped", "gossip"], along: route, style: .repair)
             }
         }
         return stops
     }
 
-    /// The trails that get a thin line: the most important one of each kind on each arc, most
-    /// important first.
+    /// False for a trail that would cross the heap without having met a fault. Messages in flight
+    /// do not cross it either.
+    private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
+        trail.result == .stopped || !plan.input.isHeap
+    }
+
+    /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
         let meshNode = snapshot.showsOneMesh ? pane.selectedNode : nil
         let heavy = pane.repairs
-        let candidates = pane.trails.filter { trail in
+        return pane.trails.filter { trail in
             let isInMesh = meshNode.map { $0 == trail.source || $0 == trail.destination } ?? true
             let hasLine = trail.result != .lost && trail.source != trail.destination
-            return isInMesh && hasLine && !trail.content.isEmptyBatch
-                && !(trail.result == .repaired && heavy.contains(trail))
-        }
-
-        // Anti-entropy and the flood can use the same arc.
-        var seen = [Set<LinkPlan.Arc>(), Set<LinkPlan.Arc>()]
-        return candidates.sorted { $0.result.rawValue < $1.result.rawValue }.filter { trail in
-            let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
-            return seen[isAntiEntropy(trail.content) ? 1 : 0].insert(arc).inserted
+            return isInMesh && hasLine && !heavy.contains(trail)
         }
     }
 
     private func style(of trail: MessageTrail) -> Style {
-        if isAntiEntropy(trail.content) { return pane.gossipTrailStyle }
+        if isAntiEntropy(trail.kind) { return pane.gossipTrailStyle }
         guard trail.result != .redundant else { return .label }
-        let hasFocus = pane.focus.map { trail.content.carries($0.value) } ?? false
-        return hasFocus ? .focus : .useful
+        return trail.hasFocus ? .focus : .useful
     }
 
     /// Returns a line for a trail that does not follow a link; nil if no line passes the nodes.
@@ -128,8 +125,10 @@ extension ClusterPicture {
         for step in route.steps where !isCovered(step.cell) {
             if isOnLink {
                 let isStrong = trail.result != .redundant
-                let dash = glyphs.dash(for: plan.router.strokes[step.cell], isStrong: isStrong)
-                canvas[step.cell] = Cell(glyph: dash ?? step.stroke.glyph, style: style)
+                // A fork keeps its other branch.
+                let stroke = plan.router.strokes[step.cell] ?? step.stroke
+                let dash = glyphs.dash(for: stroke, isStrong: isStrong)
+                canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
             } else if plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText {
                 // Without braille, a slanted line would look like one more link.
                 let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
@@ -142,9 +141,10 @@ extension ClusterPicture {
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 
-    /// Draws an arrowhead at the receiver of a trail without a line, if it brought a new value.
+    /// Draws an arrowhead at the receiver of a trail without a line, if it was gossip or useful.
     private mutating func markReceiver(of trail: MessageTrail) {
-        guard trail.newValueCount > 0, trail.destination.index < layout.positions.count,
+        let isNotable = trail.result == .useful || isAntiEntropy(trail.kind)
+        guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
             let port = port(of: trail.destination)
         else { return }
         let glyph = glyphs.arrows[port.heading.rawValue]
@@ -169,7 +169,7 @@ extension ClusterPane {
 
 extension ClusterGlyphs {
     /// Returns the dashed form of a straight piece of a link; nil for any other piece.
-    func dash(for stroke: LinkRoute.Stroke?, isStrong: Bool) -> Unicode.Scalar? {
+    func dash(for stroke: LinkRoute.Stroke, isStrong: Bool) -> Unicode.Scalar? {
         switch stroke {
         case .box(Direction.left.bit | Direction.right.bit):
             pick(isStrong ? "┅" : "┄", "·", ".")

@@ -58,7 +58,7 @@ extension ClusterSnapshot {
     /// True if the map is about hops: they decide its colours, and a bar counts their nodes.
     package var isLargeTree: Bool {
         neighbors.count >= Self.smallestLargeTree && treeArity != nil && answers == nil
-            && scenario.network.latencyMap == nil
+            && scenario.network.latencyMap == nil && scenario.broadcastProtocol.traits.goal == nil
     }
 
     /// Returns the most hops that a flood from `origin` can need in a tree.

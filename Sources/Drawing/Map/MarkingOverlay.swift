@@ -88,16 +88,15 @@ struct MarkingOverlay {
 
     /// Draws a large cluster, with the first node of each cell. Walls and markers stay visible.
     private func drawTiles(on canvas: inout Canvas, layout: ClusterLayout) {
-        let tiles = layout.territory(in: canvas.bounds)
+        let tiles = TerritoryMap(layout, in: canvas.bounds)
         let markers: [Style] = [.cut, .crashed, .paused, .selected]
         // In colour, one symbol in the middle of a node's tile is enough.
         let side = Overlay.gridSide(nodeCount: layout.positions.count)
         let isSparse = scale == .colors && canvas.columns >= 2 * side
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns where !markers.contains(canvas[column, row].style) {
-                let nodes = tiles.nodes(in: Point(column: column, row: row))
-                guard let index = nodes.first?.lowerBound else { continue }
-                let isMiddle = tiles.middle(of: index).column == column
+                guard let index = tiles.nodes[column, row].first?.lowerBound else { continue }
+                let isMiddle = tiles.territory.middle(of: index).column == column
                 guard let mark = marking.mark(of: NodeID(index)) else {
                     // The picture below would show a neighbour in the same cell as a fourth state.
                     if canvas[column, row].style != .frame { canvas[column, row] = .blank }

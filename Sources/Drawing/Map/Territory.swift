@@ -1,6 +1,6 @@
 /// The division of a picture among the nodes of a cluster that is too large for names and links.
 /// A node may have several cells, or share a cell with other nodes.
-protocol Territory {
+protocol Territory: Sendable {
     /// Returns the middle cell of a node's area.
     func middle(of node: Int) -> Point
 
@@ -11,11 +11,38 @@ protocol Territory {
     func owner(of cell: Point) -> Int?
 }
 
-extension ClusterLayout {
-    /// Returns the areas of the nodes if the layout is a territory in a picture of this size.
-    func territory(in bounds: Rect) -> any Territory {
-        if let levels { return levels }
-        return TileGrid(
-            nodeCount: positions.count, columns: bounds.columns, rows: hopBar?.row ?? bounds.rows)
+/// A territory with the nodes of each cell, which would take too long to find in every frame.
+struct TerritoryMap: Sendable {
+    let territory: any Territory
+    let nodes: CellMap<[Range<Int>]>
+
+    private struct Key: Equatable {
+        let levels: TreeLevels?
+        let nodeCount: Int
+        let area: Rect
+    }
+
+    private static let cache = Cache<Key, TerritoryMap>()
+
+    /// Creates the map for a layout that is a territory in a picture of this size.
+    init(_ layout: ClusterLayout, in bounds: Rect) {
+        let area = bounds.highest(layout.hopBar?.row ?? bounds.rows)
+        let key = Key(levels: layout.levels, nodeCount: layout.positions.count, area: area)
+        self = Self.cache.value(for: key) {
+            if let levels = key.levels { return TerritoryMap(of: levels, in: area) }
+            let tiles = TileGrid(nodeCount: key.nodeCount, columns: area.columns, rows: area.rows)
+            return TerritoryMap(of: tiles, in: area)
+        }
+    }
+
+    private init(of territory: some Territory, in area: Rect) {
+        self.territory = territory
+        var nodes = CellMap<[Range<Int>]>([], columns: area.columns, rows: area.rows)
+        for row in area.rowRange {
+            for column in area.columnRange {
+                nodes[column, row] = territory.nodes(in: Point(column: column, row: row))
+            }
+        }
+        self.nodes = nodes
     }
 }

@@ -14,8 +14,8 @@ struct TerritoryPicture {
     /// The cell for nodes without the value.
     private let lackingCell: Cell
     private(set) var canvas: Canvas
-    /// The nodes that have the value in focus; nil if all do.
-    private let holders: NodeSet?
+    /// The nodes that have the value in focus or, without a focus, all nodes once there are values.
+    private let holders: NodeSet
     private let states: [NodeState]
     private let arrivalMap: ArrivalMap?
     private let scale: ArrivalScale
@@ -28,11 +28,13 @@ struct TerritoryPicture {
         let (snapshot, nodeCount) = (pane.snapshot, pane.snapshot.neighbors.count)
         (self.pane, glyphs) = (pane, ClusterGlyphs(pane.glyphs))
         canvas = Canvas(columns: columns, rows: rows)
-        territory = layout.territory(in: canvas.bounds)
+        let map = TerritoryMap(layout, in: canvas.bounds)
+        territory = map.territory
         isTree = layout.levels != nil
         scale = pane.scale(in: layout)
         lackingCell = isTree ? Self.lackingCell(in: layout, scale: scale) : .blank
-        holders = pane.focus?.holders ?? (snapshot.valueCount > 0 ? nil : NodeSet())
+        let filledCount = snapshot.valueCount > 0 ? nodeCount : 0
+        holders = pane.focus?.holders ?? NodeSet().complement(nodeCount: filledCount)
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
         sides = snapshot.sides
@@ -43,7 +45,7 @@ struct TerritoryPicture {
                 isArriving[message.destination.index] = !focus.holders.contains(message.destination)
             }
         }
-        drawAreas()
+        drawAreas(of: map.nodes)
         if let levels = layout.levels { levels.drawOutline(on: &canvas) } else { drawNodes() }
         drawWalls()
         drawRepairPaths()
@@ -65,12 +67,12 @@ struct TerritoryPicture {
     }
 
     /// Fills each cell by the nodes in it. Neighbouring cells often have the same nodes.
-    private mutating func drawAreas() {
+    private mutating func drawAreas(of cells: CellMap<[Range<Int>]>) {
         var previous: [Range<Int>] = []
         var cell = Cell.blank
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
-                let nodes = territory.nodes(in: Point(column: column, row: row))
+                let nodes = cells[column, row]
                 if nodes != previous { cell = nodes.isEmpty ? .blank : self.cell(for: nodes) }
                 canvas[column, row] = cell
                 previous = nodes
@@ -81,20 +83,17 @@ struct TerritoryPicture {
     /// Returns the cell for some rows of nodes. It shows their latest arrival once all live ones
     /// have the value, and is half filled from half of them on.
     private func cell(for rows: [Range<Int>]) -> Cell {
+        // In a band with several levels, the few nodes of the upper ones must not decide.
+        let deciding = isTree ? rows.suffix(1) : rows[...]
         var nodeCount = 0
         var holderCount = 0
-        var latest: (age: Int, node: Int)?
         var isExpected = false
         var lackingRow: Range<Int>?
-        // In a band with several levels, the few nodes of the upper ones must not decide.
-        for row in isTree ? rows.suffix(1) : rows[...] {
+        for row in deciding {
             nodeCount += row.count
             for index in row {
-                if holders?.contains(NodeID(index)) ?? true {
+                if holders.contains(NodeID(index)) {
                     holderCount += 1
-                    if let age = arrivalMap?.age(at: index), age > latest?.age ?? -1 {
-                        latest = (age, index)
-                    }
                 } else if states[index] != .down {
                     lackingRow = lackingRow ?? row
                 }
@@ -105,17 +104,18 @@ struct TerritoryPicture {
         guard 2 * holderCount >= nodeCount else {
             let ground = isTree ? lackingCell.style : .frame
             // The first hops in a tree reach single nodes, far apart.
-            let hasHolder =
-                isTree && rows.joined().contains { holders?.contains(NodeID($0)) ?? true }
-            if hasHolder { return Cell(glyph: glyphs.useful, style: ground) }
+            if isTree, holderCount > 0 || rows.dropLast().contains(where: hasHolder) {
+                return Cell(glyph: glyphs.useful, style: ground)
+            }
             return isExpected ? Cell(glyph: "░", style: ground) : lackingCell
         }
         if let lackingRow { return Cell(glyph: lackingRow == rows[0] ? "▄" : "▀", style: .bar) }
-        guard let latest, let arrivalMap else { return Cell(glyph: "█", style: .informed) }
+        return arrivalMap?.cell(forLatestOf: deciding, among: holders, scale)
+            ?? Cell(glyph: "█", style: .informed)
+    }
 
-        var cell = ArrivalMap.cell(age: latest.age, scale)
-        if scale != .colors { cell.glyph = arrivalMap.digit(at: latest.node, age: latest.age) }
-        return cell
+    private func hasHolder(_ nodes: Range<Int>) -> Bool {
+        nodes.contains { holders.contains(NodeID($0)) }
     }
 
     // MARK: Markers

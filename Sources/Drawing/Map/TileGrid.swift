@@ -18,7 +18,6 @@ struct TileGrid: Territory {
     var sideRows: Int { (nodeCount + side - 1) / side }
 
     func nodes(in cell: Point) -> [Range<Int>] {
-        guard cell.row < rows else { return [] }
         let across = Self.nodes(at: cell.column, of: columns, count: side)
         return Self.nodes(at: cell.row, of: rows, count: sideRows).compactMap { row in
             let first = row * side + across.lowerBound

@@ -61,6 +61,9 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
     let tickMilliseconds: Int
     let hop: TimeSpan
 
+    /// The number of bars up to which an axis always takes all its columns.
+    private static let shortAxisBars = 16
+
     /// Creates an axis for latencies up to `maximum` in `columns` cells, 1 or more. If all
     /// latencies are multiples of a `hop`, the bars are as wide as that allows.
     init(upTo maximum: TimeSpan, columns: Int, hop: TimeSpan = .zero, narrowestBar: Int = 2) {
@@ -83,8 +86,11 @@ struct LinearLatencyAxis: LatencyAxis, Hashable {
             bar = choices.first { Self.fills(columns, upTo: maximum, each: $0) } ?? roundBar
         }
         barMilliseconds = bar
-        barColumns = Self.barColumns(count: Self.bars(upTo: maximum, each: bar), in: columns)
-        barCount = max(1, columns / barColumns)
+        let neededCount = Self.bars(upTo: maximum, each: bar)
+        barColumns = Self.barColumns(count: neededCount, in: columns)
+        // If a bar for each hop leaves much room, the labels do not suggest hops that never come.
+        let usefulCount = hop > .zero ? max(Self.shortAxisBars, neededCount * 5 / 4) : .max
+        barCount = max(1, min(columns / barColumns, usefulCount))
 
         let labelColumns = (bar * (barCount - 1)).grouped.columns + 2
         var tick = roundBar

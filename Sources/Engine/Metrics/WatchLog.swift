@@ -5,6 +5,7 @@
 struct WatchLog: Sendable {
     private(set) var journal = Journal()
     var messages = MessageLog()
+    private(set) var repairs = RepairLog()
     /// The messages of each node since topology, protocol, network or rate last changed.
     private(set) var loads: [NodeLoad]
     private(set) var arrivals = ArrivalLog()
@@ -58,7 +59,8 @@ struct WatchLog: Sendable {
         switch event {
         case .sent(let message): count(message.content, sentBy: message.source)
         case .delivered(let message): countDelivery(of: message, at: instant)
-        case .dropped(let message, _):
+        case .dropped(let message, let reason):
+            if reason == .cut { repairs.recordStop(of: message, at: instant) }
             _ = uplinks.finish(message: message.number, as: .lost, at: instant)
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
@@ -131,6 +133,7 @@ struct WatchLog: Sendable {
         if transmission != nil { uplinks.notice(message, at: instant) }
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
         firstNewValue = nil
+        repairs.recordDelivery(of: message, at: instant)
     }
 
     @inline(__always)
@@ -147,6 +150,7 @@ struct WatchLog: Sendable {
         arrival.transmission = carrier.transmission
         arrivals.learn(value, by: arrival)
         redundancy.countUseful(value, at: node)
+        repairs.recordLearning(of: value, by: node)
         if firstNewValue == nil {
             uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }

@@ -1,7 +1,7 @@
 /// The mark of a message that was too quick to be seen in flight.
 package struct MessageTrail: Hashable, Sendable {
     /// The end of the message, most important first.
-    package enum Result: Int, Hashable, Sendable {
+    package enum Result: CaseIterable, Hashable, Sendable {
         /// It was a repair, and brought values that a fault had held up.
         case repaired
         /// A cut stopped it.
@@ -15,10 +15,12 @@ package struct MessageTrail: Hashable, Sendable {
 
     package let source: NodeID
     package let destination: NodeID
-    package let content: Message.Content
+    package let kind: Message.Kind
     package let result: Result
-    /// The number of values that were new to the receiver.
-    package let newValueCount: Int
+    /// True if the message carried the value that the map follows.
+    package var hasFocus = false
+    /// The number of values that a repair has brought; 0 for any other result.
+    package var repairedCount = 0
 }
 
 /// The simulated times that decide which messages leave a trail, and for how long.
@@ -33,74 +35,91 @@ package struct TrailTimes: Hashable, Sendable {
         self.life = life
     }
 
-    /// Returns the life of a trail. Anti-entropy that meets a fault is rare, and has words that
-    /// must be read.
-    func life(of result: MessageTrail.Result, isRepair: Bool) -> TimeSpan {
-        switch result {
-        case .repaired: longestLife
-        case .stopped where isRepair: life * 3
-        default: life
-        }
-    }
-
-    var longestLife: TimeSpan { life * 8 }
+    /// The lives of a repair that a cut has stopped, and of one that has brought late values. Both
+    /// are rare, and have words that must be read.
+    var stopLife: TimeSpan { life * 3 }
+    var repairLife: TimeSpan { life * 8 }
 }
 
 extension WatchedRun {
-    /// The numbers of the newest messages that are enough to light up every link of a picture.
-    private static let maxTrails = (spreading: 256, others: 64)
+    /// The largest cluster that a picture can show with its links.
+    private static let largestWithTrails = 2_000
 
-    /// Returns the trails at the present moment, newest first. They come from the log of messages,
-    /// so a moment has the same trails however the run has got there.
-    package func trails(_ times: TrailTimes) -> [MessageTrail] {
-        let network = currentScenario.network
+    /// Returns the trails at the present moment: at most one for each direction between two nodes
+    /// and each kind of message. They are in order of importance, and then newest first.
+    ///
+    /// They come from the logs, so a moment has the same trails however the run has got there.
+    package func trails(_ times: TrailTimes, following focus: ValueID?) -> [MessageTrail] {
+        let scenario = currentScenario
+        let network = scenario.network
         let areAllSlow =
             network.latency.distribution == .constant
             && network.meanLatencies.lowerBound >= times.frame
-        guard !areAllSlow else { return [] }
+        guard !areAllSlow, scenario.nodeCount <= Self.largestWithTrails else { return [] }
 
-        func hasTrail(_ record: MessageRecord) -> Bool {
-            guard let end = record.endedAt, record.number != nil,
-                duration(of: record, on: network) < times.frame
+        // A few floods light up all links, so older messages would add nothing.
+        let recent = recentTrails(among: 64 + 8 * scenario.nodeCount, times, following: focus)
+        let all = repairTrails(times) + recent
+        var seen: Set<Int> = []
+        return MessageTrail.Result.allCases.flatMap { result in
+            all.filter { trail in
+                guard trail.result == result else { return false }
+                let arc = trail.source.index << 32 | trail.destination.index << 1
+                return seen.insert(arc | (trail.kind == .dissemination ? 0 : 1)).inserted
+            }
+        }
+    }
+
+    /// Returns the trails of the newest `count` messages, newest first.
+    private func recentTrails(among count: Int, _ times: TrailTimes, following focus: ValueID?)
+        -> [MessageTrail]
+    {
+        let start = now - times.life
+        var trails: [MessageTrail] = []
+        cluster.watchLog.messages.forEachNewest(count, since: start - times.frame) { record in
+            guard let end = record.endedAt, end > start, end - record.sentAt < times.frame,
+                !record.content.isEmptyBatch
+            else { return }
+
+            var result = record.wasUseful ? MessageTrail.Result.useful : .redundant
+            if case .dropped(let reason) = record.fate {
+                guard isFast(from: record.source, to: record.destination, times) else { return }
+                result = reason == .cut ? .stopped : .lost
+            }
+            trails.append(
+                MessageTrail(
+                    source: record.source, destination: record.destination,
+                    kind: record.content.kind, result: result,
+                    hasFocus: focus.map(record.content.carries) ?? false))
+        }
+        return trails
+    }
+
+    /// Returns the trails of the repairs that brought late values or met a cut, newest first.
+    private func repairTrails(_ times: TrailTimes) -> [MessageTrail] {
+        let log = cluster.watchLog.repairs
+        let repaired = log.useful.filter { entry in
+            guard now - entry.endedAt < times.repairLife,
+                entry.endedAt - entry.sentAt < times.frame, let value = entry.oldestNewValue
             else { return false }
-            let isRepair = record.content.kind != .dissemination && record.content.valueCount > 0
-            return now - end < times.life(of: result(of: record), isRepair: isRepair)
+            let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
+            return lateNodes?.contains(entry.destination) == true
+        }
+        let stopped = log.stopped.filter {
+            now - $0.endedAt < times.stopLife && isFast(from: $0.source, to: $0.destination, times)
         }
 
-        // Under load, the flood would crowd out the rarer messages, so these have their own limit.
-        let log = cluster.watchLog.messages
-        let spreading = log.records(
-            Self.maxTrails.spreading, before: .max, since: now - times.life - times.frame
-        ) { $0.content.kind == .dissemination && hasTrail($0) }
-        let others = log.records(
-            Self.maxTrails.others, before: .max, since: now - times.longestLife - times.frame
-        ) { $0.content.kind != .dissemination && hasTrail($0) }
-
-        let records = spreading + others + log.discardedRepairs.filter(hasTrail)
-        return records.sorted { $0.event > $1.event }.map { record in
+        return (repaired + stopped).reversed().map { entry in
             MessageTrail(
-                source: record.source, destination: record.destination, content: record.content,
-                result: result(of: record), newValueCount: record.newValues.count)
+                source: entry.source, destination: entry.destination, kind: .repair,
+                result: entry.newValueCount > 0 ? .repaired : .stopped,
+                repairedCount: entry.newValueCount)
         }
     }
 
-    /// Returns the time that a message took. A message that was dropped counts as slow on a slow
-    /// link, so that it does not stand out among those that are seen in flight.
-    private func duration(of record: MessageRecord, on network: NetworkModel) -> TimeSpan {
-        let taken = (record.endedAt ?? now) - record.sentAt
-        guard case .dropped = record.fate else { return taken }
-        return max(taken, network.latency(from: record.source, to: record.destination).mean)
-    }
-
-    private func result(of record: MessageRecord) -> MessageTrail.Result {
-        if case .dropped(let reason) = record.fate { return reason == .cut ? .stopped : .lost }
-        guard record.wasUseful else { return .redundant }
-        guard record.content.kind != .dissemination, let log = cluster.measurements.deliveryLog
-        else { return .useful }
-
-        let wasLate = record.newValues.contains {
-            log.lateNodes(of: $0).contains(record.destination)
-        }
-        return wasLate ? .repaired : .useful
+    /// Returns true if a link is too fast for its messages to be seen. A message can be dropped at
+    /// once on any link, but must not stand out among messages that are seen in flight.
+    private func isFast(from source: NodeID, to destination: NodeID, _ times: TrailTimes) -> Bool {
+        currentScenario.network.latency(from: source, to: destination).mean < times.frame
     }
 }

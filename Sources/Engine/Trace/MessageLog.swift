@@ -20,10 +20,6 @@ package struct MessageLog: Sendable {
     /// True if older messages are no longer kept.
     package var isTruncated: Bool { messages.start > 0 || clientMessages.start > 0 }
 
-    /// The latest repairs with several new values among the messages that are no longer kept. The
-    /// flood of those very values can fill the log at once.
-    var discardedRepairs: [MessageRecord] { messages.discardedRepairs }
-
     // MARK: Recording
 
     /// Adds the event with this number.
@@ -157,6 +153,13 @@ package struct MessageLog: Sendable {
         return Array(found.sorted { $0.event < $1.event }.suffix(count))
     }
 
+    /// Calls `body` with the last `count` messages between nodes that were not sent before
+    /// `instant`, newest first.
+    func forEachNewest(_ count: Int, since instant: Instant, _ body: (MessageRecord) -> Void) {
+        let first = max(messages.end - count, messages.firstIndex { $0.sentAt >= instant })
+        for number in (first..<messages.end).reversed() { body(messages[number]) }
+    }
+
     /// Returns the number of the first event that sent a message at `instant` or later.
     func firstEvent(since instant: Instant) -> Int {
         [messages, clientMessages].map { pages in
@@ -185,8 +188,6 @@ private struct RecordPages: Sendable {
     /// The limit for the size of the records with their contents.
     private static let maxBytes = 6_000_000
 
-    private static let maxDiscardedRepairs = 16
-
     private let capacity: Int
     private var pages: [[MessageRecord]] = []
     private var pageBytes: [Int] = []
@@ -194,7 +195,6 @@ private struct RecordPages: Sendable {
     /// The numbers of the first record that is kept, and of the next record.
     private(set) var start = 0
     private(set) var end = 0
-    private(set) var discardedRepairs: [MessageRecord] = []
 
     init(capacity: Int) { self.capacity = capacity }
 
@@ -219,21 +219,13 @@ private struct RecordPages: Sendable {
 
     private mutating func beginPage() {
         while pages.count > 1, end - start > capacity || totalBytes > Self.maxBytes {
-            keepRepairs(of: pages.removeFirst())
+            pages.removeFirst()
             totalBytes -= pageBytes.removeFirst()
             start += Self.pageLength
         }
         pages.append([])
         pages[pages.count - 1].reserveCapacity(Self.pageLength)
         pageBytes.append(0)
-    }
-
-    private mutating func keepRepairs(of page: [MessageRecord]) {
-        for index in page.indices
-        where page[index].content.kind != .dissemination && page[index].newAmongSeveral.count > 1 {
-            discardedRepairs.append(page[index])
-        }
-        discardedRepairs.removeFirst(max(0, discardedRepairs.count - Self.maxDiscardedRepairs))
     }
 
     /// Changes a record in place; does nothing if it is not kept.

@@ -60,7 +60,10 @@ extension DashboardState {
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
         let times = run.clock.pictureSpeed.trailTimes
-        run.cluster.details.trails = clusters.all.map { $0.history.run.trails(times) }
+        let value = run.selection.value
+        run.cluster.details.trails = clusters.all.map {
+            $0.history.run.trails(times, following: value)
+        }
 
         for rival in clusters.rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)

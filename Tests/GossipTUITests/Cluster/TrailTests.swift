@@ -117,6 +117,6 @@ struct TrailTests {
         let run = player.clusters.first.history.run
         #expect(run.messageCount - healedCount > MessageLog.capacity)
         let repairs = player.state.run.cluster.details.trails[0].filter { $0.result == .repaired }
-        #expect(Set(repairs.filter { $0.newValueCount > 100 }.map(\.destination)).count >= 2)
+        #expect(Set(repairs.filter { $0.repairedCount > 100 }.map(\.destination)).count >= 2)
     }
 }
