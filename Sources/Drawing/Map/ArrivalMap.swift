@@ -47,6 +47,8 @@ package struct ArrivalMap: Hashable, Sendable {
     /// The ranges widen, because a value may be late by a hop or by minutes.
     private static let lateBounds: [Int64] = [2, 6, 14]
 
+    private static let hopDigits = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ+".unicodeScalars)
+
     /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
     /// race, `rivals` has the arrivals in the other clusters, so that all maps use the same scale.
     /// `hasRepairs` is false for a protocol that spreads all values by its exchanges. They are
@@ -125,11 +127,11 @@ package struct ArrivalMap: Hashable, Sendable {
         return Self.expectedBounds.count + (index ?? Self.lateBounds.count)
     }
 
-    /// Returns the digit that stands for the colour `age` of a node: the last digit of its hop, if
-    /// hops decide the colours.
+    /// Returns the digit that stands for the colour `age` of a node. If hops decide the colours,
+    /// that is its hop, with letters from 10 on.
     func digit(at node: Int, age: Int) -> Unicode.Scalar {
         guard let hops, !isLate(at: node) else { return GlyphSet.digits[age] }
-        return GlyphSet.digits[hops.hop(of: node) % 10]
+        return Self.hopDigits[min(hops.hop(of: node), Self.hopDigits.count - 1)]
     }
 
     /// Returns the cell for the latest arrival at the `holders` among `nodes`; nil for none.
@@ -231,9 +233,11 @@ package struct ArrivalMap: Hashable, Sendable {
         let count = Self.expectedBounds.count
         let blue = steps.prefix(count).reduce(.empty, +)
         var early = .faint("\(heading)0 ") + blue + .faint(" \(usual.brief)")
-        if let colored = hops?.coloredHops {
+        if let hops {
+            let colored = hops.coloredHops
             let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
-            early = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)")
+            let more = hops.newNodeCounts.count > colored.upperBound ? "+" : ""
+            early = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
         }
         guard let late = lateTimes else { return [early, .empty] }
 
@@ -257,7 +261,8 @@ package struct ArrivalMap: Hashable, Sendable {
         // The first four digits count eighths of the expected time.
         var early: StyledText = .faint(heading) + entry(3, "\((markUnit * 3).brief), 4-5 more")
         if let hops {
-            early = .faint(hops.coloredHops.upperBound < 10 ? "digit: hop" : "digit: hop (0 = 10)")
+            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
+            early = .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
         guard let late = lateTimes else { return [early, .empty] }
         let first = entry(count, late.lowerBound.brief)

@@ -75,7 +75,7 @@ extension ClusterPane {
             return [trail + .faint(" message that just arrived"), long]
         }
         let gossip = StyledText(signs.extraTrailSample, gossipTrailStyle) + .faint(" gossip")
-        return [.joining([long, gossip]), .joining([trail + .faint(" sent"), gossip]), gossip]
+        return [.joining([long, gossip]), .joining([trail + .faint(" arrived"), gossip]), gossip]
     }
 
     /// The explanations of the mark of anti-entropy, longest first.

@@ -57,13 +57,20 @@ extension ClusterPicture {
             }
 
             let isStopped = trail.result == .stopped
-            if isStopped { route = route.prefix(through: stopIndex(on: route)) }
+            if isStopped {
+                // A bright arrowhead beyond the cut would look like an arrival.
+                if link != nil, !isGossip, let end = route.steps.last {
+                    canvas[end.cell].style = .link
+                }
+                route = route.prefix(through: stopIndex(on: route))
+            }
             draw(trail, along: route, isOnLink: link != nil && !isGossip)
 
             guard isStopped else { continue }
             stops.append(route.steps[route.steps.count - 1].cell)
             if isGossip, !hasNamedStop {
-                hasNamedStop = drawName(["gossip stopped", "gossip"], along: route, style: .repair)
+                hasNamedStop = drawName(
+                    ["gossip stopped", "stopped"], along: route, style: .repair)
             }
         }
         return stops
@@ -141,9 +148,10 @@ extension ClusterPicture {
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 
-    /// Draws an arrowhead at the receiver of a trail without a line, if it was gossip or useful.
+    /// Draws an arrowhead at the receiver of a trail without a line, if it was useful, or gossip
+    /// in the heap, which never has a line.
     private mutating func markReceiver(of trail: MessageTrail) {
-        let isNotable = trail.result == .useful || isAntiEntropy(trail.kind)
+        let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
         guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
             let port = port(of: trail.destination)
         else { return }

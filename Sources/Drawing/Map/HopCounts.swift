@@ -10,7 +10,7 @@ struct HopCounts: Hashable, Sendable {
     /// Entry i is the number of nodes that hop i + 1 has reached, without those that were late.
     private(set) var newNodeCounts: [Int] = []
     let lateCount: Int
-    /// The hops with a colour of their own. Earlier hops share the first, and later hops the last.
+    /// A hop for each colour. Earlier hops also get the first colour, and later hops the last.
     let coloredHops: ClosedRange<Int>
 
     /// Counts the hops of a value that should reach all nodes within `expectedCount` hops.

@@ -1,4 +1,5 @@
 import Engine
+import Text
 
 /// The picture of a large cluster, in which each node is an unnamed area. A node that holds the
 /// value in focus is filled with the colour of its arrival time.
@@ -47,6 +48,7 @@ struct TerritoryPicture {
         }
         drawAreas(of: map.nodes)
         if let levels = layout.levels { levels.drawOutline(on: &canvas) } else { drawNodes() }
+        if isTree, snapshot.drawnOverlay.hasMinorLinks { drawNoteOnLeaves() }
         drawWalls()
         drawRepairPaths()
         markRepairedNodes()
@@ -127,6 +129,15 @@ struct TerritoryPicture {
             let point = territory.middle(of: index)
             if canvas[point] == .blank { canvas[point] = Cell(glyph: "·", style: .frame) }
         }
+    }
+
+    /// Says beside the root that the heap has more links than the tree. Without them, a value from
+    /// a leaf would seem to jump.
+    private mutating func drawNoteOnLeaves() {
+        let free = canvas.bounds.line(0).droppingColumns(territory.middle(of: 0).column + 2)
+        let notes = ["the leaves link back to all levels", "leaves link back"]
+        guard let note = notes.first(where: { $0.columns <= free.columns }) else { return }
+        canvas.write(note, column: free.endColumn - note.columns, row: 0, style: .faint)
     }
 
     /// Draws a line between the sides of a partition, unless they are too scattered.

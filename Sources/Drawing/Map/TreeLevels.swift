@@ -146,9 +146,14 @@ extension TreeLevels: Territory {
         guard let band = bands.first(where: { cell.row < $0.area.endRow }), band.area.contains(cell)
         else { return [] }
 
-        let ranges = band.levels.map { nodes(of: $0, at: cell, in: band) }.filter { !$0.isEmpty }
-        guard band.levels.lowerBound < forkedCount else { return ranges }
-        return ranges.filter { middle(of: $0.lowerBound) == cell }
+        return band.levels.compactMap { level in
+            let nodes = nodes(of: level, at: cell, in: band)
+            guard let first = nodes.first else { return nil }
+
+            // Only the last level of a band below the forks has nodes wider than a cell.
+            let fillsBand = level >= forkedCount && level == band.levels.upperBound - 1
+            return fillsBand || middle(of: first).column == cell.column ? nodes : nil
+        }
     }
 
     /// A row without nodes belongs to the level below it, so that a cut has no gaps.

@@ -189,7 +189,7 @@ extension ValueSets {
         // A narrow chart has room for "left" and "right", but not for lists of nodes.
         let brief =
             sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns } ? [] : ["side"]
-        // Beside the names of nodes, a side that is named after its nodes would read as one of them.
+        // Beside the names of nodes, a bare list of nodes would not read as values.
         func labels(_ name: String) -> [String] {
             areSidesPlaces ? ["\(name) only", name] : ["from \(name)", name]
         }

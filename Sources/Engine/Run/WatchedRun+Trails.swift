@@ -21,6 +21,12 @@ package struct MessageTrail: Hashable, Sendable {
     package var hasFocus = false
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
+
+    /// Returns true if both trails would have the same line.
+    fileprivate func hasSameWay(as other: MessageTrail) -> Bool {
+        source == other.source && destination == other.destination
+            && (kind == .dissemination) == (other.kind == .dissemination)
+    }
 }
 
 /// The simulated times that decide which messages leave a trail, and for how long.
@@ -60,12 +66,16 @@ extension WatchedRun {
         // A few floods light up all links, so older messages would add nothing.
         let recent = recentTrails(among: 64 + 8 * scenario.nodeCount, times, following: focus)
         let all = repairTrails(times) + recent
-        var seen: Set<Int> = []
+
+        // Entry i holds the trails from node i. The services share the last entry.
+        var bySender = [[MessageTrail]](repeating: [], count: scenario.nodeCount + 1)
         return MessageTrail.Result.allCases.flatMap { result in
             all.filter { trail in
-                guard trail.result == result else { return false }
-                let arc = trail.source.index << 32 | trail.destination.index << 1
-                return seen.insert(arc | (trail.kind == .dissemination ? 0 : 1)).inserted
+                let sender = min(trail.source.index, scenario.nodeCount)
+                guard trail.result == result, !bySender[sender].contains(where: trail.hasSameWay)
+                else { return false }
+                bySender[sender].append(trail)
+                return true
             }
         }
     }

@@ -56,6 +56,7 @@ struct TopologyExplanation {
         return [
             "\(start)\(worstCases.baseline) \(end)\(worstCases.changed).", "\(start) \(end).",
             "Hops from \(origin): \(counts.baseline), \(counts.changed).",
+            "Hops: \(counts.baseline), \(counts.changed).",
         ]
     }
 
