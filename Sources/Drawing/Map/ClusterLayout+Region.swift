@@ -15,7 +15,8 @@ extension ClusterLayout {
 
         /// Nil if the area has no room for a single node.
         init?(nodeCount: Int, size: NodeSize, area: Rect) {
-            (self.nodeCount, self.size) = (nodeCount, size)
+            self.nodeCount = nodeCount
+            self.size = size
             columns = area.columns - size.columns + 1
             rows = area.rows - size.rows + 1
             if columns < 1 || rows < 1 { return nil }
@@ -43,7 +44,8 @@ extension ClusterLayout {
 
         /// Points on an ellipse, the first one at the top, clockwise.
         private func ellipse(of count: Int) -> [Point] {
-            let (width, height) = (Double(columns - 1) / 2, Double(rows - 1) / 2)
+            let width = Double(columns - 1) / 2
+            let height = Double(rows - 1) / 2
             return (0..<count).map { index in
                 let angle = 2 * Double.pi * Double(index) / Double(count)
                 return Point(

@@ -164,7 +164,10 @@ package struct ClusterLayout: Hashable, Sendable {
         let hasHopBar =
             snapshot.isLargeTree && !options.hasRivals && !hasServices
             && rows >= Self.minRowsWithHopBar
-        let nodeRows = rows - (hasServices ? service.rows + 1 : 0) - (hasHopBar ? HopBar.rows : 0)
+        var nodeRows = rows
+        if hasServices { nodeRows -= service.rows + 1 }
+        if hasHopBar { nodeRows -= HopBar.rows }
+
         if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
             self.init(
                 size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
