@@ -12,7 +12,7 @@ import pytest
 
 from programs import DASHBOARD, LABORATORY, PATIENCE
 
-ESCAPE, ENTER = "\x1b", "\r"
+ENTER = "\r"
 
 
 @pytest.fixture
@@ -32,9 +32,16 @@ def read(path):
     return pathlib.Path(path).read_text(encoding="utf-8")
 
 
-def figures(session):
-    """Returns the latency and the traffic of the statistics view, which do not move."""
-    return [session.row(number)[:66] for number in range(2, 18)]
+def figures(screen):
+    """Returns the latency and the traffic from the text of the statistics view."""
+    return [row[:66] for row in screen.split("\n")[2:18]]
+
+
+def printed_screen(arguments):
+    """Returns the dashboard's frame for these arguments, with any control run complete."""
+    return subprocess.run(
+        [DASHBOARD, *arguments, "--print", "120x40"], capture_output=True, encoding="utf-8",
+        env=os.environ | {"LC_ALL": "C.UTF-8"}, timeout=PATIENCE, check=True).stdout
 
 
 def report(arguments):
@@ -74,10 +81,14 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     session.wait_for("--scenario gossip-1.json opens it again")
     session.press(":export mine.csv" + ENTER)
     session.wait_for("wrote mine.csv")
-    session.press(ESCAPE)
-    session.wait_for_absence("╭╮ earlier")
     session.wait_for("u undo")
-    last_figures = figures(session)
+
+    # At the same speed; a slower dashboard follows one value.
+    reopening = ["--scenario", "gossip-1.json", "--speed", "1000", "--view", "statistics"]
+    # After "finished", the figures on a screen still change until the control run has caught up.
+    last_figures = figures(printed_screen(reopening))
+    assert "same, unbatched" in last_figures[1]
+    session.wait_until(lambda: figures(session.text) == last_figures, "the exported figures")
     session.assert_quits()
     assert {"mine.csv", "gossip-1.txt"} <= set(os.listdir())
     picture = xml.etree.ElementTree.parse("gossip-1.svg").getroot()
@@ -88,11 +99,10 @@ def test_a_session_is_exported_and_had_again(dashboard, played):
     (command,) = json.loads(read("gossip-1.json"))["commands"]
     assert "50" in command["do"] and command["us"] == 5_000_000
 
-    # At the same speed; a slower dashboard follows one value.
-    again = dashboard("--scenario", "gossip-1.json", "--speed", "1000", "--view", "statistics")
+    again = dashboard(*reopening)
     again.wait_for("finished  0:30.00")
     again.wait_for("how it spread")
-    again.wait_until(lambda: figures(again) == last_figures, "the last figures of the session")
+    again.wait_until(lambda: figures(again.text) == last_figures, "the exported figures")
 
 
 def test_the_terminal_keeps_a_command_that_repeats_the_session(dashboard):
