@@ -94,8 +94,10 @@ def test_an_added_run_does_not_find_the_values_of_the_first(tmp_path):
     assert ended.returncode == 0 and "a second run" in ended.stdout, ended.stdout
 
 
+# The late kill depends on timing: if a busy machine delays the last batch, its values die with
+# the node, which is not durable.
 @pytest.mark.parametrize("node", range(5))
-@pytest.mark.parametrize("moment", ["0s", "19950ms"])
+@pytest.mark.parametrize("moment", ["0s", pytest.param("19950ms", marks=pytest.mark.alone)])
 def test_our_node_catches_up_after_a_restart(node, moment):
     ended = must_pass("3b", ["--fault", f"kill n{node} at {moment}"], [])
     assert ended.returncode == 0, ended.stdout
