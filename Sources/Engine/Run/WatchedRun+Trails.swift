@@ -56,6 +56,9 @@ extension WatchedRun {
     ///
     /// They come from the logs, so a moment has the same trails however the run has got there.
     package func trails(_ times: TrailTimes, following focus: ValueID?) -> [MessageTrail] {
+        // The clock of a finished run stands still, so its trails would never fade.
+        guard phase != .finished else { return [] }
+
         let scenario = currentScenario
         let network = scenario.network
         let areAllSlow =

@@ -91,6 +91,18 @@ struct TrailTests {
         #expect(player.state.run.cluster.details.trails == trails)
     }
 
+    @Test func `A finished run shows the path of a value, and no trails`() throws {
+        var player = try player("--rate 10 --time-limit 2", speed: Speed(thousandths: 1_000_000))
+        player.play(for: 1_000)
+        #expect(render(player.state).text.contains("┅┅▸"))
+
+        player.play(for: 20_000)
+        #expect(player.state.run.cluster.phase == .finished)
+        #expect(player.state.run.cluster.details.trails == [[]])
+        let text = render(player.state).text
+        #expect(text.contains("value's path") && !text.contains("just arrived"))
+    }
+
     @Test(arguments: [(250, false), (1_000, false), (2_000, false), (5_000, true), (100_000, true)])
     func `Links of 100 ms have trails only at speeds that skip a hop`(speed: Int, hasTrails: Bool)
         throws
