@@ -233,19 +233,30 @@ extension ClusterPane {
             + starts + [marks]
     }
 
+    /// Returns explanations of the cells of a large cluster, longest first.
+    private func territorySymbols(in layout: ClusterLayout) -> [StyledText] {
+        let lacking = TerritoryPicture.lackingCell(of: self, in: layout)
+        let sample = StyledText.sign(lacking.glyph, lacking.style)
+        if isAboutAllValues {
+            let filled = TerritoryPicture.filledCell
+            let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
+            return [.joining([current, sample + .faint(" has missed values")]), current]
+        }
+
+        let node = sample + .faint(" node")
+        guard arrivalMap != nil else { return [node] }
+
+        let origin = StyledText.sign(ClusterGlyphs(glyphs).fullNode, .plain) + .faint(" origin")
+        let next = StyledText.sign("░", lacking.style) + .faint(" next")
+        let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
+        return [long, [origin, next, node], [origin, next]].map { .joining($0) }
+    }
+
     /// Returns explanations of the symbols for the value in focus, longest first.
     private func symbols(in layout: ClusterLayout) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
-        if layout.isTerritory && !layout.isGrouped {
-            let lacking = TerritoryPicture.lackingCell(in: layout, scale: scale(in: layout))
-            let node = StyledText.sign(lacking.glyph, lacking.style) + .faint(" node")
-            guard arrivalMap != nil else { return [node] }
-            let origin = StyledText.sign(signs.fullNode, .plain) + .faint(" origin")
-            let next = StyledText.sign("░", lacking.style) + .faint(" next")
-            let long = [origin, next + .faint(" to get it"), node + .faint(" without it")]
-            return [long, [origin, next, node], [origin, next]].map { .joining($0) }
-        }
-        if hasFastLinks, crossing == nil { return trailLegends }
+        if layout.isTerritory && !layout.isGrouped { return territorySymbols(in: layout) }
+        if hasFastLinks, crossing == nil, snapshot.phase != .finished { return trailLegends }
         guard focus != nil, !snapshot.sendsBatches, crossing == nil else { return [] }
         let new = StyledText.sign(signs.head(.right), .focus)
         let copy = StyledText.sign(signs.hollowHead(.right), .focus)

@@ -61,6 +61,16 @@ package struct ClusterPane {
         (self.selectedNode, self.focus) = (selectedNode, focus)
     }
 
+    /// True if there are values, but none is in focus, as at a high speed.
+    var isAboutAllValues: Bool { focus == nil && snapshot.valueCount > 0 }
+
+    /// The nodes that have the value in focus. Without a focus, these are the nodes that are up to
+    /// date: they lack only values that are still on their way.
+    var filledNodes: NodeSet {
+        guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
+        return snapshot.outdatedNodes.complement(nodeCount: snapshot.neighbors.count)
+    }
+
     /// Draws the cluster and the text below it into all of `area`.
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let picture = caption == nil ? area : Self.pictureArea(in: area)

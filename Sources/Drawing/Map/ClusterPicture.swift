@@ -12,6 +12,8 @@ struct ClusterPicture {
     let wall: CutWall?
     /// Nodes that are cut off from most of their group or cluster, if no wall shows the cut.
     let isolatedNodes: NodeSet
+    /// The pane's `filledNodes`, which would otherwise be computed again for each node.
+    let filledNodes: NodeSet
     let layout: ClusterLayout
     /// The picture so far.
     var canvas: Canvas
@@ -36,6 +38,7 @@ struct ClusterPicture {
         wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
+        filledNodes = pane.filledNodes
         canvas = plan.canvas
         if layout.hopBar != nil {
             canvas = Canvas(columns: columns, rows: rows)

@@ -42,7 +42,7 @@ struct HopCounts: Hashable, Sendable {
 
 extension ClusterSnapshot {
     /// The smallest tree whose hops are too many to be counted by eye.
-    private static let smallestLargeTree = 64
+    package static let smallestLargeTree = 64
 
     /// The number of children per node if values follow the links of a tree in heap order, as in
     /// the article's heap; otherwise nil.

@@ -2,7 +2,7 @@ import Engine
 
 /// The colours and symbols of a node.
 struct NodeAppearance {
-    /// True if the node holds the value in focus.
+    /// True if the node holds the value in focus or, without a focus, is up to date.
     let isFilled: Bool
     /// True if it is known only from messages that the node holds the value.
     let isPresumed: Bool
@@ -21,9 +21,8 @@ struct NodeAppearance {
 
     init(of node: NodeID, in picture: ClusterPicture) {
         let snapshot = picture.snapshot
-        let holds =
-            picture.pane.focus.map { $0.holders.contains(node) }
-            ?? snapshot.answers.map { $0.isCurrent(at: node) } ?? (snapshot.valueCount > 0)
+        let answers = picture.pane.focus == nil ? snapshot.answers : nil
+        let holds = answers?.isCurrent(at: node) ?? picture.filledNodes.contains(node)
         let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
         isFilled = holds && outage == nil
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false

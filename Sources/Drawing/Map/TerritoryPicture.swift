@@ -15,7 +15,7 @@ struct TerritoryPicture {
     /// The cell for nodes without the value.
     private let lackingCell: Cell
     private(set) var canvas: Canvas
-    /// The nodes that have the value in focus or, without a focus, all nodes once there are values.
+    /// The nodes that have the value in focus or, without a focus, that are up to date.
     private let holders: NodeSet
     private let states: [NodeState]
     private let arrivalMap: ArrivalMap?
@@ -33,9 +33,9 @@ struct TerritoryPicture {
         territory = map.territory
         isTree = layout.levels != nil
         scale = pane.scale(in: layout)
-        lackingCell = isTree ? Self.lackingCell(in: layout, scale: scale) : .blank
-        let filledCount = snapshot.valueCount > 0 ? nodeCount : 0
-        holders = pane.focus?.holders ?? NodeSet().complement(nodeCount: filledCount)
+        let hasGround = Self.hasGround(pane, in: layout)
+        lackingCell = hasGround ? Self.lackingCell(of: pane, in: layout) : .blank
+        holders = pane.filledNodes
         states = snapshot.nodeStates
         arrivalMap = pane.arrivalMap
         sides = snapshot.sides
@@ -62,9 +62,18 @@ struct TerritoryPicture {
 
     // MARK: Areas
 
+    /// The mark of a filled node without an arrival time.
+    static let filledCell = Cell(glyph: "█", style: .informed)
+
+    /// Returns true if nodes without the value cover their areas too. Otherwise a tree would have
+    /// no shape, and the map would be empty when every node has missed some value.
+    private static func hasGround(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
+        layout.levels != nil || pane.isAboutAllValues
+    }
+
     /// Returns the mark of a node without the value.
-    static func lackingCell(in layout: ClusterLayout, scale: ArrivalScale) -> Cell {
-        let isGrey = layout.levels != nil && scale == .colors
+    static func lackingCell(of pane: ClusterPane, in layout: ClusterLayout) -> Cell {
+        let isGrey = hasGround(pane, in: layout) && pane.scale(in: layout) == .colors
         return isGrey ? Cell(glyph: " ", style: .tile) : Cell(glyph: "·", style: .frame)
     }
 
@@ -112,8 +121,7 @@ struct TerritoryPicture {
             return isExpected ? Cell(glyph: "░", style: ground) : lackingCell
         }
         if let lackingRow { return Cell(glyph: lackingRow == rows[0] ? "▄" : "▀", style: .bar) }
-        return arrivalMap?.cell(forLatestOf: deciding, among: holders, scale)
-            ?? Cell(glyph: "█", style: .informed)
+        return arrivalMap?.cell(forLatestOf: deciding, among: holders, scale) ?? Self.filledCell
     }
 
     private func hasHolder(_ nodes: Range<Int>) -> Bool {

@@ -28,6 +28,10 @@ struct ScreenAgreementTests {
         ("cut n0-n9>n10-n24@1.4 broadcast n12@1.4 end@2", "only from n0-n9 to n10-n24"),
         (
             "\(cutHeap) end@5.6",
+            "12 of 15 right 0 of 10 The flood still misses 3 nodes on the origin's side"
+        ),
+        (
+            cutHeap.replacing("gossip-mode push@1.9 ", with: "") + " end@3",
             "12 of 15 right 0 of 10 The flood also misses 3 nodes on the origin's side"
         ),
         ("cut n0-n9|*@1.4 end@4", "between 11 sides"),

@@ -57,6 +57,36 @@ struct LargeHeapTests {
         #expect(try finished(100, from: 0).text(of: .cluster).contains("2 4 8 16 32 37 new nodes"))
     }
 
+    @Test(arguments: [25, 1_000])
+    func `At a high speed, only the nodes that have missed no value are green`(nodeCount: Int)
+        throws
+    {
+        var player = try finished(nodeCount, from: 0)
+        player.type("cut n0-n1,n3-n\(nodeCount - 1)|n2")
+        player.type("broadcast n0")
+        player.type("speed 5")
+        player.play(for: 2_000)
+
+        let geometry = ScreenGeometry(state: player.state)
+        let area = try #require(geometry.clusterArea)
+        let screen = render(player.state)
+        let areGreen = [1, 2].map { node in
+            let cell = geometry.clusterLayout.positions[node]
+            let style = screen[area.column + cell.column, area.row + cell.row].style
+            return style == .holder || style == .informed
+        }
+        #expect(areGreen == [true, false])
+        #expect(screen.text.contains("has missed values") == geometry.clusterLayout.isTerritory)
+    }
+
+    @Test(arguments: [(120, 40), (80, 24)])
+    func `After t, a sentence says how both topologies grow`(size: (Int, Int)) throws {
+        var player = try Player(options: "--node-count 100", columns: size.0, rows: size.1)
+        player.press(.character("t"))
+        player.play(for: 2_000)
+        #expect(try player.text(of: .changeSummary).contains(/nodes.*2 (more )?hops.*the grid/))
+    }
+
     @Test func `Each of the last hops has its own colour`() throws {
         let player = try finished(1_000, from: 0)
         let map = try #require(MapView.map(of: player.state).arrivalMap)
@@ -82,11 +112,20 @@ struct LargeHeapTests {
         #expect(try player.lines(of: .cluster).count { $0.contains("┃") } >= 28)
     }
 
-    @Test func `Clusters side by side give each node the same area`() throws {
+    @Test func `After a repair within one side, the missed nodes are those that remain`() throws {
         var player = try finished(1_000, from: 0)
+        player.press(.character("p"))
+        player.play(for: 2_000)
+        #expect(try player.text(of: .changeSummary).contains("The flood still misses"))
+    }
+
+    @Test(arguments: [(120, 40), (80, 24)])
+    func `Clusters side by side give each node the same area`(size: (Int, Int)) throws {
+        var player = try finished(1_000, from: 0, size: size)
         player.type("race grid heap")
         let layouts = ScreenGeometry(state: player.state).pictures.map(\.layout)
         #expect(layouts.count == 2 && layouts.allSatisfy { $0.isTerritory && $0.levels == nil })
+        #expect(layouts.first?.positions == layouts.last?.positions)
     }
 
     @Test(arguments: [("heap", 1_000...1_100), ("star", 800...800), ("grid", 3_200...3_200)])

@@ -92,8 +92,12 @@ extension ChangeSummary {
         guard missedCount > 0, entry?.state.isStranded == true, isOnlyCut,
             spread.acceptedAt >= start, snapshot.scenario.broadcastProtocol.rule.floods
         else { return nil }
-        let fact = "The flood also misses \(missedCount.grouped("node")) on the origin's side"
-        return ["\(fact), because all paths to them cross the cut.", "\(fact)."]
+
+        // After a repair, the flood may have missed more nodes than those that are left.
+        let isPartlyRepaired = shown.arrivalMaps[0]?.isRepaired == true
+        let misses = isPartlyRepaired ? "still misses" : "also misses"
+        let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
+        return ["\(fact), because all paths there cross the cut.", "\(fact)."]
     }
 
     /// Returns what will become of the missing values after the healing.

@@ -94,6 +94,7 @@ struct TopologyExplanation {
         return [
             "\(start) on \(names.baseline), and \(hops.changed.grouped) on \(names.changed).",
             "At worst: \(titles.baseline) \(first), \(titles.changed) \(hops.changed.grouped).",
+            "Max hops: \(titles.baseline) \(hops.baseline), \(titles.changed) \(hops.changed).",
         ]
     }
 
@@ -147,6 +148,17 @@ struct TopologyExplanation {
         guard topologies.winner.overlay == .heap, topologies.origin != nil, !topologies.isTie,
             verdict.countsHops
         else { return [] }
+
+        // The map of a large heap shows the doubling itself, but not how the grid would grow: its
+        // paths have about 2√n hops, and those of the heap log₂ n.
+        if snapshot.isLargeTree, topologies.loser.overlay == .grid {
+            return [
+                "With 4 times the nodes, the heap needs 2 more hops, and the grid about twice as "
+                    + "many.",
+                "4 times the nodes add 2 hops to the heap, but double those of the grid.",
+                "4x the nodes add 2 hops here, but double the grid's.",
+            ]
+        }
         return [
             "In the heap, each hop reaches up to twice as many nodes as the hop before.",
             "The heap's reach can double with each hop.",

@@ -66,12 +66,14 @@ struct RaceLayout {
     }
 
     /// Returns the halves of `area`. On a narrow screen, a heap takes the columns for the names of
-    /// its leaves from a grid, which can spare them.
+    /// its leaves from a grid, which can spare them. Large clusters have no names, and need equal
+    /// areas to be compared.
     private static func duelFrames(of race: Race, in area: Rect) -> [Rect] {
         let heapColumns = 46
         let gridColumns = 34
         let overlays = race.scenarios.map(\.overlay)
-        guard Set(overlays) == [.grid, .heap],
+        let isSmall = race.scenarios.allSatisfy { $0.nodeCount < ClusterSnapshot.smallestLargeTree }
+        guard Set(overlays) == [.grid, .heap], isSmall,
             (heapColumns + gridColumns..<2 * heapColumns).contains(area.columns)
         else { return area.halves }
 

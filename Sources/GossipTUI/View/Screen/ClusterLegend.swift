@@ -115,7 +115,7 @@ struct ClusterLegend {
         add(.sign("┃", .cut), "a cut")
         add(
             StyledText("━━\(signs.largeArrow(.right))", .crossing),
-            "the first message across a healed cut")
+            "a repair, or the first message across a healed cut")
         add(
             StyledText("\(signs.loss)\(signs.duplication)\(signs.clog)", .warning),
             "a link that loses, duplicates or delays")
