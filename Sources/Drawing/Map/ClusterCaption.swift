@@ -140,7 +140,12 @@ package struct ClusterCaption {
             focus?.holders.contains(node) ?? true
                 || others.contains { !$0.holders.contains(node) }
         }
-        let words = count.grouped("node lacks", plural: "nodes lack")
-        return count == 0 ? .empty : StyledText("\(words) other values.", .fail)
+        guard count > 0 else { return .empty }
+
+        let sentence =
+            focus == nil
+            ? "\(count.grouped("node has", plural: "nodes have")) missed values."
+            : "\(count.grouped("node lacks", plural: "nodes lack")) other values."
+        return StyledText(sentence, .fail)
     }
 }

@@ -4,6 +4,11 @@ package import Engine
 extension ClusterLayout {
     /// Returns the nearest node whose cells are at most `reach` from `point`; nil if there is none.
     package func node(near point: Point, reach: (columns: Int, rows: Int)) -> NodeID? {
+        // In the band of a level, a node can have many cells besides its position.
+        if let owner = levels?.nodes(in: point).last?.first, !positions.contains(point) {
+            return NodeID(owner)
+        }
+
         let distances = positions.indices.map { node in
             let nearest = area(of: node).nearest(to: point)
             let (columns, rows) = (abs(nearest.column - point.column), abs(nearest.row - point.row))

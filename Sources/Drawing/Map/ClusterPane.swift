@@ -64,11 +64,14 @@ package struct ClusterPane {
     /// True if there are values, but none is in focus, as at a high speed.
     var isAboutAllValues: Bool { focus == nil && snapshot.valueCount > 0 }
 
-    /// The nodes that have the value in focus. Without a focus, these are the nodes that are up to
-    /// date: they lack only values that are still on their way.
+    /// The nodes that have the value in focus. Without a focus, these are the live nodes that are
+    /// up to date: they lack only values that are still spreading.
     var filledNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
-        return snapshot.outdatedNodes.complement(nodeCount: snapshot.neighbors.count)
+
+        let states = snapshot.nodeStates
+        let down = NodeSet(states.indices.filter { states[$0] == .down }.map(NodeID.init))
+        return snapshot.outdatedNodes.union(down).complement(nodeCount: states.count)
     }
 
     /// Draws the cluster and the text below it into all of `area`.

@@ -69,12 +69,17 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns the line for a repair; nil if there is none, or if it runs along another repair.
+    /// Returns the line for a repair; nil if there is none, or if it would run along another repair
+    /// or the cut, and hide it.
     private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
         guard !layout.isGrouped, let route = crossingRoute(from: source, to: destination) else {
             return nil
         }
-        return route.steps.count { canvas[$0.cell].style == .crossing } <= 1 ? route : nil
+
+        let hiddenCount = route.steps.count {
+            canvas[$0.cell].style == .crossing || wall?.cells[$0.cell] != nil
+        }
+        return hiddenCount <= 1 ? route : nil
     }
 
     private mutating func drawHeavy(_ route: LinkRoute) {

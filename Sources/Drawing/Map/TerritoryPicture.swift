@@ -143,22 +143,29 @@ struct TerritoryPicture {
     /// a leaf would seem to jump.
     private mutating func drawNoteOnLeaves() {
         let free = canvas.bounds.line(0).droppingColumns(territory.middle(of: 0).column + 2)
-        let notes = ["the leaves link back to all levels", "leaves link back"]
+        let notes = [
+            "the leaves link back to all levels", "the leaves link back up", "leaves link back",
+        ]
         guard let note = notes.first(where: { $0.columns <= free.columns }) else { return }
         canvas.write(note, column: free.endColumn - note.columns, row: 0, style: .faint)
     }
 
-    /// Draws a line between the sides of a partition, unless they are too scattered.
+    /// Draws a line between the sides of a partition, unless they are too scattered. The line takes
+    /// the gaps between the nodes and the levels of a tree, so that it hides as few as possible.
     private mutating func drawWalls() {
         guard sides.contains(where: { $0 > 0 }) else { return }
         var walls: [(Point, Unicode.Scalar)] = []
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
-                guard let side = side(column, row) else { continue }
-                if let right = self.side(column + 1, row), right != side {
-                    walls.append((Point(column: column, row: row), "┃"))
-                } else if let below = self.side(column, row + 1), below != side {
-                    walls.append((Point(column: column, row: row), "━"))
+                let cell = Point(column: column, row: row)
+                guard let side = side(of: cell) else { continue }
+
+                let right = Point(column: column + 1, row: row)
+                let below = Point(column: column, row: row + 1)
+                if let other = self.side(of: right), other != side {
+                    walls.append((hasNodes(cell) && !hasNodes(right) ? right : cell, "┃"))
+                } else if let other = self.side(of: below), other != side {
+                    walls.append((hasNodes(below) ? cell : below, "━"))
                 }
             }
         }
@@ -169,9 +176,11 @@ struct TerritoryPicture {
     }
 
     /// Returns the side of the partition that a cell belongs to; nil if there is none.
-    private func side(_ column: Int, _ row: Int) -> Int? {
-        territory.owner(of: Point(column: column, row: row)).map { sides[$0] }
+    private func side(of cell: Point) -> Int? {
+        territory.owner(of: cell).map { sides[$0] }
     }
+
+    private func hasNodes(_ cell: Point) -> Bool { !territory.nodes(in: cell).isEmpty }
 
     /// Draws the paths of anti-entropy messages that deliver the value, across nodes that lack it.
     private mutating func drawRepairPaths() {

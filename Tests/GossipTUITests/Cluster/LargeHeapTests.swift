@@ -79,6 +79,17 @@ struct LargeHeapTests {
         #expect(screen.text.contains("has missed values") == geometry.clusterLayout.isTerritory)
     }
 
+    @Test func `A node that is down is not up to date`() throws {
+        var player = try finished(300, from: 0)
+        player.type("kill n126")
+        player.type("speed 5")
+        player.play(for: 200)
+
+        let pane = MapView.map(of: player.state)
+        #expect(pane.isAboutAllValues)
+        #expect(pane.filledNodes.complement(nodeCount: 300) == NodeSet([NodeID(126)]))
+    }
+
     @Test(arguments: [(120, 40), (80, 24)])
     func `After t, a sentence says how both topologies grow`(size: (Int, Int)) throws {
         var player = try Player(options: "--node-count 100", columns: size.0, rows: size.1)
@@ -104,6 +115,31 @@ struct LargeHeapTests {
             let point = Point(column: area.column + cell.column, row: area.row + cell.row)
             #expect(geometry.node(at: point) == NodeID(node))
         }
+    }
+
+    @Test func `Each cell of a tall node answers a click`() throws {
+        let geometry = ScreenGeometry(state: try finished(300, from: 0).state)
+        let area = try #require(geometry.clusterArea)
+        let cell = geometry.clusterLayout.positions[80]
+        for row in cell.row - 1...cell.row + 1 {
+            let point = Point(column: area.column + cell.column, row: area.row + row)
+            #expect(geometry.node(at: point) == NodeID(80))
+        }
+    }
+
+    @Test(arguments: ["n0-n99", "n0", "n0-n40", "n35"])
+    func `A cut hides no node of the upper levels`(side: String) throws {
+        var player = try finished(300, from: 0)
+        player.type("partition \(side)")
+
+        let geometry = ScreenGeometry(state: player.state)
+        let area = try #require(geometry.clusterArea)
+        let screen = render(player.state)
+        let hidden = geometry.clusterLayout.positions.prefix(63).filter {
+            screen[area.column + $0.column, area.row + $0.row].style == .cut
+        }
+        #expect(hidden.isEmpty)
+        #expect(try player.text(of: .cluster).contains("━"))
     }
 
     @Test func `A cut is a line through all levels`() throws {

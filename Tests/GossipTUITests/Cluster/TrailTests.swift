@@ -79,6 +79,21 @@ struct TrailTests {
         #expect(text.contains(" 0 messages in flight"))
     }
 
+    @Test func `Repairs within one side leave the cut visible`() throws {
+        var player = try player(
+            "--topology heap --node-count 100", speed: Speed(thousandths: 5_000))
+        player.press(.character("p"))
+        var cutLengths: [Int] = []
+        for _ in 0..<8 {
+            player.play(for: 500)
+            let cells = cells(of: try picture(of: player).canvas)
+            cutLengths.append(cells.count { $0.style == .cut })
+        }
+
+        let longest = try #require(cutLengths.max())
+        #expect(cutLengths.allSatisfy { $0 > 20 && $0 >= longest - 6 }, "\(cutLengths)")
+    }
+
     @Test func `A moment has the same trails after rewinding`() throws {
         var player = try player("--preset blog-fault-tolerant")
         player.play(for: 3_700)
