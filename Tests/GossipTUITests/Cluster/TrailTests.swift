@@ -1,7 +1,7 @@
-import Engine
 import Testing
 
 @testable import Drawing
+@testable import Engine
 @testable import GossipTUI
 
 /// The marks of messages that come and go between two frames.
@@ -79,19 +79,26 @@ struct TrailTests {
         #expect(text.contains(" 0 messages in flight"))
     }
 
-    @Test func `Repairs within one side leave the cut visible`() throws {
-        var player = try player(
-            "--topology heap --node-count 100", speed: Speed(thousandths: 5_000))
+    @Test func `A repair within one side leaves the cut visible`() throws {
+        var player = try player("--topology heap --node-count 100")
+        player.play(for: 1_000)
         player.press(.character("p"))
-        var cutLengths: [Int] = []
-        for _ in 0..<8 {
-            player.play(for: 500)
-            let cells = cells(of: try picture(of: player).canvas)
-            cutLengths.append(cells.count { $0.style == .cut })
+        let area = try #require(ScreenGeometry(state: player.state).clusterArea)
+
+        func cutLength(with trails: [MessageTrail]) -> Int {
+            var pane = MapView.mainMap(of: player.state, in: nil)
+            pane.trails = trails
+            var canvas = Canvas(columns: area.columns, rows: area.rows)
+            _ = pane.drawPicture(on: &canvas, in: canvas.bounds)
+            return cells(of: canvas).count { $0.style == .cut }
         }
 
-        let longest = try #require(cutLengths.max())
-        #expect(cutLengths.allSatisfy { $0 > 20 && $0 >= longest - 6 }, "\(cutLengths)")
+        // Both nodes are next to the cut, where a line between them has the most room.
+        let repair = MessageTrail(
+            source: NodeID(93), destination: NodeID(22), kind: .repair, result: .repaired,
+            repairedCount: 1)
+        #expect(cutLength(with: []) > 20)
+        #expect(cutLength(with: [repair]) == cutLength(with: []))
     }
 
     @Test func `A moment has the same trails after rewinding`() throws {
