@@ -37,7 +37,11 @@ package struct ClusterCaption {
         guard snapshot.liveCount > 0 else { return StyledText("All nodes are down.", .crashed) }
         let (long, warning) = (spread(hasAge: true), warning)
         let waits = warning.columns == 0 ? warmUpTexts + countdowns.map { long + $0 } : []
-        return (waits + [.joining([long, warning], by: "   ")]).first { $0.columns <= columns }
+        var texts = waits + [.joining([long, warning], by: "   ")]
+        // Without a focus, the warning explains the grey nodes, and the rest only counts values.
+        if focus == nil, warning.columns > 0 { texts.append(warning) }
+
+        return texts.first { $0.columns <= columns }
             ?? .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
     }
 

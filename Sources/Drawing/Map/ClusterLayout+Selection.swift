@@ -5,9 +5,7 @@ extension ClusterLayout {
     /// Returns the nearest node whose cells are at most `reach` from `point`; nil if there is none.
     package func node(near point: Point, reach: (columns: Int, rows: Int)) -> NodeID? {
         // In the band of a level, a node can have many cells besides its position.
-        if let owner = levels?.nodes(in: point).last?.first, !positions.contains(point) {
-            return NodeID(owner)
-        }
+        if let owner = levels?.nodes(in: point).last?.first { return NodeID(owner) }
 
         let distances = positions.indices.map { node in
             let nearest = area(of: node).nearest(to: point)

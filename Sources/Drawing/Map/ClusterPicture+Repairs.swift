@@ -56,8 +56,9 @@ extension ClusterPicture {
             } else if let route = freeRoute(from: source, to: destination) {
                 drawHeavy(route)
                 lines[arc] = route
-            } else {
-                crossingEnds = crossingEnds.union(NodeSet([source, destination]))
+            } else if crossingEnds.isEmpty {
+                // With several pairs of these words, nobody could tell which belong together.
+                crossingEnds = NodeSet([source, destination])
                 annotate(source.index, with: "from", style: .crossing)
                 annotate(destination.index, with: "to", style: .crossing)
             }

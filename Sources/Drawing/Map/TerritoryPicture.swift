@@ -12,6 +12,8 @@ struct TerritoryPicture {
     private let territory: any Territory
     /// True if the territory is the levels of a tree, whose shape shows before a value fills it.
     private let isTree: Bool
+    /// True if the picture shows which nodes are up to date, instead of one value.
+    private let isAboutAllValues: Bool
     /// The cell for nodes without the value.
     private let lackingCell: Cell
     private(set) var canvas: Canvas
@@ -32,6 +34,7 @@ struct TerritoryPicture {
         let map = TerritoryMap(layout, in: canvas.bounds)
         territory = map.territory
         isTree = layout.levels != nil
+        isAboutAllValues = pane.isAboutAllValues
         scale = pane.scale(in: layout)
         let hasGround = Self.hasGround(pane, in: layout)
         lackingCell = hasGround ? Self.lackingCell(of: pane, in: layout) : .blank
@@ -94,8 +97,9 @@ struct TerritoryPicture {
     /// Returns the cell for some rows of nodes. It shows their latest arrival once all live ones
     /// have the value, and is half filled from half of them on.
     private func cell(for rows: [Range<Int>]) -> Cell {
-        // In a band with several levels, the few nodes of the upper ones must not decide.
-        let deciding = isTree ? rows.suffix(1) : rows[...]
+        // In a band with several levels, the few nodes of the upper ones must not hide a value's
+        // spread. But the cell is not up to date if one of them has missed a value.
+        let deciding = isTree && !isAboutAllValues ? rows.suffix(1) : rows[...]
         var nodeCount = 0
         var holderCount = 0
         var isExpected = false
@@ -120,7 +124,10 @@ struct TerritoryPicture {
             }
             return isExpected ? Cell(glyph: "░", style: ground) : lackingCell
         }
-        if let lackingRow { return Cell(glyph: lackingRow == rows[0] ? "▄" : "▀", style: .bar) }
+        if let lackingRow {
+            let style = isAboutAllValues ? Self.filledCell.style : .bar
+            return Cell(glyph: lackingRow == rows[0] ? "▄" : "▀", style: style)
+        }
         return arrivalMap?.cell(forLatestOf: deciding, among: holders, scale) ?? Self.filledCell
     }
 
@@ -144,7 +151,8 @@ struct TerritoryPicture {
     private mutating func drawNoteOnLeaves() {
         let free = canvas.bounds.line(0).droppingColumns(territory.middle(of: 0).column + 2)
         let notes = [
-            "the leaves link back to all levels", "the leaves link back up", "leaves link back",
+            "the leaves link back to all levels", "links from leaves not drawn",
+            "leaf links hidden",
         ]
         guard let note = notes.first(where: { $0.columns <= free.columns }) else { return }
         canvas.write(note, column: free.endColumn - note.columns, row: 0, style: .faint)

@@ -79,6 +79,22 @@ struct LargeHeapTests {
         #expect(screen.text.contains("has missed values") == geometry.clusterLayout.isTerritory)
     }
 
+    @Test func `A band is not all green if a hidden level has missed a value`() throws {
+        var player = try finished(1_000, from: 0, size: (80, 24))
+        player.type("partition n20")
+        player.type("broadcast n0")
+        player.type("speed 5")
+        // The value is blocked only when gossip has brought it to all nodes below n20.
+        player.play(for: 2_500)
+        try #require(player.state.run.cluster.snapshot.outdatedNodes == NodeSet([NodeID(20)]))
+
+        let geometry = ScreenGeometry(state: player.state)
+        let area = try #require(geometry.clusterArea)
+        let cell = geometry.clusterLayout.positions[20]
+        let look = render(player.state)[area.column + cell.column, area.row + cell.row]
+        #expect(look == Cell(glyph: "▄", style: .informed))
+    }
+
     @Test func `A node that is down is not up to date`() throws {
         var player = try finished(300, from: 0)
         player.type("kill n126")
