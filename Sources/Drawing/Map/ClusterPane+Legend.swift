@@ -240,7 +240,9 @@ extension ClusterPane {
         if isAboutAllValues {
             let filled = TerritoryPicture.filledCell
             let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
-            return [.joining([current, sample + .faint(" has missed values")]), current]
+            let missed = sample + .faint(" has missed values")
+            let mixed = StyledText.sign("▄", filled.style) + .faint(" mixed")
+            return [[current, missed, mixed], [current, missed], [current]].map { .joining($0) }
         }
 
         let node = sample + .faint(" node")
