@@ -91,11 +91,17 @@ struct TopologyExplanation {
         guard hops.baseline != hops.changed else {
             return ["\(start) on both topologies.", "At worst: \(first) on both."]
         }
-        return [
-            "\(start) on \(names.baseline), and \(hops.changed.grouped) on \(names.changed).",
-            "At worst: \(titles.baseline) \(first), \(titles.changed) \(hops.changed.grouped).",
-            "Max hops: \(titles.baseline) \(hops.baseline), \(titles.changed) \(hops.changed).",
+
+        let second = hops.changed.grouped
+        let sentences = [
+            "\(start) on \(names.baseline), and \(second) on \(names.changed).",
+            "At worst: \(titles.baseline) \(first), \(titles.changed) \(second).",
         ]
+        guard snapshot.isLargeTree else { return sentences }
+
+        // At 80 columns, larger numbers would take the room of the sentence on `doubling`.
+        let counts = Pair { "\(titles[$0]) \(hops[$0].grouped)" }
+        return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
 
     /// The most useful fact after the `distances`.
