@@ -69,9 +69,8 @@ package struct ClusterPane {
     var filledNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
 
-        let states = snapshot.nodeStates
-        let down = NodeSet(states.indices.filter { states[$0] == .down }.map(NodeID.init))
-        return snapshot.outdatedNodes.union(down).complement(nodeCount: states.count)
+        let lacking = snapshot.outdatedNodes.union(snapshot.downNodes)
+        return lacking.complement(nodeCount: snapshot.nodeStates.count)
     }
 
     /// Draws the cluster and the text below it into all of `area`.

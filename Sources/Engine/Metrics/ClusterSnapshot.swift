@@ -244,14 +244,18 @@ extension ClusterSnapshot {
         return purpose == .repair ? .repair : .useful
     }
 
+    /// The nodes that have crashed, and have not restarted.
+    package var downNodes: NodeSet {
+        NodeSet(nodeStates.indices.filter { nodeStates[$0] == .down }.map(NodeID.init))
+    }
+
     /// Sets the states of values, and the `outdatedNodes` that follow from them.
     package mutating func use(_ states: ValueStates) {
         valueStates = states
         outdatedNodes = NodeSet()
         let missing = states.incomplete.filter { $0.state.isStranded || phase == .finished }
         guard !missing.isEmpty else { return }
-        let live = NodeSet(
-            nodeStates.indices.filter { nodeStates[$0] != .down }.map(NodeID.init))
+        let live = downNodes.complement(nodeCount: nodeStates.count)
         let informed = missing.reduce(live) { $0.intersection($1.holders) }
         outdatedNodes = live.intersection(informed.complement(nodeCount: scenario.nodeCount))
     }

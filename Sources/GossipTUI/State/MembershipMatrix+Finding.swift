@@ -29,7 +29,7 @@ extension MembershipMatrix {
             let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
             return (sentence(about: node, status, in: snapshot), .lagging)
         }
-        let down = states.indices.filter { states[$0] == .down }.map(NodeID.init)
+        let down = Array(snapshot.downNodes)
         guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }
         if down.count == 1 { return (sentence(about: first, .dead, in: snapshot), .label) }
         let detected = down.count { count(.dead, of: $0) == snapshot.liveCount }

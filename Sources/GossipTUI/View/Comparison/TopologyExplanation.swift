@@ -248,11 +248,10 @@ struct TopologyExplanation {
     /// `n3 is down`; nil unless a node was down while the values spread.
     private var downNodes: String? {
         guard comparison.result?.hasDownNodes == true else { return nil }
-        let states = snapshot.nodeStates
-        let down = states.indices.filter { states[$0] == .down }
+        let down = Array(snapshot.downNodes)
         return switch down.count {
         case 0: "a node was down"
-        case 1: "\(snapshot.names[NodeID(down[0])]) is down"
+        case 1: "\(snapshot.names[down[0]]) is down"
         default: "\(down.count.grouped) nodes are down"
         }
     }
