@@ -22,7 +22,7 @@ extension ReleaseNumber {
 
         // These runs differ if the hub makes large repairs, or if replies are lost or late.
         let budgetsRepairs = spreading.rule == .hub && spreading.antiEntropy?.usesVectors == true
-        if budgetsRepairs { return self < ReleaseNumber(0, 13) }
+        if budgetsRepairs { return self < ReleaseNumber(0, 14) }
 
         // These differ if a durable node restarts more than once, or if `acked-flood` gets a new
         // value while a retry is due.

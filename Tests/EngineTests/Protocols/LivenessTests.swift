@@ -121,6 +121,56 @@ struct LivenessTests {
         #expect(idleMessages(latency: latency) < idleMessages(latency: 100) + 0.01)
     }
 
+    @Test(.needsOptimizedEngine, arguments: [200, 550], [5, 25])
+    func `A peer with jitter gets no endless pushes`(latency: Int, nodeCount: Int) {
+        let messages = [LatencyModel.Distribution.constant, .exponential].map { distribution in
+            var cluster = defaultCluster {
+                $0.nodeCount = nodeCount
+                $0.network.latency.meanMilliseconds = distribution == .constant ? 100 : latency
+                $0.network.latency.distribution = distribution
+            }
+            return cluster.idleTraffic(from: 600, to: 900).messages
+        }
+        #expect(messages[1] < messages[0] * 1.02)
+    }
+
+    @Test(.needsOptimizedEngine, arguments: [3, 5, 25], [1, 4])
+    func `After slow spells, a silent peer gets its pushes as soon as without them`(
+        nodeCount: Int, spellCount: Int64
+    ) {
+        let listener = NodeID(2)
+        let links = LinkGroup.mutual(.some(listener.index), .everyone)
+
+        func secondsUntilPush(seed: UInt64, isSlow: Bool) -> Int? {
+            var cluster = defaultCluster {
+                $0 = $0.seeded(seed)
+                $0.nodeCount = nodeCount
+                $0.workload.rate = 0
+                $0.workload.timeLimit = nil
+            }
+            for spell in 0..<spellCount {
+                if isSlow { cluster.apply(.strike(.clog(links, by: .seconds(10)))) }
+                cluster.run(until: .zero + .seconds(spell * 500 + 200))
+                cluster.apply(.heal)
+                cluster.run(until: .zero + .seconds(spell * 500 + 500))
+            }
+
+            // From now on, only the pushes of the spokes reach it.
+            cluster.apply(.strike(.cut(.way(.some(listener.index), .everyone))))
+            cluster.apply(.strike(.cut(.way(.some(0), .some(listener.index)))))
+            cluster.apply(.broadcast(at: NodeID(1)))
+            return (1...60).first { seconds in
+                cluster.run(until: .zero + .seconds(spellCount * 500 + Int64(seconds)))
+                return !cluster.simulation.holdings.values(at: listener).isEmpty
+            }
+        }
+
+        for seed: UInt64 in 0..<3 {
+            let usual = secondsUntilPush(seed: seed, isSlow: false)
+            #expect(usual != nil && secondsUntilPush(seed: seed, isSlow: true) == usual, "\(seed)")
+        }
+    }
+
     @Test(.needsOptimizedEngine, arguments: [100, 1_200], [10, 5_000, 1_000_000])
     func `A node that can only receive gets every value, even after a crash`(
         latency: Int, valueSize: Int

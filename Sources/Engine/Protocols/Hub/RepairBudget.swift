@@ -19,15 +19,8 @@
 /// which loss alone rarely causes. While a new value waits for that, `VectorExchange` asks the peer
 /// again after each miss.
 ///
-/// At first, a peer has one gossip interval to reply. A peer that replies late gets twice as long
-/// from then on, so the pushes to a slow peer soon end. If it later falls silent, its pushes begin
-/// correspondingly later.
+/// The `ReplyTimeout` decides when a comparison counts as missed.
 struct RepairBudget: Sendable {
-    /// The state of the reply to the latest comparison.
-    private enum ReplyState {
-        case received, awaited, overdue
-    }
-
     /// The bytes of values that a peer must confirm before it gets another answer.
     private static let unconfirmedBytesLimit = 16_000
     /// The bytes of new values at which a push ends.
@@ -38,15 +31,13 @@ struct RepairBudget: Sendable {
     /// fewer than two in a million series of that length fail by chance.
     private static let missesBeforeLargeValue = 8
 
-    /// The number of rounds after which a comparison without a reply counts as missed.
-    private(set) var timeoutRounds = 1
+    private(set) var timeout = ReplyTimeout()
     /// The number of the node's entries, in order of arrival, that a push need not treat as new.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
     /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
     private var finalAnswer: VersionVector?
-    private var replyState = ReplyState.received
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
     /// The index of the entry to repeat next; nil before the first.
@@ -85,22 +76,19 @@ struct RepairBudget: Sendable {
     // MARK: Replies
 
     /// Records a message to which the peer will reply if it can.
-    mutating func expectReply() { replyState = .awaited }
+    mutating func expectReply(in round: Int) { timeout.expectReply(in: round) }
 
     /// Records a comparison that has timed out. `isLatest` is false if a later one is outstanding.
     mutating func recordMiss(isLatest: Bool) {
         missedCount += 1
-        if isLatest { replyState = .overdue }
+        if isLatest { timeout.expire() }
     }
 
     /// Renews the budget. A peer that resumes after a pause sends many replies at once, and only
     /// the first counts.
-    mutating func recordReply() {
-        // The time-out was spurious: the peer is slow, not silent. Doubling soon exceeds any round
-        // trip, whereas a measured time would make one long pause delay all later pushes.
-        if replyState == .overdue { timeoutRounds *= 2 }
-        if replyState != .received { renew() }
-        replyState = .received
+    mutating func recordReply(in round: Int) {
+        if timeout.isUnanswered { renew() }
+        timeout.recordReply(in: round)
         missedCount = 0
     }
 
@@ -122,8 +110,10 @@ struct RepairBudget: Sendable {
     ) -> [SequencedValue] {
         var entries: [SequencedValue] = []
 
-        // The peer may have missed earlier pushes, or lost its values in a crash.
-        repeatCredit = min(0, repeatCredit) + Self.repeatedBytesPerPush
+        // The peer may have missed earlier pushes, or lost its values in a crash. But a peer with
+        // jitter misses a shortened time-out again and again, which must not cause idle traffic.
+        let mayBeJitter = timeout.wasShortened && missedCount == 1
+        repeatCredit = min(0, repeatCredit) + (mayBeJitter ? 0 : Self.repeatedBytesPerPush)
         while repeatCredit > 0, entries.count < offeredCount {
             let index = (cursor ?? firstIndex) % offeredCount
             let bytes = host.size(of: arrivals[index].value)

@@ -58,7 +58,7 @@ struct VectorExchange: Sendable {
         }
 
         for peer in partners {
-            let deadline = round + self[peer].timeoutRounds
+            let deadline = round + self[peer].timeout.rounds
             outstanding.append(
                 Comparison(peer: peer, entryCount: arrivals.count, deadline: deadline))
             compare(log, with: peer, on: &host)
@@ -97,7 +97,7 @@ struct VectorExchange: Sendable {
 
             // Any message shows that the peer can send, but only a reply that it can receive.
             let mayBePush = request == nil && !received.isEmpty
-            if !mayBePush { self[peer].recordReply() }
+            if !mayBePush { self[peer].recordReply(in: round) }
 
             guard let request else { return }
             let missing = entries(missingFrom: request, of: peer, log: log, on: &host)
@@ -124,7 +124,7 @@ struct VectorExchange: Sendable {
     private mutating func compare(
         _ log: OriginLog, with peer: NodeID, on host: inout some NodeHost
     ) {
-        self[peer].expectReply()
+        self[peer].expectReply(in: round)
         host.send(repair: .compare(log.vector), to: peer)
     }
 

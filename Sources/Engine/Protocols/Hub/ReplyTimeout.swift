@@ -1,0 +1,76 @@
+/// The number of gossip rounds that one peer has to reply to a comparison.
+///
+/// It is one round at first. A late reply doubles it, so the pushes to a slow peer soon end. When
+/// the slow spell is over, a series of prompt replies shortens it again, so that a peer which then
+/// falls silent gets its pushes in time.
+///
+/// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
+/// to a later comparison. Such a peer gives itself away: sooner or later, two of its replies have
+/// no comparison between them. The series must therefore last for twice the time-out.
+struct ReplyTimeout: Sendable {
+    /// The state of the reply to the latest comparison.
+    private enum ReplyState: Equatable {
+        case received
+        case awaited(sinceRound: Int)
+        case overdue
+    }
+
+    /// Consecutive replies that have each taken less than a quarter of the time-out.
+    private struct PromptSeries {
+        let firstRound: Int
+        var replyCount = 0
+        /// The most rounds that have begun while one of the replies was awaited.
+        var longestWait = 0
+    }
+
+    /// The fewest replies in a series. In a large cluster, a peer is seldom drawn.
+    private static let minPromptReplies = 3
+
+    /// The number of rounds after which a comparison without a reply counts as missed.
+    private(set) var rounds = 1
+    /// True if the time-out has ever been shortened, and so may be too short for a peer with
+    /// jitter.
+    private(set) var wasShortened = false
+    private var replyState = ReplyState.received
+    private var series: PromptSeries?
+
+    /// True if the latest comparison has no reply yet, whether or not it has timed out.
+    var isUnanswered: Bool { replyState != .received }
+
+    /// Records a comparison, to which the peer will reply if it can.
+    mutating func expectReply(in round: Int) { replyState = .awaited(sinceRound: round) }
+
+    /// Records that the latest comparison has timed out.
+    mutating func expire() { replyState = .overdue }
+
+    mutating func recordReply(in round: Int) {
+        defer { replyState = .received }
+
+        switch replyState {
+        case .overdue:
+            // The time-out was spurious: the peer is slow, not silent. Doubling soon exceeds any
+            // round trip, whereas a measured time would make one long pause delay all later pushes.
+            rounds *= 2
+            series = nil
+        case .awaited(let start) where 4 * (round - start) < rounds:
+            recordPromptReply(after: round - start, in: round)
+        case .awaited, .received:
+            series = nil
+        }
+    }
+
+    private mutating func recordPromptReply(after wait: Int, in round: Int) {
+        guard rounds > 1 else { return }
+
+        var longer = series ?? PromptSeries(firstRound: round)
+        longer.replyCount += 1
+        longer.longestWait = max(longer.longestWait, wait)
+        series = longer
+
+        let hasLasted = round - longer.firstRound >= 2 * rounds
+        guard hasLasted, longer.replyCount >= Self.minPromptReplies else { return }
+        rounds = longer.longestWait + 1
+        wasShortened = true
+        series = nil
+    }
+}
