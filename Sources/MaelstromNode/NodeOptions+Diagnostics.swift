@@ -32,14 +32,14 @@ extension NodeOptions {
         let node = first.name == "gossip-mode" ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
             "'\(first.arguments.shellCommand)' has no use in this node (\(node))."
-                + Self.suggestion(corrected))
+                + suggestion(corrected))
     }
 
     /// Returns the error for the name of a challenge beside these options.
     func error(forChallenge name: String) -> ValidationError {
         ValidationError(
             "'\(name)' is a challenge, which Maelstrom's options select: leave it out."
-                + Self.suggestion(faultTolerant))
+                + suggestion(faultTolerant))
     }
 
     /// Returns the warnings about options that may not do what was meant.
@@ -80,7 +80,7 @@ extension NodeOptions {
 
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
-        lazy var advice = Self.suggestion(removing(["topology"]).faultTolerant)
+        lazy var advice = suggestion(removing(["topology"]).faultTolerant)
 
         if given.challenge == nil, BroadcastChallenge.named(name) != nil {
             return "'\(name)' is the topology \(scenario.overlay.name): for the challenge, leave "
@@ -105,11 +105,16 @@ extension NodeOptions {
 
         let losses = spreading.repair == nil ? "losses" : "older losses"
         let warning = "warning: nothing repairs \(losses), so a partition or a crash loses values."
-        return [summary, warning + Self.suggestion(faultTolerant)]
+        return [summary, warning + suggestion(faultTolerant)]
     }
 
-    /// Returns the last sentence of a message; empty without `options`.
-    private static func suggestion(_ options: NodeOptions?) -> String {
-        options.map { " Try: \($0.command)" } ?? ""
+    /// Returns the end of a message, which suggests `options`; empty without them.
+    private func suggestion(_ options: NodeOptions?) -> String {
+        guard let options else { return "" }
+        let overridesUser = Self.repairSettings.contains { name in
+            given.contains(name) && given.text(of: name) != options.given.text(of: name)
+        }
+        let reason = overridesUser ? " Your anti-entropy settings may repair too late." : ""
+        return "\(reason) Try: \(options.command)"
     }
 }

@@ -5,67 +5,73 @@ import Formats
 ///
 /// The simulator's advice names one missing option, such as `--protocol plumtree`. A real node
 /// with only that change would lose values in a partition. So each suggestion is a whole command
-/// that includes repair, and is resolved before it is shown.
+/// with one of two repairs, which are tested to finish before Maelstrom's final reads:
+///
+/// - the default node, with batches of at most a second;
+/// - any built-in design, with a push of all values to five random peers every second. These pushes
+///   alone reach every node in time, so the design's own topology and timers do not matter.
 extension NodeOptions {
-    /// The interval of suggested repairs. Maelstrom makes its final reads 10 s after it has healed
-    /// the network, and gossip needs several rounds.
-    private static let repairInterval = "1s"
-    /// The longest interval that a suggestion keeps: the article's, but not memberlist's.
-    private static let longestRepairInterval = TimeSpan.seconds(5)
-    /// The settings that can delay a repair.
-    private static let timers = [
-        "gossip-interval", "retry-interval", "batch-interval", "round-interval",
-    ]
+    /// The names of the settings of anti-entropy.
+    static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
 
-    /// These options, with what they need to survive a partition; nil if the node would refuse
-    /// them.
+    private static let pushArguments = [
+        "--gossip-mode", "push", "--gossip-interval", "1s", "--gossip-fanout", "5",
+    ]
+    private static let testedPush = AntiEntropy(.push, every: .seconds(1), fanout: 5)
+    private static let longestTestedBatchInterval = TimeSpan.seconds(1)
+
+    /// As much of these options as a tested repair allows, or else the default node. Nil for a
+    /// protocol file, which we have not tested.
     var faultTolerant: NodeOptions? {
+        namesProtocolFile ? nil : withTestedRepair ?? withoutDesign
+    }
+
+    /// The same design with a tested repair; nil if it cannot have one.
+    private var withTestedRepair: NodeOptions? {
         guard let scenario = try? scenario(skipsInactive: true) else { return nil }
         if given.contains("topology"), scenario.unusedTopologyRemark != nil {
             // Gossip with neighbours would use it, but may need too many rounds.
-            return removing(["topology"]).faultTolerant
+            return removing(["topology"]).withTestedRepair
         }
 
-        var candidates = [try? addingRepair(to: scenario)]
-        if scenario.broadcastProtocol.survivesPartitions == false, !namesDesign {
-            // The user has not asked for the flood.
-            candidates.insert(withDefaultPreset, at: 0)
-        }
-        return candidates.compactMap(\.self).first { (try? $0.scenario()) != nil }
+        // Options such as '--batch-interval' alone select a flood, which nobody has asked for.
+        let mayMeanDefaultNode = changesProtocol && !namesDesign
+        let candidates = [mayMeanDefaultNode ? withDefaultPreset : self, try? withPush()]
+        return candidates.compactMap(\.self).first(where: \.hasTestedRepair)
     }
 
-    private func addingRepair(to scenario: Scenario) throws -> NodeOptions {
-        let lacksRepair = scenario.broadcastProtocol.survivesPartitions == false
-        var options = lacksRepair ? try addingAntiEntropy() : self
-
-        let repairing = try options.scenario()
-        for setting in Setting.all where Self.timers.contains(setting.name) {
-            guard case .duration(let interval) = setting.value(repairing),
-                interval > Self.longestRepairInterval
-            else { continue }
-            let shorter = repairing.usualSpelling(of: ["--\(setting.name)", Self.repairInterval])
-            options = try options.setting(shorter)
-        }
-        return options
+    /// Returns these options with the tested push in place of their own anti-entropy.
+    private func withPush() throws -> NodeOptions {
+        try effective.removing(Self.repairSettings).setting(Self.pushArguments)
     }
 
-    private func addingAntiEntropy() throws -> NodeOptions {
-        try setting(["--gossip-mode", "push"])
-            .defaulting(["--gossip-interval", Self.repairInterval])
+    /// True if the node accepts these options, and then runs one of the two repairs.
+    private var hasTestedRepair: Bool {
+        guard let spreading = try? scenario().broadcastProtocol else { return false }
+        if spreading.antiEntropy == Self.testedPush { return !spreading.gossipsWithNeighbors }
+
+        let standard = NamedScenario.defaultNode.scenario.broadcastProtocol
+        let batchInterval = spreading.batching.interval ?? .zero
+        return spreading.rule == standard.rule && spreading.antiEntropy == standard.antiEntropy
+            && batchInterval <= Self.longestTestedBatchInterval
+    }
+
+    /// The default node, with the user's seed and data folder.
+    private var withoutDesign: NodeOptions {
+        let seed = given.text(of: "seed").map { ["--seed", $0] } ?? []
+        let standard = NodeOptions(dataFolder: dataFolder)
+        return (try? standard.setting(seed)) ?? standard
     }
 
     /// Returns options in which the `refused` settings have a use or, failing that, are left out.
-    /// A protocol that the user has named stays.
+    /// A protocol that the user has named stays, but the repair replaces the user's anti-entropy.
     func correcting(_ refused: [GivenSetting]) -> NodeOptions? {
         let names = namesProtocol ? [] : BareWord.protocolNames
         let designs = [self] + names.compactMap { try? setting(["--protocol", $0]) }
 
         for design in designs {
-            let candidates = [
-                design, try? design.addingAntiEntropy(),
-                try? design.setting(["--batch-interval", "50ms"]),
-            ]
-            let working = candidates.compactMap { $0?.faultTolerant }
+            let candidates = [design, try? design.setting(["--batch-interval", "50ms"])]
+            let working = candidates.compactMap { $0?.withTestedRepair }
             if let options = working.first(where: { $0.uses(refused) }) { return options }
         }
         return removing(refused.map(\.name)).faultTolerant

@@ -52,6 +52,9 @@ struct NodeOptions {
     /// True if the options name a preset, a protocol or a topology.
     var namesDesign: Bool { given.presetName != nil || namesProtocol || given.contains("topology") }
 
+    /// True if an option is about dissemination or repair.
+    var changesProtocol: Bool { Self.protocolSettings.contains(where: given.contains) }
+
     /// These options, with the preset of the default node if they imply it.
     var effective: NodeOptions { adjustsDefaultNode ? withDefaultPreset : self }
 
@@ -61,13 +64,11 @@ struct NodeOptions {
         // A flood has all modes of anti-entropy but version vectors.
         if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
         guard !given.contains("topology") else { return false }
-
-        let names = Self.protocolSettings.filter(given.contains)
-        if names.isEmpty { return true }
+        guard changesProtocol else { return true }
 
         let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true)
         let refused = flood.map(given.refusedSettings) ?? []
-        return refused.contains { names.contains($0.name) }
+        return refused.contains { Self.protocolSettings.contains($0.name) }
     }
 
     /// The names of the settings that change a protocol.
@@ -79,11 +80,6 @@ struct NodeOptions {
     /// Returns these options with `arguments`, which override them.
     func setting(_ arguments: [String]) throws -> NodeOptions {
         with(given.adding(try GivenSettings(arguments: arguments)))
-    }
-
-    /// Returns these options with those of `arguments` that they lack.
-    func defaulting(_ arguments: [String]) throws -> NodeOptions {
-        with(try GivenSettings(arguments: arguments).adding(given))
     }
 
     /// Returns these options without the settings called `names`.

@@ -1,6 +1,7 @@
 """The protocol that the node's options select, and its advice, followed literally."""
 
 import functools
+import json
 import re
 import shlex
 import subprocess
@@ -10,6 +11,7 @@ import pytest
 from programs import LABORATORY, NODE, PATIENCE
 
 DEFAULT = "hub, batches every 100 ms, compare vectors with 1 peer every 1 s"
+PUSH = "--gossip-mode push --gossip-interval 1s --gossip-fanout 5"
 VALUES = {
     "<duration>": "700ms", "<n>": "2", "<k>": "2", "<number>": "0.2", "<bytes>": "100",
     "--gossip-mode": "none", "--gossip-clock": "poisson", "--batch-clock": "poisson",
@@ -108,13 +110,50 @@ def test_the_node_names_an_option_that_it_ignores(line):
 @pytest.mark.parametrize("line, suggested", [
     ("3c", ""),
     ("--probe-interval 2s", ""),
-    ("blog-heap 3e", "blog-heap"),
+    ("blog-heap 3e", f"blog-heap {PUSH}"),
     ("--batch-interval 100ms", "default-node --batch-interval 100ms"),
     ("--batch-interval=1s --data-dir 'a b'", "default-node --batch-interval 1s --data-dir 'a b'"),
-    ("heap --gossip-interval 2s", "--topology heap --gossip-mode push --gossip-interval 2s"),
-    ("hub --graft-after 1s --seed 7", "--protocol hub --seed 7")])
-def test_a_suggestion_keeps_what_the_user_has_chosen(line, suggested):
+    ("heap --gossip-interval 2s", f"--topology heap {PUSH}"),
+    ("hub --graft-after 1s --seed 7", f"--protocol hub {PUSH} --seed 7"),
+    ("epidemic 3c --seed 7", "--seed 7")])
+def test_a_suggestion_keeps_the_design_and_has_a_tested_repair(line, suggested):
     assert suggestions(line) == [suggested]
+
+
+@functools.cache
+def invalid_runs(line):
+    """Simulates a node under Maelstrom's partitions, with 30 seeds for 5 and for 25 nodes."""
+    # A real node ignores the clients and the network of its preset.
+    load = "--rate 10 --time-limit 20 --recovery 10 --nemesis partition --runs 30 --format json"
+    invalid = []
+    for size in ["5", "25"]:
+        ended = subprocess.run(
+            [LABORATORY, "run", *shlex.split(line or "default-node"), "--node-count", size,
+             *load.split()], capture_output=True, text=True, timeout=PATIENCE, check=False)
+        assert ended.stdout, ended.stderr
+        series = json.loads(ended.stdout)
+        assert series["seeds"]["count"] == 30
+        invalid += [(size, seed) for seed in series["invalid-seeds"]]
+    return invalid
+
+
+@pytest.mark.parametrize("line", [
+    "3c", "--batch-interval 0ms", "--batch-interval 1s", "--batch-interval 20s",
+    "--batch-interval 1s --send-empty-batches", "heap --gossip-interval 5s --gossip-fanout 1",
+    "line --batch-interval 1s --retry-interval 1s",
+    "line --batch-interval 60s --retry-interval 60s",
+    "line --gossip-peers neighbors --no-gossip-relay --gossip-clock poisson --strict-rounds",
+    "--gossip-interval 9s 3c", "hub --batch-interval 30s 3c", "frontier-3e 3e", "blog-heap 3c",
+    "plumtree line --graft-after 60s", "gossipsub ring --heartbeat-interval 60s", "memberlist 3c",
+    "rumor --round-interval 60s", "infect-and-die --fanout 1", "direct", "none", "push-sum 3c",
+    "pull 3c"])
+def test_each_kind_of_suggestion_repairs_partitions_in_time(line):
+    (suggested,) = suggestions(line)
+    assert invalid_runs(suggested) == [], suggested
+
+
+def test_a_slow_repair_fails_those_runs():
+    assert invalid_runs("heap --gossip-mode push --gossip-interval 5s --gossip-fanout 1")
 
 
 # A periodic timer has its phase on the machine's clock, so even rare repair may come in time.
