@@ -55,6 +55,8 @@ import Testing
         let verdict = try #require(run.outcome.result?.verdict)
         #expect(verdict.text.contains(/^not judged: median .* which can hide a miss$/))
         #expect(run.rerun?.plan.isSecondAttempt == true)
+        // The first attempt was in real time already.
+        #expect(run.rerun?.note.hasSuffix("It is repeated.") == true)
         #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
 
         // Earlier releases stored no hidden amounts, and called this run passed.
@@ -95,6 +97,29 @@ import Testing
         let lateness = try #require(run.record.lateness)
         #expect(lateness.hidden.median == .zero && lateness.hidden.maximum == .zero)
         #expect(run.outcome.gaps == [.doubtfulPass(lateness, [.messagesPerOperation])], run.comment)
+    }
+
+    /// With its acknowledgements, the flood needs 23.5 msgs/op on any machine.
+    @Test(.longTier)
+    func `A busy machine excuses no message that a value has prompted`() throws {
+        let run = try run("3e", under: Self.usual, topology: "tree4") { node in
+            let values = KnownValues(of: node)
+            node.on("new_ok") { _ in }
+            node.on("new") { request in
+                values.learn(request["value"].number, from: request.source)
+                node.reply(to: request)
+            }
+            values.onNewValue = { value, source in
+                for neighbor in node.neighbors where neighbor != source {
+                    let id = JSONValue(value)
+                    node.send(["type": "new", "value": id, "msg_id": id], to: neighbor)
+                }
+            }
+        }
+        let verdict = try #require(run.outcome.result?.verdict)
+        #expect(verdict.excesses.map(\.metric) == [.messagesPerOperation], run.comment)
+        #expect(run.record.trafficFindings?.predictedCost != nil)
+        #expect(try run.part(until: .distantFuture).judgement.ownResult?.verdict == verdict)
     }
 
     @Test(.longTier)

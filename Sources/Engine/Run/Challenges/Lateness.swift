@@ -24,6 +24,9 @@ package struct Lateness: Hashable, Sendable {
     package let peak: TimeSpan
     /// All zero if no limit is meant for the run, or if its log is older than these estimates.
     package var hidden = HiddenAmounts()
+    /// The messages per operation that a timer may have prompted, such as retries and batches. Lost
+    /// time adds no others. Nil if they were not counted.
+    package var timedMessagesPerOperation: Double?
 
     package init(total: TimeSpan, peak: TimeSpan) {
         self.total = total
@@ -31,7 +34,7 @@ package struct Lateness: Hashable, Sendable {
     }
 
     /// Returns true if a run of this `duration` might have kept the limit on an idle machine.
-    func canExplain(_ excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Bool {
+    package func canExplain(_ excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Bool {
         // Only the tester's delays are measured, and the nodes suffer as much again.
         let factor = 2.0
         let share = total.inSeconds / duration.inSeconds
@@ -39,7 +42,8 @@ package struct Lateness: Hashable, Sendable {
             switch excess.metric {
             case .stable(1): factor * peak.inMilliseconds
             // Timers and retries keep sending during the time that is lost.
-            case .messagesPerOperation: share * excess.limit
+            case .messagesPerOperation:
+                min(share * excess.limit, timedMessagesPerOperation ?? .infinity)
             default: factor * share * excess.value
             }
         return excess.value - allowance < excess.limit

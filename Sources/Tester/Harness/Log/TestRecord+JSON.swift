@@ -181,6 +181,7 @@ extension TestRecord {
             "hidden-median-us": JSONValue(lateness.hidden.median.microseconds),
             "hidden-maximum-us": JSONValue(lateness.hidden.maximum.microseconds),
             "hidden-msgs-per-op": JSONValue(lateness.hidden.messagesPerOperation),
+            "timed-msgs-per-op": JSONValue(lateness.timedMessagesPerOperation),
         ]
     }
 
@@ -211,6 +212,9 @@ extension TestRecord {
         lateness?.hidden.maximum = span("hidden-maximum-us")
         if case .number(let amount) = line.value(at: "lateness", "hidden-msgs-per-op") {
             lateness?.hidden.messagesPerOperation = Double(amount.text) ?? 0
+        }
+        if case .number(let amount) = line.value(at: "lateness", "timed-msgs-per-op") {
+            lateness?.timedMessagesPerOperation = Double(amount.text)
         }
         let path = ["hops", "wait-us"].compactMap { line.value(at: "slowest-path", $0)?.integer }
         if path.count == 2, path.allSatisfy((0..<1 << 40).contains) {

@@ -18,6 +18,8 @@ package struct Rerun: Sendable {
     /// The plan of the second run, whose nodes are not traced.
     package let plan: TestPlan
     package let cause: Cause
+    /// True if the first run was in real time, too.
+    var followsRealTime = false
 
     /// The sentences that announce the second run. They give no verdict, since that run may pass.
     package var note: String {
@@ -26,7 +28,8 @@ package struct Rerun: Sendable {
             "\(plan.reasonForRealTime ?? ""). The run is repeated in real time, without tracing."
         case .start: "a node did not get ready, so all nodes are started once more."
         case .load:
-            "the machine was busy, so this attempt does not count. It is repeated in real time."
+            "the machine was busy, so this attempt does not count. It is repeated"
+                + (followsRealTime ? "." : " in real time.")
         }
     }
 }
@@ -49,7 +52,9 @@ extension TestRun {
     /// The rerun that replaces this finished run; nil if the result stands.
     package var rerun: Rerun? {
         (rerunWithoutTracing ?? rerunForLimits).map {
-            Rerun(plan: $0.plan.usingDataSubfolder("again"), cause: $0.cause)
+            Rerun(
+                plan: $0.plan.usingDataSubfolder("again"), cause: $0.cause,
+                followsRealTime: !record.plan.usesVirtualTime)
         }
     }
 

@@ -42,6 +42,13 @@ extension ProcessRun {
             delays.stall.inSeconds / max(duration, wholeRun).inSeconds)
         lateness.hidden.messagesPerOperation = diagnosis.hiddenMessagesPerOperation(
             in: traffic, stalledShare: stalledShare)
+
+        // Searching all messages for values takes time, so only a doubtful miss is worth it.
+        let costs = [Metric.messagesPerOperation: traffic.messagesPerOperation ?? 0]
+        let misses = ChallengeLimits.all.flatMap { $0.excesses(measuring: { costs[$0] }) }
+        if misses.contains(where: { lateness.canExplain($0, in: duration) }) {
+            lateness.timedMessagesPerOperation = diagnosis.timedMessagesPerOperation(in: traffic)
+        }
         return lateness
     }
 }
@@ -75,19 +82,22 @@ extension Diagnosis {
 
         // A batch cannot split into more messages than it has values, and neither can its reply.
         // Stalls therefore hide no messages of a flood.
-        let sizes = batchSizes(in: flow)
-        let overestimate = peerMessages.reduce(0.0) { sum, message in
-            let request = message.request.map { trafficLog.messages[$0] }
-            let size = sizes[message.sendOrder] ?? request.flatMap { sizes[$0.sendOrder] }
-            return sum + (size.map { max(0, growth - Double($0)) } ?? 0)
-        }
+        let overestimate = batchSizes(in: flow).reduce(0.0) { $0 + max(0, growth - Double($1)) }
         return max(0, roughAmount - measured * overestimate / Double(traffic.serverSendCount))
     }
 
-    /// Returns the number of values in each message that only new values have prompted, by its
-    /// `sendOrder`. A timer may have prompted a message that repeats a value on its link, or whose
-    /// type is also sent without values.
-    private func batchSizes(in flow: ValueFlow) -> [Int: Int] {
+    /// Returns the messages per operation that a timer may have prompted: all but those that
+    /// forward a single new value, and their replies. Nil unless the messages explain all values.
+    fileprivate func timedMessagesPerOperation(in traffic: TrafficCounts) -> Double? {
+        guard let flow = valueFlow, flow.isComplete else { return nil }
+        let forwardedCount = batchSizes(in: flow).count { $0 == 1 }
+        return traffic.perOperation(peerMessages.count - forwardedCount)
+    }
+
+    /// Returns the number of values in each message that only new values have prompted, and the
+    /// same number for its reply. A timer may have prompted a message that repeats a value on its
+    /// link, or whose type is also sent without values.
+    private func batchSizes(in flow: ValueFlow) -> [Int] {
         let carriers = Set(flow.carriers.map(\.message.sendOrder))
         let periodicTypes = Set(
             peerMessages.lazy.filter { !carriers.contains($0.sendOrder) }.map(\.type))
@@ -100,6 +110,10 @@ extension Diagnosis {
             sent[link, default: ValueSet()].formUnion(news)
             if news.count == carrier.values.count { sizes[carrier.message.sendOrder] = news.count }
         }
-        return sizes
+
+        return peerMessages.compactMap { message in
+            let request = message.request.map { trafficLog.messages[$0] }
+            return sizes[message.sendOrder] ?? request.flatMap { sizes[$0.sendOrder] }
+        }
     }
 }
