@@ -55,4 +55,39 @@ struct MissingValueTests {
         #expect(run.record.firstMissingValue != nil)
         #expect(run.record.causes.contains { $0.kind == .noTimer } == !hasTimer, run.comment)
     }
+
+    /// Tells the values of its clients to all nodes, at most `limit` in each message. Unless it
+    /// `keepsRest`, it clears its outbox after each message.
+    private static func rationing(_ limit: Int, keepsRest: Bool) -> ScriptedMachine.Program {
+        { node in
+            let values = KnownValues(of: node)
+            var outbox: [Int] = []
+            values.onNewValue = { value, source in
+                if !node.others.contains(source) { outbox.append(value) }
+            }
+            node.on("batch") { message in
+                for value in message["values"].numbers { values.learn(value, from: message.source) }
+            }
+            node.every(.milliseconds(900)) {
+                let batch = Array(outbox.prefix(limit))
+                for other in node.others where !batch.isEmpty {
+                    node.send(["type": "batch", "values": .numbers(batch)], to: other)
+                }
+                outbox = keepsRest ? Array(outbox.dropFirst(limit)) : []
+            }
+        }
+    }
+
+    @Test(arguments: [1, 2], [false, true])
+    func `A backlog is told from a cleared outbox`(limit: Int, keepsRest: Bool) throws {
+        var plan = Self.plan
+        plan.scenario.workload.rate = 120
+        plan.scenario.recovery = .seconds(5)
+        let run = try ScriptedRun(plan, Self.rationing(limit, keepsRest: keepsRest))
+
+        #expect(run.record.firstMissingValue != nil)
+        #expect(run.record.causes.map(\.kind) == (keepsRest ? [.backlog] : []), run.comment)
+        #expect(run.observed.contains("still arriving at the end") == keepsRest)
+        #expect(run.observed.contains("appeared in no message") == !keepsRest)
+    }
 }

@@ -76,8 +76,15 @@ extension Diagnosis {
                 + lacks.listed(atMost: 5, separator: ", "),
             isDefect: true)
         guard let flow = valueFlow else { return [summary] }
-        let groups = valuesByFate(in: flow).sorted { $0.values.count > $1.values.count }
-        let details = groups.prefix(2).compactMap { observation(of: $0, in: flow) }
+
+        var groups = valuesByFate(in: flow).sorted { $0.values.count > $1.values.count }
+        var details: [Observation] = []
+        if let backlog {
+            // These values were only waiting for their turn.
+            groups.removeAll { $0.fate == .neverSent || $0.fate == .late }
+            details = [observation(of: backlog)]
+        }
+        details += groups.prefix(2 - details.count).compactMap { observation(of: $0, in: flow) }
         return [summary] + (details.isEmpty ? observationOfUnreadable(flow) : details)
     }
 

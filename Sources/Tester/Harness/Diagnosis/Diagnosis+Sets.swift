@@ -10,7 +10,7 @@ extension Diagnosis {
     var setRules: [() -> Mistake?] {
         [
             lossByRestart, replacedSet, noRelay, noRetry, noTimer, endlessRetransmission,
-            forwardingLoop,
+            forwardingLoop, tooFewAtOnce,
         ]
     }
 

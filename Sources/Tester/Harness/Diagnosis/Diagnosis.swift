@@ -50,6 +50,7 @@ final class Diagnosis {
     private(set) lazy var identifiers = allIdentifiers()
     private(set) lazy var valueFlow = readValueFlow()
     private(set) lazy var gaps = findGaps()
+    private(set) lazy var backlog = findBacklog()
     private(set) lazy var retransmission = findRetransmission()
     private(set) lazy var sends = allSends()
     private(set) lazy var polls = allPolls()

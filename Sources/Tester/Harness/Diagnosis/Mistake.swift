@@ -47,6 +47,8 @@ package struct Mistake: Hashable, Sendable {
         case noRetry = "no-retry"
         /// A node that sends what its peers lack only when a request prompts it.
         case noTimer = "no-timer"
+        /// Nodes that pass values on more slowly than clients add them.
+        case backlog
         /// A wrong count of the updates that a node receives from other nodes.
         case miscount
         /// A lost update: a write over a value that another node had changed.
@@ -157,8 +159,8 @@ extension Mistake.Kind {
         ended, threadEnded, notAMessage, unfinishedLine, mixedLines, misdirectedReply,
         notInitialized, deadlock, futileRequest, malformedReply, foreignReply, noReplication,
         forgetting,
-        noRelay, noRetry, noTimer, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
-        divergentReplicas,
+        noRelay, noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure, doubleChange,
+        staleRead, divergentReplicas,
         mixedSteps, staleCopy, missingKey, wrongPoll, wrongOffset, refusedCommit,
         repeatedIdentifier,
         wrongReply, changedValue, ignoredComparison,
@@ -168,7 +170,7 @@ extension Mistake.Kind {
     /// line.
     private static let hypotheses: Set = [
         deadlock, blocked, droppedRequests, futileRequest, noReplication, forgetting, noRelay,
-        noRetry, noTimer,
+        noRetry, noTimer, backlog,
         miscount, overwriting, okAfterFailure, doubleChange, staleRead, divergentReplicas,
         mixedSteps, staleCopy,
         repeatedIdentifier, changedValue, ignoredComparison, missingKey, wrongPoll, wrongOffset,
