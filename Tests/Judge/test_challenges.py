@@ -3,6 +3,7 @@
 import json
 import random
 import re
+import shlex
 
 import pytest
 
@@ -151,3 +152,14 @@ def test_the_cause_belongs_to_the_limit_that_was_missed():
 def test_an_acknowledged_flood_survives_partitions_without_anti_entropy():
     ended = must_pass("3c", [], ["--dissemination", "acked-flood", "--gossip-mode", "none"])
     assert ended.returncode == 0, ended.stdout
+
+
+@pytest.mark.parametrize("options", [[], ["--runs", "1"], ["--format", "json"]])
+@pytest.mark.parametrize("node, status", [([], 0), (["--protocol", "flood"], 1)])
+def test_a_pass_without_partitions_gives_the_command_that_tests_them(options, node, status):
+    ended = must_pass("3b", options, node)
+    assert ended.returncode == 0
+    command = re.search(r"untested +partitions.*\n +gossip-lab (.*)", ended.stdout + ended.stderr)
+
+    again = run(LABORATORY, *shlex.split(command[1]))
+    assert again.returncode == status and "untested" not in again.stdout

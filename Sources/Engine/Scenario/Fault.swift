@@ -34,6 +34,14 @@ public enum Fault: Hashable, Sendable {
         case .kill, .pause: false
         }
     }
+
+    /// True if the fault lets no message pass its links.
+    package var isCut: Bool {
+        switch self {
+        case .partition, .cut: true
+        case .loss, .duplication, .clog, .kill, .pause: false
+        }
+    }
 }
 
 extension Fault: CustomStringConvertible {

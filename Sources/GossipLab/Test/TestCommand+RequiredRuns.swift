@@ -17,6 +17,10 @@ extension TestCommand {
         let whole = round.status == 0 ? try addRequiredRuns(to: round, &addedRuns) : round
         if let report = round.pendingReport {
             try format.write("", report.with("must-pass", whole.json(addedRuns: addedRuns)))
+            let results = whole.status == 0 ? round.outcomes.compactMap(\.result) : []
+            for line in try plan.linesOnUntestedPartitions(after: results) {
+                StandardError.writeLine(line)
+            }
         }
         return whole
     }

@@ -194,7 +194,7 @@ struct TestCommand: ParsableCommand {
         }
         let text = TestSeriesText(
             outcomes: outcomes, requestedCount: requested ?? outcomes.count, load: series.load,
-            arguments: Array(CommandLine.arguments.dropFirst()), isStressed: series.plan.isStressed)
+            arguments: Array(CommandLine.arguments.dropFirst()), plan: series.plan)
         let pendingReport = try writeOrWithhold(text.text, text.json)
         // No verdict (255) is worse than invalid (1), which is worse than unknown (2).
         let worst = [255, 1, 2].first { status in outcomes.contains { $0.status == status } }

@@ -37,8 +37,7 @@ private struct ResultText {
     let path: String
 
     var text: String {
-        var facts = challengeFacts
-        facts += [messagesFact].compactMap(\.self) + outcomeFacts
+        var facts = [messagesFact].compactMap(\.self) + outcomeFacts
         facts += [latencyFact, operationsFact, faultsFact, outagesFact].compactMap(
             \.self)
         facts += untestedFaults.map { Fact("untested", $0) }
@@ -49,7 +48,8 @@ private struct ResultText {
         // A command or a path stays in one line, so that it can be copied.
         let parts: [[String]] = [
             headline, caution, counterexample, observations, hypothesis, anomalies, otherMistakes,
-            lines(facts), commands.map(\.line), lines(settingFacts), [Fact("log", path).line],
+            challengeLines, lines(facts), commands.map(\.line), lines(settingFacts),
+            [Fact("log", path).line],
         ]
         return parts.joined().joined(separator: "\n")
     }
@@ -203,9 +203,10 @@ private struct ResultText {
         return Fact("nodes", "\(names.count): \(names.prefix(5).joined(separator: " "))\(more)")
     }
 
-    private var challengeFacts: [Fact] {
+    private var challengeLines: [String] {
         guard run.isJudged else { return [] }
-        return judgement.results.map(Fact.init)
+        return judgement.results.flatMap { Fact($0).lines() }
+            + run.plan.linesOnUntestedPartitions(after: judgement.decisiveResults)
     }
 
     private var messagesFact: Fact? {

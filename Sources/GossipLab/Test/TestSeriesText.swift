@@ -12,7 +12,8 @@ struct TestSeriesText {
     let load: TestSeries.MachineLoad
     /// The words of the command line after the program's name.
     let arguments: [String]
-    var isStressed = false
+    /// The plan that the runs share; nil if it is not known.
+    var plan: TestPlan?
 
     private typealias Kind = (name: String, runs: [TestPool.Outcome])
 
@@ -47,12 +48,15 @@ struct TestSeriesText {
     /// The failure rate, a reproducing command for each kind of failure, and the machine's load.
     var text: String {
         var lines = [sentence]
-        if let result { lines.append(Fact(result).line) }
+        if let result {
+            lines.append(Fact(result).line)
+            lines += plan?.linesOnUntestedPartitions(after: [result]) ?? []
+        }
         lines += kinds.flatMap { self.lines(about: $0) }
         lines += unpassedKinds.flatMap {
             self.lines(about: ("valid, but not passed (\($0.name))", $0.runs))
         }
-        if isStressed { lines += stress.lines() }
+        if plan?.isStressed == true { lines += stress.lines() }
         // Concurrency is measured only in real time; virtual time uses one run per CPU.
         if load.concurrency > 0 { lines += machine.lines() }
         let skipped = outcomes.reduce(TimeSpan.zero) { $0 + $1.skippedTime }
