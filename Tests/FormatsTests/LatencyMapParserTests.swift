@@ -116,13 +116,31 @@ import Testing
         #expect(try "\(LatencyMapParser.map(in: text, file: "t.csv"))" == text)
     }
 
+    /// In the third file, the way round by `d` is faster than that by `b`.
+    @Test(arguments: [
+        ("ms,a,b,c/a,,40,/b,41,,25/c,,26,", 65, 67), ("a b 40/b c 25", 65, 65),
+        ("from,to,ms/a,b,40/b,c,25/a,d,10/d,c,20", 30, 30),
+    ])
+    func aGapTakesTheFastestPathWithOneWarning(lines: String, there: Int, back: Int) throws {
+        var options = try ScenarioOptions.parse(["--node-count", "3"])
+        try options.useLatencyMap(lines.replacing("/", with: "\n"), called: "t.csv")
+        let scenario = try options.scenario()
+        let map = try #require(scenario.network.latencyMap)
+
+        #expect(map.meanMilliseconds(from: NodeID(0), to: NodeID(2)) == there)
+        #expect(map.meanMilliseconds(from: NodeID(2), to: NodeID(0)) == back)
+        #expect(scenario.warnings.map { $0.contains("between 'a' and 'c'") } == [true])
+        // A stored map has no gaps, and must describe the same scenario.
+        #expect(try LatencyMapParser.map(in: "\(map)", file: "t.csv") == map)
+    }
+
     /// Wrong files, in which a slash ends a line, and words that the error must contain.
     static let wrong: [(String, [String])] = [
         ("", ["w.map: ", "no group", "eu n0-n8"]),
         ("n0-n8 eu", ["w.map:1: ", "'n0-n8'", "name before it"]),
         ("eu", ["w.map:1: ", "eu n0-n8", "eu us 80"]),
         ("eu n0/eu us asia 4", ["w.map:2: ", "eu us 80"]),
-        ("ms,eu,us/eu,,/us,,", ["between 'eu' and 'us'"]),
+        ("ms,eu,us/eu,,/us,,", ["between 'eu' and 'us'", "add it to the table"]),
         ("ms,eu,us/,1,2", ["w.map:2: ", "must have a group"]),
         ("eu us n0", ["w.map:1: ", "eu n0-n8"]),
         ("eu n0 x", ["w.map:1: ", "eu n0-n8"]),

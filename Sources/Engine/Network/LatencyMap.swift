@@ -10,6 +10,9 @@ public struct LatencyMap: Hashable, Sendable {
     /// True if the map gives round-trip times, as cloud providers publish them. The mean latency is
     /// then half the round-trip time, rounded up.
     package var isRoundTrip = false
+    /// A warning about the file from which the map was read; nil if there is none. Two maps with
+    /// the same latencies are equal, whatever their warnings.
+    package var warning: String?
 
     /// Creates a map in which node i is in `groups[groupOfNode[i]]`, and `means[a][b]` is the mean
     /// latency from group a to group b in milliseconds, 0 or more.
@@ -33,7 +36,20 @@ public struct LatencyMap: Hashable, Sendable {
                 Array(means[row * groups.count..<row * groups.count + count])
             })
         map.isRoundTrip = isRoundTrip
+        map.warning = warning
         return map
+    }
+
+    /// Returns true if both maps have the same name, groups and latencies.
+    public static func == (left: LatencyMap, right: LatencyMap) -> Bool {
+        left.name == right.name && left.division == right.division && left.means == right.means
+            && left.isRoundTrip == right.isRoundTrip
+    }
+
+    /// Hashes the name and the groups.
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(name)
+        hasher.combine(division)
     }
 
     /// The names of the groups.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Files
+import Text
 
 /// A parser for files with the latencies between groups of nodes:
 ///
@@ -15,7 +16,8 @@ import Files
 /// second. The latency applies in both directions unless another line gives the latency in the
 /// opposite direction. A `LatencyTable` may replace the latencies. Without lines for nodes, the
 /// groups share the nodes evenly. In both cases, a latency within a group may be missing, and is
-/// then 0.
+/// then 0. Published tables have gaps, so two groups without a latency take the fastest path
+/// through other groups.
 struct LatencyMapParser {
     /// The content of a line, and the line's number counted from 1.
     private struct Entry<Content> {
@@ -272,19 +274,56 @@ struct LatencyMapParser {
             throw LatencyMapError(
                 "n\(node) is in no group, but n\(groupOfNode.count - 1) is: add n\(node) to one")
         }
-        return try LatencyMap(
-            name: file, groups: groups.map(String.init), groupOfNode: groupIndices,
-            means: groups.map { from in try groups.map { to in try mean(from: from, to: to) } })
+
+        let (means, gaps) = try meansWithoutGaps()
+        var map = LatencyMap(
+            name: file, groups: groups.map(String.init), groupOfNode: groupIndices, means: means)
+        map.warning = gaps.first.map { gap in
+            let others = gaps.count > 1 ? ", nor for \((gaps.count - 1).grouped("other pair"))" : ""
+            return "\(file): there is no latency between '\(gap.from)' and '\(gap.to)'\(others); "
+                + "such messages take the fastest path through other groups"
+        }
+        return map
     }
 
-    private func mean(from: Substring, to: Substring) throws -> Int {
-        let entry = means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)]
-        guard let entry else {
-            let link = from == to ? "within '\(from)'" : "between '\(from)' and '\(to)'"
-            throw LatencyMapError(
-                "there is no latency \(link): add a line such as '\(from) \(to) 80'")
+    /// Returns the latency from each group to each group, and the pairs that the file lacks.
+    private func meansWithoutGaps() throws -> (means: [[Int]], gaps: [Direction]) {
+        let given = groups.map { from in groups.map { to in givenMean(from: from, to: to) } }
+        let arcs = given.map { row in
+            row.enumerated().compactMap { index, mean in mean.map { (NodeID(index), Int64($0)) } }
         }
-        return entry.content
+
+        var gaps: [Direction] = []
+        let means = try groups.indices.map { from in
+            lazy var paths = RouteCache.times(from: NodeID(from), nodeCount: groups.count) {
+                group, relax in
+                for (target, mean) in arcs[group.index] { relax(target, mean) }
+            }
+            return try groups.indices.map { to in
+                if let mean = given[from][to] { return mean }
+
+                let gap = Direction(from: groups[from], to: groups[to])
+                guard from != to, paths[to] < .max else { throw missingLatency(gap) }
+                if from < to { gaps.append(gap) }
+                return Int(paths[to])
+            }
+        }
+        return (means, gaps)
+    }
+
+    private func givenMean(from: Substring, to: Substring) -> Int? {
+        (means[Direction(from: from, to: to)] ?? means[Direction(from: to, to: from)])?.content
+    }
+
+    private func missingLatency(_ gap: Direction) -> LatencyMapError {
+        let link =
+            gap.from == gap.to
+            ? "within '\(gap.from)'"
+            : "between '\(gap.from)' and '\(gap.to)', and no path through other groups"
+        // A line below a table would be read as one of its rows.
+        let advice =
+            table.isEmpty ? "add a line such as '\(gap.from) \(gap.to) 80'" : "add it to the table"
+        return LatencyMapError("there is no latency \(link): \(advice)")
     }
 }
 

@@ -24,9 +24,11 @@ extension Scenario {
             + [editWarning, isTold ? nil : connectivityWarning].compactMap(\.self)
     }
 
-    /// The warnings about latencies in the topology's file: those that are missing, or not used.
+    /// The warnings about latencies in the topology's file or the latency map: those that are
+    /// missing, or not used.
     package var latencyWarnings: [String] {
-        LinkLatencyReader(overlay)?.warnings(in: network) ?? []
+        let ofLinks = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
+        return ofLinks + [network.latencyMap?.warning].compactMap(\.self)
     }
 
     /// The values of `--link-latency` that the topology's file allows.
@@ -102,22 +104,5 @@ extension Scenario {
             }
         }
         return count
-    }
-}
-
-extension Script {
-    /// Returns the notes on commands that may not do what was meant in a run of `scenario`.
-    func notes(in scenario: Scenario) -> [String] {
-        var named: [LiveCommand] = []
-        var editNote: String?
-        for step in steps {
-            if case .fixed(let command) = step.command { named.append(command) }
-            if case .edit(let edit) = step.command, editNote == nil {
-                editNote =
-                    "the topology is random, so '\(scenario.line(of: edit))' has no effect with "
-                    + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
-            }
-        }
-        return [named.isolationNote(in: scenario), editNote].compactMap(\.self)
     }
 }

@@ -1,0 +1,58 @@
+import Engine
+
+/// The notes on commands of `--do` that may not do what was meant. They are no errors, because
+/// stored lines must keep their runs.
+extension Script {
+    /// Returns the notes for a run of `scenario`.
+    func notes(in scenario: Scenario) -> [String] {
+        var named: [LiveCommand] = []
+        var editNote: String?
+        for step in steps {
+            if case .fixed(let command) = step.command { named.append(command) }
+            if case .edit(let edit) = step.command, editNote == nil {
+                editNote =
+                    "the topology is random, so '\(scenario.line(of: edit))' has no effect with "
+                    + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
+            }
+        }
+        let notes = [named.isolationNote(in: scenario), editNote, idleHealNote(in: scenario)]
+        return notes.compactMap(\.self)
+    }
+
+    /// Returns a note on the first `heal LINKS` that ends nothing; nil if there is none.
+    ///
+    /// Such a command ends only the faults that commands have begun on exactly its links.
+    private func idleHealNote(in scenario: Scenario) -> String? {
+        var open: [Fault] = []
+        for step in steps {
+            for command in step.command.resolved(in: scenario) {
+                switch command {
+                case .strike(let fault) where fault.isOfLinks: open.append(fault)
+                case .partition(let kind):
+                    open.removeAll(where: \.isCut)
+                    open.append(.partition(kind))
+                case .heal: open = []
+                case .healLinks(let links):
+                    let end = FaultEnd.heal(links)
+                    guard open.contains(where: end.undoes) else {
+                        return Self.note(on: end, at: step.instant, among: open, in: scenario)
+                    }
+                    open.removeAll(where: end.undoes)
+                default: break
+                }
+            }
+        }
+        return nil
+    }
+
+    private static func note(
+        on end: FaultEnd, at instant: Instant, among open: [Fault], in scenario: Scenario
+    ) -> String {
+        let command = "\(scenario.unambiguous("\(end)"))@\(instant.inSeconds)s"
+        let advice =
+            open.isEmpty
+            ? "no earlier command has left a fault on these links"
+            : "give exactly the links of a fault, or 'heal' alone for all faults of links"
+        return "'\(command)' ends nothing: \(advice)"
+    }
+}
