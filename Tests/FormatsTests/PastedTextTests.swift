@@ -30,7 +30,6 @@ import Testing
         arguments: [
             "dc-1,dc-2,link-1", "eu-west,west-us", "a-b, b-c", "0-1, 0-2", "12:34:56 gateway",
             "a b {'path': [[1, 2], [3, 4]]}", "Graph with 4 nodes and 4 edges", "node[a[1]] b",
-            #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
         ])
     func doubt(text: String) throws {
         let file = try TopologyGraph.read(text, called: nil)
@@ -45,6 +44,36 @@ import Testing
         ])
     func resemblance(text: String, nodeCount: Int) throws {
         #expect(try TopologyGraph(parsing: text).nodeCount == nodeCount)
+    }
+
+    /// Each text that is refused stands beside a similar graph, with its number of nodes.
+    @Test(
+        "the border between a graph and other text",
+        arguments: [
+            (
+                #"got topology {"n0": ["n1"], "n1": ["n0", "n2"], "n2": ["n1"]}"#,
+                #"got topology {"path": ["n0", "n1"], "hops": [1, 2]}"#, 2
+            ),
+            (
+                #"n0 got {"body":{"type":"topology","topology":{"n0":["n1"],"n1":["n0"]}}}"#,
+                "a b {'path': [[1, 2], [3, 4]]}", 2
+            ),
+            (#"INFO,topology,{"n0":["n1"],"n1":["n0"]}"#, "dc-1,dc-2,link-1", 2),
+            (
+                "n0 got {:n0 [:n1], :n1 [:n0]}\nn1 got {:n0 [:n1], :n1 [:n0]}",
+                "# from {n0: [n1], n1: [n0]}\nn0 n1\nn1 n2", 3
+            ),
+            ("a b\ngot topology {n0=[n1], n1=[n0]}", "a b # {a: [b], b: [a]}\nb c", 3),
+            ("'from' 'to'\n'1' 2 3\n'2' 3 1\n'3' 1 2", "'Ring'\n'1' 2\n'2' 3\n'3' 1", 3),
+            ("'from','to'\n'1',2,3\n'2',3,1\n'3',1,2", "'Ring'\n'1',2\n'2',3\n'3',1", 3),
+            ("   a  b\n0  1  2\n1  2  0\n2  0  1", "   Ring\n0  1\n1  2\n2  0", 3),
+        ])
+    func border(other: String, graph: String, nodeCount: Int) throws {
+        #expect(throws: GraphFileError.self) {
+            try TopologyGraph(parsing: other.replacing("'", with: "\""))
+        }
+        let read = try TopologyGraph(parsing: graph.replacing("'", with: "\""))
+        #expect(read.nodeCount == nodeCount)
     }
 
     @Test("a part of a hardware address is no time")

@@ -39,6 +39,7 @@ struct PastedText {
     /// not. `linkRows` are its rows if it was read as an edge list, and otherwise empty.
     func check(_ names: [String], linkRows: [TableRow]) throws(GraphFileError) -> [GraphFileError] {
         try checkBrackets(of: names)
+        try checkHasNoTopology(linkRows)
         var warnings = [try checkTimes(in: names), try checkHasNoIndex(linkRows)]
         if names.count <= 2 {
             for name in names { try checkWrapsNoList(name) }
@@ -47,10 +48,42 @@ struct PastedText {
         return warnings.compactMap(\.self)
     }
 
+    /// Throws if a row contains a whole graph, as a node's log does:
+    ///
+    ///     got topology {"n0": ["n1"], "n1": ["n0"]}
+    ///
+    /// The attributes of a link are a dictionary too, but their values are not its keys.
+    private func checkHasNoTopology(_ rows: [TableRow]) throws(GraphFileError) {
+        let rowsWithBraces = rows.prefix(Self.sampleSize).filter { row in
+            (row.fields + [row.dictionary]).contains { $0.contains("{") && $0.contains("[") }
+        }
+        guard let last = rowsWithBraces.last else { return }
+
+        let texts = bytes.split(
+            separator: 0x0A, maxSplits: last.line, omittingEmptySubsequences: false)
+        for row in rowsWithBraces {
+            let text = String(decoding: texts[row.line - 1], as: UTF8.self)
+            if text.matches(of: /\{[^{}]*\}/).contains(where: { Self.isGraph($0.output) }) {
+                throw Self.refusal("there is other text around a whole graph", line: row.line)
+            }
+        }
+    }
+
+    /// Returns true if every word in the lists of `dictionary` is also one of its keys. That holds
+    /// for neighbour lists in any notation.
+    private static func isGraph(_ dictionary: Substring) -> Bool {
+        let list = /\[[^\[\]]*\]/
+        let keys = Set(words(in: String(dictionary.replacing(list, with: " "))))
+        let neighbors = dictionary.matches(of: list).flatMap { words(in: String($0.output)) }
+        return Set(neighbors).count > 1 && neighbors.allSatisfy(keys.contains)
+    }
+
     /// Throws if the rows begin with their numbers in the way of pandas or R, whose header lacks
     /// that column. Other such rows get a warning, because a weight may have no heading either.
     private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError? {
-        guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber,
+        // Below a title of one word, the rows would be no links without their first column.
+        guard rows.count > 1, let header = rows.first, header.fields.count > 1,
+            !header[0].looksLikeNumber,
             rows.dropFirst().allSatisfy({ $0.fields.count == header.fields.count + 1 })
         else { return nil }
 
