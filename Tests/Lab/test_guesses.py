@@ -152,6 +152,18 @@ def test_a_report_keeps_two_versions_of_a_file_apart(folder):
     (LABORATORY, "list courses", "The courses are basics, article"),
     (LABORATORY, "help plumtree", "plumtree: a protocol"),
     (LABORATORY, "show heap", "Try: gossip-tui heap"),
+    (LABORATORY, "compare star line", "Try: gossip-lab race star line\n"),
+    (LABORATORY, "compare", "Try: gossip-lab race grid heap\n"),
+    (LABORATORY, "describe plumtree", "Try: gossip-lab help plumtree\n"),
+    (LABORATORY, "describe ring", "Try: gossip-lab topology ring\n"),
+    (LABORATORY, "check --challenge 3c --bin ./a.py", "lab test --challenge 3c --bin ./a.py\n"),
+    (LABORATORY, "maelstrom test -w echo", "Try: gossip-lab test -w echo\n"),
+    (LABORATORY, "run star vs ring --seed 3", "Try: gossip-lab race star ring --seed 3\n"),
+    (DASHBOARD, "grid vs heap", "Try: gossip-tui race grid heap\n"),
+    (LABORATORY, "run --partition n3,n4", "--fault 'partition n3,n4 at 5s for 3s'\n"),
+    (LABORATORY, "run --do heal n3,n4@3s end@5s", "an example is heal\n"),
+    (LABORATORY, "run --do kill New York@1s end@2s", "put a name with spaces in double quotes"),
+    (DASHBOARD, "help article", "article: a course. The article that this project began with"),
     (DASHBOARD, "--paused", "Space pauses"),
     (DASHBOARD, "--no-color", "--theme monochrome"),
     (LABORATORY, "run --node-count 10,100", "gossip-lab sweep --node-count 10,100"),
@@ -163,3 +175,16 @@ def test_a_guess_is_answered_on_its_own_subject(program, line, words):
     ended = subprocess.run(
         [program, *line.split()], capture_output=True, text=True, timeout=PATIENCE, check=False)
     assert words in ended.stdout + ended.stderr
+
+
+@pytest.mark.parametrize("commands, idle", [
+    ("partition n3,n4@1s heal n3|n7@2s", "heal n3|n7@2s"),
+    ("partition n3,n4@1s heal n3,n4|*@2s", "heal n3-n4|*@2s"),
+    ("cut n3|n7@1s heal@1.5s heal n3|n7@2s", "heal n3|n7@2s"),
+    ("cut n3>n7@1s heal n7>n3@2s", "heal n7>n3@2s"),
+    ("cut n3|n7@1s heal n7|n3@2s", None),
+    ("clog 1s 20%|*@1s heal 20%|*@2s", None),
+])
+def test_a_heal_that_ends_nothing_is_named(commands, idle):
+    ended = run("run", "--do", f"{commands} end@3s")
+    assert re.findall("'(.*?)' ends nothing", ended.stderr) == ([idle] if idle else [])

@@ -100,6 +100,11 @@ def test_an_unknown_word_gets_the_choices():
         assert f"The {kind} are" in text
 
 
+def test_each_topology_says_what_it_links():
+    for name in listed("topologies"):
+        assert f"{name}: a topology that links " in page(LABORATORY, f"help {name}")
+
+
 def test_a_name_with_two_meanings_has_both_described():
     assert "gossip-tui lesson gossipsub" in page(LABORATORY, "help gossipsub")
     assert "--challenge 3d" in page(LABORATORY, "help 3d")

@@ -63,7 +63,7 @@ def kept(session):
 
 def repetition(session):
     """Quits, and returns the arguments of the command that the terminal keeps."""
-    program, *arguments = shlex.split(kept(session)[0])
+    program, *arguments = shlex.split(kept(session)[0], comments=True)
     assert program == "gossip-tui"
     return arguments
 
@@ -134,6 +134,7 @@ def test_a_long_session_is_kept_in_a_file(dashboard):
     session.wait_for("‖")
     option, path = arguments = repetition(session)
     assert option == "--scenario"
+    assert "send that file along" in "".join(session.emulator.display)
     # Each topology has its own news.
     assert len(report(arguments)["commands"]) == 61
     assert report(arguments) == json.loads(read(path))

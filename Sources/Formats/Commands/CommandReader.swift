@@ -15,6 +15,8 @@ struct CommandReader {
 
     /// The words that have not been read yet.
     private(set) var words: ArraySlice<CommandWord>
+    /// True if a node has been read that may be the first word of a longer name.
+    private var hasReadName = false
 
     init(_ words: ArraySlice<CommandWord>) { self.words = words }
 
@@ -54,7 +56,10 @@ struct CommandReader {
 
     /// Throws if words are left.
     func finish() throws {
-        guard isAtEnd else { throw ValidationError("remove '\(words.text)' at the end") }
+        guard !isAtEnd else { return }
+        let removal = "remove '\(words.text)' at the end"
+        throw ValidationError(
+            hasReadName ? "put a name with spaces in double quotes, or \(removal)" : removal)
     }
 
     private func expected(_ expectation: String) -> ValidationError {
@@ -72,6 +77,9 @@ struct CommandReader {
         }
         if Double(word) != nil, skip("%") || skip("percent") { word += "%" }
         if word.hasSuffix("%"), skip("of") { _ = (skip("the"), skip("nodes")) }
+
+        let isPlainWord = word.first?.isLetter == true && !NodeRangeText.looksLikeNodes(word[...])
+        hasReadName = hasReadName || isPlainWord
         return NodeReference(word)
     }
 

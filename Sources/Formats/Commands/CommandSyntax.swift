@@ -45,7 +45,11 @@ package struct CommandSyntax: Sendable {
         },
         CommandSyntax("pause", fault: "NODES", "n3") { .fault(.pause(try $0.nodes())) },
         CommandSyntax("heal", fault: "[LINKS]", "n3|n7") {
-            .fault(.heal($0.isAtEnd ? nil : try $0.links()))
+            do {
+                return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
+            } catch {
+                throw ValidationError("\(error): give the links of a fault, or none to heal all")
+            }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {
             .fault(.restart($0.isAtEnd ? nil : try $0.nodes()))
@@ -103,7 +107,10 @@ package struct CommandSyntax: Sendable {
     package static func named(_ name: String) -> CommandSyntax? { all.first { $0.name == name } }
 
     /// A whole command with this verb, such as `cut n3|n7`.
-    package var example: String { "\(name) \(examples.split(separator: ", ")[0])" }
+    package var example: String {
+        // With any other links than those of the user's fault, 'heal' would end nothing.
+        name == "heal" ? name : "\(name) \(examples.split(separator: ", ")[0])"
+    }
 
     /// Returns the end of an error that shows `example`.
     package static func ending(with example: String) -> String { "; an example is \(example)" }

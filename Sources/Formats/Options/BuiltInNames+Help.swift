@@ -53,8 +53,8 @@ extension BuiltInNames {
             let word = name.shellWord
             parts.append("\(name): \(summary)\n\n  gossip-tui \(word)\n  gossip-lab run \(word)")
         }
-        if courses.contains(name) {
-            parts.append("\(name): a course\n\n  gossip-tui lesson \(name)")
+        if let subject = subject(ofCourse: name) {
+            parts.append("\(name): a course. \(subject)\n\n  gossip-tui lesson \(name)")
         }
         if BroadcastChallenge.named(name) != nil {
             parts.append("\(name): a broadcast challenge\n\n  gossip-lab run --challenge \(name)")
@@ -68,9 +68,7 @@ extension BuiltInNames {
         if let preset = NamedScenario.all.first(where: { $0.name == name }) {
             return preset.summary
         }
-        if Overlay.isName(name) {
-            return "a topology, which 'gossip-lab topology \(name.shellWord)' describes"
-        }
+        if let overlay = try? Overlay.parse(name) { return overlay.summary }
 
         let listed = Setting.protocols.first { $0.name.nameKey == name.nameKey }?.summary
         let summary = listed ?? Setting.rule(called: name).map { "another name for \($0.name)" }

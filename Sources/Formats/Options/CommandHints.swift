@@ -33,19 +33,22 @@ enum CommandHints {
 
     /// Commands, each with the words that people try in its place.
     private static let commands: KeyValuePairs<String, String> = [
-        "PROGRAM race grid heap": "compare diff vs versus race",
+        "PROGRAM race": "compare diff vs versus race",
         "gossip-tui lesson": "tutorial learn course teach",
         "gossip-tui lesson puzzles": "puzzle", "gossip-tui wave": "wave",
         "gossip-lab run": "run simulate sim measure predict",
         "gossip-tui": "watch show view tui dashboard demo play",
-        "gossip-tui FILE for a session or a trace, or gossip-tui --replay FOLDER for a test":
-            "replay",
-        "gossip-lab test --challenge 3b --bin FILE": "check verify maelstrom",
-        "gossip-lab explain 0": "explain why follow",
-        "gossip-lab sweep --topology grid,heap": "sweep plot",
-        "gossip-lab advise --goal 'p99 <= 1s'": "advise tune optimize recommend",
-        "gossip-lab topology heap": "topology graph describe",
+        "gossip-lab test": "check verify maelstrom", "gossip-lab explain": "explain why follow",
+        "gossip-lab sweep": "sweep plot", "gossip-lab advise": "advise tune optimize recommend",
+        "gossip-lab topology": "topology graph", "PROGRAM help": "describe",
         "gossip-lab bench": "bench benchmark", "PROGRAM --version": "version",
+    ]
+
+    /// Arguments for the commands that need some, in case the user has typed none.
+    private static let examples = [
+        "PROGRAM race": "grid heap", "gossip-lab test": "--challenge 3b --bin FILE",
+        "gossip-lab explain": "0", "gossip-lab sweep": "--topology grid,heap",
+        "gossip-lab advise": "--goal 'p99 <= 1s'", "gossip-lab topology": "heap",
     ]
 
     private static func meanings(of word: String, in table: KeyValuePairs<String, String>)
@@ -178,11 +181,47 @@ enum CommandHints {
         if ["new", "init", "template"].contains(word) {
             return ". To write a protocol, copy docs/examples/protocols/flood.py from the manual."
         }
-        if let command = meanings(of: word, in: commands).first {
-            let takesScenario = ["gossip-tui", "gossip-lab run"].contains(command)
-            let rest = takesScenario ? words.dropFirst().map { " " + $0.shellWord }.joined() : ""
-            return ". Try: \(command.replacing("PROGRAM", with: program))\(rest)"
+        if word == "replay" {
+            return ". Try: gossip-tui FILE for a session or a trace, or gossip-tui --replay FOLDER "
+                + "for a test"
         }
-        return word.nearest(among: names).map { "; did you mean '\($0)'?" }
+        guard let command = meanings(of: word, in: commands).first else {
+            return word.nearest(among: names).map { "; did you mean '\($0)'?" }
+        }
+        return ". Try: " + line(command, with: Array(words.dropFirst()), in: program)
+    }
+
+    /// Returns the advice for a line such as `grid vs heap`; nil for any other.
+    static func advice(forRivals words: [String], of program: String) -> String? {
+        let rivals = words.dropFirst(["run", "race"].contains(words.first) ? 1 : 0)
+        let names = rivals.prefix { !$0.hasPrefix("-") }
+        guard let word = names.dropFirst().dropLast().first(where: isVersus),
+            names.first.flatMap(BareWord.option) != nil
+        else { return nil }
+
+        let race = line("PROGRAM race", with: Array(rivals), in: program)
+        return "'\(word)' is not a name: 'race' compares clusters. Try: \(race)"
+    }
+
+    /// Returns true if `word` stands between two rivals, and is not the name of a file.
+    private static func isVersus(_ word: String) -> Bool {
+        ["vs", "vs.", "versus"].contains(word) && BareWord.option(for: word) == nil
+    }
+
+    /// Returns one of the `commands` with the words that the user has typed after its name.
+    private static func line(_ command: String, with typed: [String], in program: String) -> String
+    {
+        var command = command
+        var typed = typed.filter { !isVersus($0) }
+        // 'maelstrom test' has the subcommand already.
+        if let first = typed.first, command.hasSuffix(" \(first)") { typed.removeFirst() }
+        // The help knows only built-in names.
+        if command == "PROGRAM help", typed.first.map(BareWord.isTopology) == true {
+            command = "gossip-lab topology"
+        }
+
+        let arguments = typed.isEmpty ? examples[command] : typed.shellCommand
+        let parts = [command.replacing("PROGRAM", with: program), arguments]
+        return parts.compactMap(\.self).joined(separator: " ")
     }
 }

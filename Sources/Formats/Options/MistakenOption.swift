@@ -38,18 +38,22 @@ struct MistakenOption {
         case "kill", "crash", "fail": fault = "kill \(nodes ?? "n3") at 5s"
         case "pause": fault = "pause \(nodes ?? "n3") at 5s for 3s"
         case "partition" where nodes != nil, "cut", "isolate":
-            var links = nodes ?? "n3"
-            // Opposite several nodes, '*' would also separate them from each other.
-            if !links.contains(/[|>]/) { links += links.contains(/[-,%]/) ? "|OTHERS" : "|*" }
-            fault = "cut \(links) at 5s for 3s"
+            fault = "\(Self.cut(around: nodes ?? "n3")) at 5s for 3s"
         case "loss":
             let rule = "loss \(value ?? "0.1") *|* at 0s"
             return "Write it as a fault: --fault \(rule.shellWord), or use '--nemesis loss'."
         default: return nil
         }
         return "Write it as a fault: --fault \(fault.shellWord)"
-            + (fault.contains("OTHERS") ? ", with the other side in place of OTHERS." : "")
             + (nodes == nil ? ". Several nodes are written like n0-n2." : "")
+    }
+
+    /// Returns the fault that cuts `nodes` off, which may also be links or a share of the nodes.
+    private static func cut(around nodes: String) -> String {
+        if nodes.contains(/[|>]/) { return "cut \(nodes)" }
+        // Opposite several nodes, '*' would also separate them from each other. But 'partition'
+        // takes no share.
+        return nodes.contains(/[-,]/) ? "partition \(nodes)" : "cut \(nodes)|*"
     }
 
     // MARK: Files

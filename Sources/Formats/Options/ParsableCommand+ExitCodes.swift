@@ -33,9 +33,12 @@ extension ParsableCommand {
 
     /// Throws an `InputFailure` if the first word was meant as a command, but is none.
     private static func checkCommand(_ arguments: [String]) throws {
-        guard !commandNames.isEmpty, let word = arguments.first, !commandNames.contains(word) else {
-            return
+        guard !commandNames.isEmpty, let word = arguments.first else { return }
+        if let advice = CommandHints.advice(forRivals: arguments, of: program) {
+            throw InputFailure(advice)
         }
+
+        guard !commandNames.contains(word) else { return }
         if word.hasPrefix("-") ? Setting(option: word) != nil : BareWord.option(for: word) != nil {
             guard needsCommand else { return }
             throw InputFailure(

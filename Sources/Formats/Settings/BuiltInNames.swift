@@ -40,6 +40,16 @@ package enum BuiltInNames {
         unsafe String(cString: course_name($0))
     }
 
+    /// Returns the sentence below the title of a course; nil if there is no course called `name`.
+    static func subject(ofCourse name: String) -> String? {
+        guard let index = courses.firstIndex(of: name) else { return nil }
+        let text = unsafe String(cString: course_text(Int32(index)))
+
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        let paragraph = lines.dropFirst(2).prefix { !$0.isEmpty }.joined(separator: " ")
+        return paragraph.prefix { $0 != "." } + "."
+    }
+
     /// The names of all kinds.
     static var all: [String] { Kind.allCases.flatMap(\.names) }
 

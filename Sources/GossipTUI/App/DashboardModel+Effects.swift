@@ -131,7 +131,7 @@ extension DashboardModel {
         if state.run.mode.traits.isUserRun {
             var notice = Notice("there is no previous run")
             if state.context.refusal(of: .run(.reset)) == nil {
-                notice.advice = "for the opening cluster, type \(state.context.typing("reset"))"
+                notice.advice = adviceOnUndoing
             }
             return notice
         }
@@ -181,9 +181,11 @@ extension DashboardModel {
     mutating func share(_ given: String?) -> Notice {
         if given == nil { clusters.reachRoundTime(of: state) }
         do {
-            let command = try given ?? clusters.first.command(in: state.preferences.challenge)
-            copiedText = command
-            return .long(command)
+            let command =
+                try given.map { SharedCommand($0) }
+                ?? clusters.first.command(in: state.preferences.challenge)
+            copiedText = command.text
+            return .long([command.text, command.remark].compactMap(\.self).joined(separator: " "))
         } catch {
             return .long("the run is too long for a line, and \(error)")
         }

@@ -23,7 +23,7 @@ extension DashboardModel {
         _ = clusters.first.refresh(isFollowing: true)
         clusters.seek(to: .distantFuture)
         updateState()
-        try saveScreenshot(with: clusters.first.command(), at: "\(store)/screen.svg")
+        try saveScreenshot(with: clusters.first.command().text, at: "\(store)/screen.svg")
         return state.outcomes.map { "\($0.word)  \($0.reason)" }
             + [state.run.cluster.realNodes?.advice].compactMap(\.self)
             + ["The results are in \(store), with a screenshot in screen.svg"] + minimal
@@ -57,16 +57,16 @@ extension DashboardModel {
         guard
             let command = isChanged
                 ? try clusters.first.command(in: challenge)
-                : clusters.first.shortCommand(in: challenge)
+                : clusters.first.shortCommand(in: challenge).map({ SharedCommand($0) })
         else { return [] }
         let remark = state.run.mode.behavior.clusterNames.first.map {
             "# That is \($0) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
-        let lines = [command] + [remark].compactMap(\.self)
+        let lines = [command.text, command.remark, remark].compactMap(\.self)
         guard let folder = UserFolder.state.path() else { return lines }
         do {
             try Folder.create(folder)
-            try saveScreenshot(with: command, at: "\(folder)/last.svg")
+            try saveScreenshot(with: command.text, at: "\(folder)/last.svg")
         } catch {
             return lines + ["# No screenshot was saved: \(error)"]
         }

@@ -29,6 +29,7 @@ struct CommandCorrection {
         "batch-interval": ["batch", "batches", "batching"],
         "node-count": ["size", "node"],
         "latency": ["lag", "delay"],
+        "clog": ["lag", "delay", "latency"],
         "loss": ["drop", "packet-loss"],
         "rate": ["load"],
         "seek": ["rewind", "goto"],
@@ -135,6 +136,10 @@ struct CommandCorrection {
         if !nodes.isEmpty {
             spellings += arguments.first == "off" ? [list] : [list, nodes.joined(separator: " ")]
         }
+        // The delay of `clog` stands before its links.
+        if command == "clog", let last = arguments.last {
+            spellings.append(([last] + arguments.dropLast()).joined(separator: " "))
+        }
         if command == "loss" { spellings.append("\(typed)%") }
         if let choice = typed.nearest(among: TypedCommand.named(command)?.choices ?? []) {
             spellings.append(choice)
@@ -143,8 +148,11 @@ struct CommandCorrection {
         return spellings
     }
 
-    /// Lines with the command that was meant, whatever their arguments.
+    /// Lines with the command that was typed, whatever their arguments. A guessed command gets none
+    /// if it had arguments, because its example might do the opposite of what they ask for.
     private var examples: [String] {
+        guard TypedCommand.named(verb) != nil || arguments.isEmpty else { return [] }
+
         // The errors of a race suggest rivals themselves.
         guard let name = commands.first, name != "race", let command = TypedCommand.named(name)
         else { return [] }

@@ -39,6 +39,43 @@ struct ExploringTests {
         #expect(player.cutOffNodes == [3, 4] && player.snapshot.isPartitioned, "\(suggestion)")
     }
 
+    @Test(arguments: ["latency n0|n1 1s", "delay n0|n1 1s", "lag 1s n0|n1"])
+    func `An attempt to slow one link down leads to a clog`(line: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
+        #expect(player.suggestion == "clog 1s n0|n1")
+    }
+
+    @Test func `A guessed command gets no example that ignores the arguments`() throws {
+        var player = try Player(options: "")
+        player.type("gossip 2s")
+        #expect(player.notice.hasPrefix("there is no command") && player.suggestion == nil)
+    }
+
+    @Test func `After t, u names the key that goes back`() throws {
+        var player = try Player(options: "")
+        player.press("t")
+        player.press("u")
+        #expect(player.notice.hasSuffix("T goes back to grid"))
+    }
+
+    @Test(arguments: [
+        "star", "latency 300", "batch-interval 50ms", "gossip-mode none", "cut n1|n2",
+    ])
+    func `After a change, u names the command that takes back only that`(line: String) throws {
+        var player = try Player(options: "--gossip-mode push")
+        player.type("heap")
+        let before = player.snapshot.scenario
+        player.type(line)
+        player.press("u")
+
+        player.type(try #require(player.suggestion, "\(player.notice)"))
+        let after = player.snapshot.scenario
+        #expect(after.overlay == .heap && after.network == before.network)
+        #expect(after.broadcastProtocol == before.broadcastProtocol)
+        #expect(player.snapshot.faults.isEmpty)
+    }
+
     @Test func `A partition of chosen nodes is a cut, which p heals`() throws {
         var player = try Player(options: "")
         player.press("C")

@@ -3,6 +3,19 @@ import Files
 import Formats
 import JSON
 
+/// A command that repeats a run.
+struct SharedCommand {
+    let text: String
+    /// A shell comment on what must be sent along with the command; nil if nothing was stored.
+    let remark: String?
+
+    /// Creates the command. `stored` is the word for the file or folder that has the run.
+    init(_ text: String, needing stored: String? = nil) {
+        self.text = text
+        remark = stored.map { "# To share this run, send that \($0) along." }
+    }
+}
+
 /// The command that repeats a run, for a message.
 extension ClusterRun {
     /// The length of the longest command that still fits into a message. The README's four keys
@@ -18,7 +31,7 @@ extension ClusterRun {
         return session
     }
 
-    /// Returns the command that reproduces the run exactly on any machine. Nil if it is too long
+    /// Returns the command that reproduces the run without a stored session. Nil if it is too long
     /// for a message, or if options cannot describe the whole run.
     func shortCommand(in challenge: BroadcastChallenge? = nil) -> String? {
         guard let command = longCommand(in: challenge) else { return nil }
@@ -36,15 +49,16 @@ extension ClusterRun {
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
-    func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> String {
-        if let store { return Self.command(["--replay", store]) }
-        if let command = shortCommand(in: challenge) { return command }
+    func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
+        if let store { return SharedCommand(Self.command(["--replay", store]), needing: "folder") }
+        if let command = shortCommand(in: challenge) { return SharedCommand(command) }
         do {
             let file = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
-            return Self.command(["--scenario", try save(session(in: challenge))] + file)
+            let arguments = ["--scenario", try save(session(in: challenge))] + file
+            return SharedCommand(Self.command(arguments), needing: "file")
         } catch {
             guard let command = longCommand(in: challenge) else { throw error }
-            return command
+            return SharedCommand(command)
         }
     }
 
