@@ -6,7 +6,8 @@
 ///
 /// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
 /// to a later comparison. Such a peer gives itself away: sooner or later, two of its replies have
-/// no comparison between them. The series must therefore last for twice the time-out.
+/// no comparison between them. A series must therefore last for many rounds, and for twice the
+/// time-out.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -25,6 +26,8 @@ struct ReplyTimeout: Sendable {
 
     /// The fewest replies in a series. In a large cluster, a peer is seldom drawn.
     private static let minPromptReplies = 3
+    /// The fewest rounds of a series. In a small cluster, many slow replies look prompt.
+    private static let minPromptRounds = 60
 
     /// The number of rounds after which a comparison without a reply counts as missed.
     private(set) var rounds = 1
@@ -67,7 +70,7 @@ struct ReplyTimeout: Sendable {
         longer.longestWait = max(longer.longestWait, wait)
         series = longer
 
-        let hasLasted = round - longer.firstRound >= 2 * rounds
+        let hasLasted = round - longer.firstRound >= max(Self.minPromptRounds, 2 * rounds)
         guard hasLasted, longer.replyCount >= Self.minPromptReplies else { return }
         rounds = longer.longestWait + 1
         wasShortened = true
