@@ -8,16 +8,17 @@ import Formats
 /// with one of two repairs, which are tested to finish before Maelstrom's final reads:
 ///
 /// - the default node, with batches of at most a second;
-/// - any built-in design, with a push of all values to five random peers every second. These pushes
+/// - the user's design, with a push of all values to four random peers every second. These pushes
 ///   alone reach every node in time, so the design's own topology and timers do not matter.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
 
+    /// The fan-out is the largest that the simulator takes for the five nodes of challenge 3c.
     private static let pushArguments = [
-        "--gossip-mode", "push", "--gossip-interval", "1s", "--gossip-fanout", "5",
+        "--gossip-mode", "push", "--gossip-interval", "1s", "--gossip-fanout", "4",
     ]
-    private static let testedPush = AntiEntropy(.push, every: .seconds(1), fanout: 5)
+    private static let testedPush = AntiEntropy(.push, every: .seconds(1), fanout: 4)
     private static let longestTestedBatchInterval = TimeSpan.seconds(1)
 
     /// As much of these options as a tested repair allows, or else the default node. Nil for a
@@ -47,7 +48,10 @@ extension NodeOptions {
 
     /// True if the node accepts these options, and then runs one of the two repairs.
     private var hasTestedRepair: Bool {
-        guard let spreading = try? scenario().broadcastProtocol else { return false }
+        // A failure detector keeps the pushes from the nodes that it has declared dead.
+        guard let scenario = try? scenario(), !scenario.detectsFailures else { return false }
+
+        let spreading = scenario.broadcastProtocol
         if spreading.antiEntropy == Self.testedPush { return !spreading.gossipsWithNeighbors }
 
         let standard = NamedScenario.defaultNode.scenario.broadcastProtocol

@@ -11,7 +11,7 @@ import pytest
 from programs import LABORATORY, NODE, PATIENCE
 
 DEFAULT = "hub, batches every 100 ms, compare vectors with 1 peer every 1 s"
-PUSH = "--gossip-mode push --gossip-interval 1s --gossip-fanout 5"
+PUSH = "--gossip-mode push --gossip-interval 1s --gossip-fanout 4"
 VALUES = {
     "<duration>": "700ms", "<n>": "2", "<k>": "2", "<number>": "0.2", "<bytes>": "100",
     "--gossip-mode": "none", "--gossip-clock": "poisson", "--batch-clock": "poisson",
@@ -144,9 +144,9 @@ def invalid_runs(line):
     "line --batch-interval 60s --retry-interval 60s",
     "line --gossip-peers neighbors --no-gossip-relay --gossip-clock poisson --strict-rounds",
     "--gossip-interval 9s 3c", "hub --batch-interval 30s 3c", "frontier-3e 3e", "blog-heap 3c",
-    "plumtree line --graft-after 60s", "gossipsub ring --heartbeat-interval 60s", "memberlist 3c",
-    "rumor --round-interval 60s", "infect-and-die --fanout 1", "direct", "none", "push-sum 3c",
-    "pull 3c"])
+    "plumtree line --graft-after 60s", "gossipsub ring --heartbeat-interval 60s",
+    "memberlist 3c", "rumor --round-interval 60s", "infect-and-die --fanout 1", "direct", "none",
+    "push-sum 3c", "pull 3c"])
 def test_each_kind_of_suggestion_repairs_partitions_in_time(line):
     (suggested,) = suggestions(line)
     assert invalid_runs(suggested) == [], suggested
