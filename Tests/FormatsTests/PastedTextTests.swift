@@ -66,7 +66,11 @@ import Testing
             ("a b\ngot topology {n0=[n1], n1=[n0]}", "a b # {a: [b], b: [a]}\nb c", 3),
             ("'from' 'to'\n'1' 2 3\n'2' 3 1\n'3' 1 2", "'Ring'\n'1' 2\n'2' 3\n'3' 1", 3),
             ("'from','to'\n'1',2,3\n'2',3,1\n'3',1,2", "'Ring'\n'1',2\n'2',3\n'3',1", 3),
-            ("   a  b\n0  1  2\n1  2  0\n2  0  1", "   Ring\n0  1\n1  2\n2  0", 3),
+            // pandas leaves a gap above the numbers of its rows.
+            (
+                "   source  target\n0  5  7\n1  7  9\n2  9  5",
+                "source  target\n0  5  7\n1  7  9\n2  9  5", 6
+            ),
         ])
     func border(other: String, graph: String, nodeCount: Int) throws {
         #expect(throws: GraphFileError.self) {
@@ -116,13 +120,6 @@ import Testing
         ])
     func singleLink(text: String) throws {
         #expect(try TopologyGraph(parsing: text).nodeCount == 2)
-    }
-
-    @Test("the numbers of the rows that pandas prints are not taken for nodes")
-    func index() throws {
-        let rows = "source  target\n0  5  7\n1  7  9\n2  9  5"
-        #expect(throws: GraphFileError.self) { try TopologyGraph(parsing: "   " + rows) }
-        #expect(try TopologyGraph(parsing: rows).nodeCount == 6)
     }
 
     @Test("a named format overrules the checks")

@@ -81,9 +81,7 @@ struct PastedText {
     /// Throws if the rows begin with their numbers in the way of pandas or R, whose header lacks
     /// that column. Other such rows get a warning, because a weight may have no heading either.
     private func checkHasNoIndex(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError? {
-        // Below a title of one word, the rows would be no links without their first column.
-        guard rows.count > 1, let header = rows.first, header.fields.count > 1,
-            !header[0].looksLikeNumber,
+        guard rows.count > 1, let header = rows.first, !header[0].looksLikeNumber,
             rows.dropFirst().allSatisfy({ $0.fields.count == header.fields.count + 1 })
         else { return nil }
 
@@ -97,11 +95,14 @@ struct PastedText {
         let rowOfR = /"\d+"[\s,;]+(?:\d|"\D[^"]*"[\s,;]+")/
         let areQuoted =
             texts.first?.hasPrefix("\"") == true && texts.last?.starts(with: rowOfR) == true
-        if (hasGap && areConsecutive && numbers[0] == 0) || areQuoted {
+
+        // Below a title of one word, the rows would be no links without their first column.
+        let isTitle = header.fields.count == 1
+        if (hasGap && areConsecutive && numbers[0] == 0) || (areQuoted && !isTitle) {
             throw Self.refusal("the first column only numbers the rows", line: rows[1].line)
         }
 
-        guard areConsecutive else { return nil }
+        guard areConsecutive, !isTitle else { return nil }
         return GraphFileError(
             "the first column is read as nodes: delete it if it only numbers the rows",
             line: rows[1].line)
