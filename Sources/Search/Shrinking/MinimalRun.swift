@@ -36,6 +36,8 @@ package struct MinimalRun: Hashable, Sendable {
     package var failureCount = 1
     /// False if no smaller run failed.
     package var isShorter = true
+    /// True if the search was stopped, or reached its time limit.
+    package var wasCutShort = false
     /// True if the run is valid, and fails only because it has a defect.
     package var mustPass = false
     /// False if the run must be repeated in real time.
@@ -59,7 +61,9 @@ package struct MinimalRun: Hashable, Sendable {
         if path == nil { return "fails each time with this seed" }
         let share =
             runCount == 1 ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
-        return isShorter ? share : "nothing shorter failed; \(share)"
+        if isShorter { return share }
+        return (wasCutShort ? "the search ran out of time" : "nothing shorter failed")
+            + "; \(share)"
     }
 }
 

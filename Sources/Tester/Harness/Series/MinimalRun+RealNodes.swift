@@ -64,7 +64,9 @@ extension MinimalRun {
         let failed = outcomes.filter { $0.failure != nil }
         guard var new = try MinimalRun(failed, of: outcomes.count, recovery: scenario.recovery)
         else { return nil }
-        (new.isShorter, new.hypotheses) = (isShorter, hypotheses)
+        new.isShorter = isShorter
+        new.wasCutShort = wasCutShort
+        new.hypotheses = hypotheses
         if isReproducible { (new.runCount, new.failureCount) = (runCount, failureCount) }
         return (new, failed[0].isProof)
     }

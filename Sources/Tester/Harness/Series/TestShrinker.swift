@@ -84,6 +84,8 @@ package struct TestShrinker: Sendable {
                 return found?.scenario
             }
         }
+        let wasCutShort = !isInTime()
+
         // A node that repairs slowly needs the full recovery period.
         smallest.recovery = plan.scenario.recovery
         var outcomes: [TestPool.Outcome] = []
@@ -114,6 +116,7 @@ package struct TestShrinker: Sendable {
         }
         run.hypotheses = plan.hypotheses.map { Set($0.map(\.rawValue)) }
         run.isShorter = run.scenario.isShorter(than: plan.scenario)
+        run.wasCutShort = wasCutShort
         return run
     }
 
