@@ -17,6 +17,8 @@ struct CommandReader {
     private(set) var words: ArraySlice<CommandWord>
     /// True if a node has been read that may be the first word of a longer name.
     private var hasReadName = false
+    /// True if nodes have been read in a place that takes several.
+    private var hasReadList = false
 
     init(_ words: ArraySlice<CommandWord>) { self.words = words }
 
@@ -56,10 +58,17 @@ struct CommandReader {
 
     /// Throws if words are left.
     func finish() throws {
-        guard !isAtEnd else { return }
-        let removal = "remove '\(words.text)' at the end"
-        throw ValidationError(
-            hasReadName ? "put a name with spaces in double quotes, or \(removal)" : removal)
+        guard let next = words.first?.text else { return }
+        let advice = [alternative(toRemoving: next), "remove '\(words.text)' at the end"]
+        throw ValidationError(advice.compactMap(\.self).joined(separator: ", or "))
+    }
+
+    /// Returns a way to keep a `word` that is left over; nil if none is known.
+    private func alternative(toRemoving word: String) -> String? {
+        if hasReadList, NodeRangeText.looksLikeNodes(word[...]) {
+            return "put commas between the nodes"
+        }
+        return hasReadName ? "put a name with spaces in double quotes" : nil
     }
 
     private func expected(_ expectation: String) -> ValidationError {
@@ -87,6 +96,7 @@ struct CommandReader {
     mutating func nodes() throws -> [NodeReference] {
         var nodes: [NodeReference] = []
         repeat { nodes.append(try node("nodes (n3, n0-n4, *)")) } while skip(",")
+        hasReadList = true
         return nodes
     }
 

@@ -64,6 +64,9 @@ extension TimedText.Time {
         let words = reader.words
         _ = reader.word()
         start = try reader.read(beforeCommand: .time)
+        if reader.words.first?.text == "to" {
+            throw ValidationError("write 'until' in place of 'to'")
+        }
         if reader.skip("for") {
             end = start + (try reader.read(.duration(in: .seconds)))
         } else {

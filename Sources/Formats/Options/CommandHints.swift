@@ -74,7 +74,7 @@ enum CommandHints {
                 if entry.label.hasSuffix(">"), word == option { _ = rest.popFirst() }
             } else if !entries.contains(where: { $0.names.contains(String(option.prefix(2))) }) {
                 let use = MistakenOption(at: rest.startIndex - 1, in: arguments, among: entries)
-                let hint = use.advice ?? hint(for: option, among: entries, others)
+                let hint = use.advice ?? hint(for: option, in: arguments, among: entries, others)
                 return "Unknown option '\(option)'." + (hint.map { " " + $0 } ?? "")
             }
         }
@@ -82,14 +82,19 @@ enum CommandHints {
     }
 
     private static func hint(
-        for option: String, among entries: [HelpEntry], _ others: () -> [HelpPage]
+        for option: String, in arguments: [String], among entries: [HelpEntry],
+        _ others: () -> [HelpPage]
     ) -> String? {
         let word = String(option.drop { $0 == "-" })
         let names = entries.filter(\.isShown).flatMap(\.names).filter { $0.hasPrefix("--") }.map {
             String($0.dropFirst(2))
         }
+        // Beside a protocol, '--retry' means one of its settings, and not another protocol.
+        let hasProtocol = arguments.contains(where: BareWord.protocolNames.contains)
         let byMeaning =
-            meanings(of: word, in: synonyms)
+            meanings(of: word, in: synonyms).filter {
+                !(hasProtocol && $0.hasPrefix("--protocol "))
+            }
             + [
                 MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },
                 BareWord.names.contains(word)

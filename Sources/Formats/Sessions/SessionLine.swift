@@ -155,7 +155,10 @@ struct SessionLine {
         }
         // No release has printed a time with its unit, so this advice never leads to an old model.
         guard let time = timed.time else {
-            throw ValidationError("'\(line)' has no time: add one, as in '\(line)@3.2s'")
+            let isWhole = (try? CommandEffect(of: line, in: scenario)) != nil || line == "end"
+            let advice =
+                isWhole ? "add one, as in '\(line)@3.2s'" : "end each command with '@' and a time"
+            throw ValidationError("'\(line)' has no time: \(advice)")
         }
         guard let end = time.end else { return .zero + time.start }
         var advice = "write '\(line)@\((Instant.zero + time.start).inSeconds)s'"

@@ -19,8 +19,8 @@ extension DashboardModel {
         return "to undo your last change, type \(context.typing(command.line(over: scenario)))"
     }
 
-    /// The command that undoes the latest setting or fault of links, with the scenario to which it applies;
-    /// nil if there is no such command.
+    /// The command that undoes the latest setting or fault of links, with the scenario to which it
+    /// applies; nil if there is no such command.
     private var latestUndo: (command: LiveCommand, scenario: Scenario)? {
         let session = clusters.first.session
         var scenario = session.scenario

@@ -16,8 +16,8 @@ struct CommandCorrection {
 
     /// The commands that users may mean by other words.
     private static let meanings: KeyValuePairs<String, [String]> = [
+        "cut": ["partition", "block", "break", "disconnect"],
         "partition": ["isolate", "split", "disconnect", "separate", "cutoff", "cut-off", "cut"],
-        "cut": ["partition", "block", "break"],
         "heal": ["repair", "fix", "reconnect", "uncut", "unpartition"],
         "kill": ["crash", "stop", "fail"],
         "restart": ["revive", "recover", "start"],
@@ -132,8 +132,9 @@ struct CommandCorrection {
         let list = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
 
         var spellings = [typed] + (Self.switches[typed] ?? [])
-        // For `cut`, two words are the ends of a link, which is not what `cut off` means.
-        if !nodes.isEmpty {
+        // In `kill 3 nodes`, the number is a count.
+        if !nodes.isEmpty, arguments.last != "nodes" {
+            // For `cut`, two words are the ends of a link, which is not what `cut off` means.
             spellings += arguments.first == "off" ? [list] : [list, nodes.joined(separator: " ")]
         }
         // The delay of `clog` stands before its links.

@@ -46,9 +46,16 @@ struct ExploringTests {
         #expect(player.suggestion == "clog 1s n0|n1")
     }
 
-    @Test func `A guessed command gets no example that ignores the arguments`() throws {
+    @Test func `Two nodes are disconnected from each other, and not from the rest`() throws {
         var player = try Player(options: "")
-        player.type("gossip 2s")
+        player.type("disconnect n1 n2")
+        #expect(player.suggestion == "cut n1 n2")
+    }
+
+    @Test(arguments: ["gossip 2s", "add 3 nodes", "remove 3 nodes"])
+    func `A guessed command gets no example that ignores the arguments`(line: String) throws {
+        var player = try Player(options: "")
+        player.type(line)
         #expect(player.notice.hasPrefix("there is no command") && player.suggestion == nil)
     }
 
