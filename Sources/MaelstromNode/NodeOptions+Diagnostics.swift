@@ -114,7 +114,8 @@ extension NodeOptions {
         let overridesUser = Self.repairSettings.contains { name in
             given.contains(name) && given.text(of: name) != options.given.text(of: name)
         }
-        let reason = overridesUser ? " Your anti-entropy settings may repair too late." : ""
-        return "\(reason) Try: \(options.command)"
+        let reason =
+            " The suggestion has tested gossip settings, because others can repair too late."
+        return (overridesUser ? reason : "") + " Try: \(options.command)"
     }
 }

@@ -123,7 +123,7 @@ import Testing
         ("clog 0ms *|* at 2s", ["expected a duration above 0s", "found '0ms'"]),
         ("clog *|* 500ms at 2s", ["expected a duration", "found '*'", "clog 500ms n0|*"]),
         ("pause at 2s", ["expected nodes", "found the end"]),
-        ("heal n3 at 2s", ["expected '|'", "found the end", "heal n3|n7 at 2s"]),
+        ("heal n3 at 2s", ["takes the links of a fault", "'heal at 2s'"]),
         ("heal", ["expected 'at' or '@' and a time"]),
         ("heal at 2s for 4s", ["'heal' has no duration: write 'heal at 2s'"]),
     ]

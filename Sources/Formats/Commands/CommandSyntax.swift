@@ -48,7 +48,9 @@ package struct CommandSyntax: Sendable {
             do {
                 return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
             } catch {
-                throw ValidationError("\(error): give the links of a fault, or none to heal all")
+                throw ValidationError(
+                    "'heal' takes the links of a fault, not nodes: to end a partition, leave them out"
+                )
             }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {
