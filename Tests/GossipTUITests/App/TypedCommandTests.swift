@@ -129,7 +129,7 @@ extension Scenario {
             ("kill", "kill n3"),
             ("kill n99", "n0 to n24"), ("cut n3", "'|' (both ways)"), ("cut n3|n3", "no link"),
             ("kill n3 at 2s", "remove 'at 2s'"), ("broadcast n25", "n0 to n24"),
-            ("select", "select n3"), ("speed 0", "x0.01"), ("heal n3", "'|' (both ways)"),
+            ("select", "select n3"), ("speed 0", "x0.01"), ("heal n3", "the links of a fault"),
             ("restart one", "name the nodes"), ("quit now", "leave it out"),
             ("gossip-interval 0ms", "gossip-interval"), ("batch-interval 5x", "50ms"),
         ])
