@@ -159,7 +159,8 @@ def test_an_acknowledged_flood_survives_partitions_without_anti_entropy():
 def test_a_pass_without_partitions_gives_the_command_that_tests_them(options, node, status):
     ended = must_pass("3b", options, node)
     assert ended.returncode == 0
-    command = re.search(r"untested +partitions.*\n +gossip-lab (.*)", ended.stdout + ended.stderr)
+    text = ended.stdout + ended.stderr
+    command = re.search(r"untested +partitions.*\n +gossip-lab test (.*)", text)
 
-    again = run(LABORATORY, *shlex.split(command[1]))
+    again = run(LABORATORY, "test", "--seed", "1", *shlex.split(command[1]))
     assert again.returncode == status and "untested" not in again.stdout

@@ -197,7 +197,7 @@ def test_an_ambiguous_value_gets_a_warning(line, warning):
     ("run tree --fanout 4", "'tree4'"), ("run rumor --fanout 2", "'--rumor-counter'"),
     ("run heap --crash n7", "--fault 'kill n7 at 5s'"),
     ("run swim --nodes 50 --kill 3", "--fault 'kill n3 at 5s'"),
-    ("run --partition n0-n4", "--fault 'cut n0-n4|"),
+    ("run --partition n0-n4", "--fault 'partition n0-n4 at"),
     ("run heap 3d", "'--challenge 3d'"), ("race grid heap 3e", "'--challenge 3e'"),
     ("run heap --output result.csv", "gossip-lab sweep heap --format csv > result.csv"),
     ("run --rate 5 heap --csv", "gossip-lab sweep --rate 5 --topology heap --format csv"),
