@@ -115,7 +115,7 @@ extension NodeOptions {
             given.contains(name) && given.text(of: name) != options.given.text(of: name)
         }
         let reason =
-            " The suggestion has tested gossip settings, because others can repair too late."
+            " Some gossip settings repair too late, so this command replaces yours with tested ones."
         return (overridesUser ? reason : "") + " Try: \(options.command)"
     }
 }

@@ -123,7 +123,8 @@ import Testing
         ("clog 0ms *|* at 2s", ["expected a duration above 0s", "found '0ms'"]),
         ("clog *|* 500ms at 2s", ["expected a duration", "found '*'", "clog 500ms n0|*"]),
         ("pause at 2s", ["expected nodes", "found the end"]),
-        ("heal n3 at 2s", ["takes the links of a fault", "'heal at 2s'"]),
+        ("heal n3 at 2s", ["expected the links of a fault", "'heal at 2s'"]),
+        ("heal n3,n4 at 3s", ["'restart' ends a kill", "--fault 'heal at 3s'"]),
         ("heal", ["expected 'at' or '@' and a time"]),
         ("heal at 2s for 4s", ["'heal' has no duration: write 'heal at 2s'"]),
     ]
@@ -136,6 +137,16 @@ import Testing
         let message = ScenarioOptions.message(for: error)
         #expect(message.contains("The value '\(text)' is invalid for '--fault <text>': "))
         for part in parts { #expect(message.contains(part), "\(message)") }
+    }
+
+    @Test(arguments: [
+        ("broadcast n3", true), ("rate 5", true), ("heap", true), ("crash n3", false),
+    ])
+    func onlyItsOwnCommandsAreSentToDo(command: String, isSent: Bool) throws {
+        let error = try #require(throws: (any Error).self) {
+            try ScenarioOptions.parse(["--fault", "\(command) at 2s"])
+        }
+        #expect(ScenarioOptions.message(for: error).contains("'--do'") == isSent)
     }
 
     @Test(arguments: [

@@ -49,8 +49,8 @@ package struct CommandSyntax: Sendable {
                 return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
             } catch {
                 throw ValidationError(
-                    "'heal' takes the links of a fault, not nodes: to end a partition, leave them out"
-                )
+                    "expected the links of a fault, or nothing: 'heal' alone ends a partition, "
+                        + "and 'restart' ends a kill")
             }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {

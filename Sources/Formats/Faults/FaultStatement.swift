@@ -43,7 +43,7 @@ extension FaultStatement {
         let timed = try TimedText(text)
         var reader = CommandReader(timed.command)
         let verb = try verb(called: reader.word())
-        let example = "--fault '\(verb.example) at 2s'"
+        let example = "--fault '\(verb.example) at \(timed.time?.start ?? .seconds(2))'"
         guard let time = timed.time else {
             throw ValidationError("expected 'at' or '@' and a time; an example is \(example)")
         }
@@ -60,12 +60,15 @@ extension FaultStatement {
     private static func verb(called name: String?) throws -> CommandSyntax {
         let verbs = CommandSyntax.all.filter { $0.faultArguments != nil }
         if let verb = verbs.first(where: { $0.name == name }) { return verb }
+
         let names = verbs.map(\.name)
-        throw ValidationError(
-            (name.map { "there is no fault '\($0)'" } ?? "it is empty")
-                + ": it must begin with one of \(names.joined(separator: ", "))"
-                + (name.map { "; '--do' takes the other commands" + $0.suggestion(among: names) }
-                    ?? ""))
+        let rule = "it must begin with one of \(names.joined(separator: ", "))"
+        guard let name else { throw ValidationError("it is empty: \(rule)") }
+
+        let isOtherCommand = CommandSyntax.named(name) != nil || (try? Command(name)) != nil
+        let advice =
+            isOtherCommand ? "; '--do' takes the other commands" : name.suggestion(among: names)
+        throw ValidationError("there is no fault '\(name)': \(rule)\(advice)")
     }
 }
 

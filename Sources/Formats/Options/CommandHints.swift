@@ -7,7 +7,7 @@ import Text
 enum CommandHints {
     /// Our options, each with the names that people try in its place.
     private static let synonyms: KeyValuePairs<String, String> = [
-        "--node-count": "n nodes count numNodes num-nodes cluster-size",
+        "--node-count": "n node nodes count numNodes num-nodes cluster-size",
         "--protocol": "p algorithm algo strategy mode", "--topology": "t graph overlay",
         "--batch-interval": "interval batch batches batching", "--retransmit-mult": "retransmit",
         "--time-limit": "duration time seconds timeout", "--latency": "latency-ms delay",
@@ -90,10 +90,11 @@ enum CommandHints {
             String($0.dropFirst(2))
         }
         // Beside a protocol, '--retry' means one of its settings, and not another protocol.
+        // '--interval' may mean any of its timers.
         let hasProtocol = arguments.contains(where: BareWord.protocolNames.contains)
         let byMeaning =
             meanings(of: word, in: synonyms).filter {
-                !(hasProtocol && $0.hasPrefix("--protocol "))
+                !hasProtocol || !($0.hasPrefix("--protocol ") || word == "interval")
             }
             + [
                 MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },

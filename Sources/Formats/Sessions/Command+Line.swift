@@ -20,8 +20,9 @@ extension Command {
                 "there is no command '\(name)'"
                     + name.suggestion(
                         among: names,
-                        or: ": it must begin with a topology such as heap, a fault such as cut, "
-                            + "the end of one such as heal, broadcast, or a setting such as rate"))
+                        or: ": it must begin with a topology such as heap, a fault such as cut or "
+                            + "kill, the end of one such as heal, broadcast, or a setting such as "
+                            + "rate"))
         }
         self = .settings(Setting.arguments(for: words))
     }

@@ -62,7 +62,7 @@ package struct MinimalRun: Hashable, Sendable {
         let share =
             runCount == 1 ? "has failed once" : "fails in \(failureCount) of \(runCount) runs"
         if isShorter { return share }
-        return (wasCutShort ? "not shrunk, as the search timed out" : "nothing shorter failed")
+        return (wasCutShort ? "shrinking ran out of time" : "nothing shorter failed")
             + "; \(share)"
     }
 }

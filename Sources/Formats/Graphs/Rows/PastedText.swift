@@ -30,8 +30,9 @@ struct PastedText {
 
     private static func refusal(_ cause: String, line: Int) -> GraphFileError {
         GraphFileError(
-            "\(cause): keep only the graph, with one link per line, as in 'a b', or as a list, as "
-                + "in '[(0, 1), (1, 2)]'; to read it as it is, give '--topology-format edge-list'",
+            "\(cause): keep only the graph, for example with one link per line, as in 'a b', or as "
+                + "a list, as in '[(0, 1), (1, 2)]'; if each line does begin with the two ends of "
+                + "a link, give '--topology-format edge-list'",
             line: line)
     }
 
