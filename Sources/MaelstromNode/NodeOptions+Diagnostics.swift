@@ -112,10 +112,11 @@ extension NodeOptions {
     private func suggestion(_ options: NodeOptions?) -> String {
         guard let options else { return "" }
         let overridesUser = Self.repairSettings.contains { name in
-            given.contains(name) && given.text(of: name) != options.given.text(of: name)
+            guard let typed = given.text(of: name), typed != "none" else { return false }
+            return typed != options.given.text(of: name)
         }
         let reason =
-            " Some gossip settings repair too late, so this command replaces yours with tested ones."
+            " Some gossip settings repair too late, so the suggestion replaces yours with tested ones."
         return (overridesUser ? reason : "") + " Try: \(options.command)"
     }
 }

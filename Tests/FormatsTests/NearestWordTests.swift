@@ -36,7 +36,8 @@ struct NearestWordTests {
     @Test(arguments: [
         ("--count", "'--count'. Did you mean '--node-count'?"),
         ("--node", "'--node'. Did you mean '--node-count'?"),
-        ("--interval", "'--interval'. Did you mean '--batch-interval'?"),
+        // Each protocol has other timers.
+        ("--interval", "'--interval'."),
         ("--los", "'--los'. Did you mean '--loss'?"),
         ("--gossip_interval", "'--gossip_interval'. Did you mean '--batch-interval'?"),
         (
@@ -50,10 +51,5 @@ struct NearestWordTests {
         #expect(
             CommandHints.unknownOption(in: ["--loss", "-x", option], among: Self.entries)
                 == "Unknown option " + answer)
-    }
-
-    @Test func `Beside a protocol, an interval is not taken for the batch interval`() {
-        let error = CommandHints.unknownOption(in: ["gossip", "--interval"], among: Self.entries)
-        #expect(error == "Unknown option '--interval'.")
     }
 }

@@ -161,7 +161,7 @@ def test_a_report_keeps_two_versions_of_a_file_apart(folder):
     (LABORATORY, "run star vs ring --seed 3", "Try: gossip-lab race star ring --seed 3\n"),
     (DASHBOARD, "grid vs heap", "Try: gossip-tui race grid heap\n"),
     (LABORATORY, "run --partition n3,n4", "--fault 'partition n3,n4 at 5s for 3s'\n"),
-    (LABORATORY, "run --do heal n3,n4@3s end@5s", "an example is heal\n"),
+    (LABORATORY, "run --do heal n3,n4@3s end@5s", "write 'heal' without nodes"),
     (LABORATORY, "run --do kill New York@1s end@2s", "put a name with spaces in double quotes"),
     (LABORATORY, "run --do partition n0 n1@1s end@2s", "put commas between the nodes"),
     (LABORATORY, "run --do kill n1 at 1s to 2s", "write 'until' in place of 'to'"),

@@ -49,8 +49,8 @@ package struct CommandSyntax: Sendable {
                 return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
             } catch {
                 throw ValidationError(
-                    "expected the links of a fault, or nothing: 'heal' alone ends a partition, "
-                        + "and 'restart' ends a kill")
+                    "expected the links of a fault, or nothing: to end a partition, write 'heal' "
+                        + "without nodes; to bring nodes back, use 'restart' or 'resume'")
             }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {
@@ -119,7 +119,8 @@ package struct CommandSyntax: Sendable {
 
     /// Parses the words after the verb.
     ///
-    /// Throws a `ValidationError` that says what is expected, and ends with `example`.
+    /// Throws a `ValidationError` that says what is expected, and ends with `example` unless that
+    /// is only the verb.
     func command(reading arguments: CommandReader, example: String) throws -> Command {
         var reader = arguments
         do {
@@ -127,7 +128,8 @@ package struct CommandSyntax: Sendable {
             try reader.finish()
             return command
         } catch {
-            throw ValidationError("\(error)" + Self.ending(with: example))
+            let ending = example == name ? "" : Self.ending(with: example)
+            throw ValidationError("\(error)\(ending)")
         }
     }
 }

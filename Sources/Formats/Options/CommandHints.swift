@@ -9,7 +9,7 @@ enum CommandHints {
     private static let synonyms: KeyValuePairs<String, String> = [
         "--node-count": "n node nodes count numNodes num-nodes cluster-size",
         "--protocol": "p algorithm algo strategy mode", "--topology": "t graph overlay",
-        "--batch-interval": "interval batch batches batching", "--retransmit-mult": "retransmit",
+        "--batch-interval": "batch batches batching", "--retransmit-mult": "retransmit",
         "--time-limit": "duration time seconds timeout", "--latency": "latency-ms delay",
         "--loss": "packet-loss drop drop-rate loss-rate", "--rate": "ops qps load",
         "--fault": "faults",
@@ -90,11 +90,10 @@ enum CommandHints {
             String($0.dropFirst(2))
         }
         // Beside a protocol, '--retry' means one of its settings, and not another protocol.
-        // '--interval' may mean any of its timers.
         let hasProtocol = arguments.contains(where: BareWord.protocolNames.contains)
         let byMeaning =
             meanings(of: word, in: synonyms).filter {
-                !hasProtocol || !($0.hasPrefix("--protocol ") || word == "interval")
+                !(hasProtocol && $0.hasPrefix("--protocol "))
             }
             + [
                 MemberlistNames.setting(of: word).map { "--" + Setting.usualName(of: $0) },
