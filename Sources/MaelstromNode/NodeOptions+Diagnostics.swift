@@ -116,7 +116,7 @@ extension NodeOptions {
             return typed != options.given.text(of: name)
         }
         let reason =
-            " Some gossip settings repair too late, so the suggestion replaces yours with tested ones."
+            " The suggestion replaces your gossip settings with ones that are tested under partitions."
         return (overridesUser ? reason : "") + " Try: \(options.command)"
     }
 }

@@ -105,6 +105,7 @@ import Testing
         ("", ["cut n3>* at 2s", "heal *>n3 at 6s"], ["ends nothing", "'heal n3>* at 6s'"]),
         ("", ["pause n3 at 2s", "restart n3 at 6s"], ["ends nothing", "no kill without an end"]),
         ("", ["kill n3 at 2s", "restart n4 at 6s"], ["ends nothing", "'restart n3 at 6s'"]),
+        ("", ["kill n3 at 2s", "heal at 6s"], ["ends nothing", "by 'restart n3 at 6s'"]),
         ("", ["kill one at 2s", "resume at 6s"], ["ends nothing", "no pause without an end"]),
     ]
 

@@ -124,7 +124,7 @@ import Testing
         ("clog *|* 500ms at 2s", ["expected a duration", "found '*'", "clog 500ms n0|*"]),
         ("pause at 2s", ["expected nodes", "found the end"]),
         ("heal n3 at 2s", ["expected the links of a fault", "'heal at 2s'"]),
-        ("heal n3,n4 at 3s", ["'restart' or 'resume'", "--fault 'heal at 3s'"]),
+        ("heal n3,n4 at 3s", ["'restart' to end a kill", "--fault 'heal at 3s'"]),
         ("heal", ["expected 'at' or '@' and a time"]),
         ("heal at 2s for 4s", ["'heal' has no duration: write 'heal at 2s'"]),
     ]

@@ -192,3 +192,16 @@ def test_a_guess_is_answered_on_its_own_subject(program, line, words):
 def test_a_heal_that_ends_nothing_is_named(commands, idle):
     ended = run("run", "--do", f"{commands} end@3s")
     assert re.findall("'(.*?)' ends nothing", ended.stderr) == ([idle] if idle else [])
+
+
+@pytest.mark.parametrize("commands, notes", [
+    ("kill n3,n4@1s resume n3,n4@2s", [("resume", "restart")]),
+    ("kill n3@1s heal@2s", [("heal", "restart")]),
+    ("pause 20%@1s restart@2s", [("restart", "resume")]),
+    ("partition n3,n4@1s restart n3,n4@2s", [("restart", "heal")]),
+    ("kill n3@1s pause n4@1s restart@2s resume@2s", []),
+    ("partition@1s kill n3@1.5s heal@2s", []),
+])
+def test_an_end_for_another_kind_of_fault_names_the_right_verb(commands, notes):
+    ended = run("run", "--do", f"{commands} end@3s")
+    assert re.findall("'(.*?)' at 2s ends nothing: .* whereas '(.*?)'", ended.stderr) == notes

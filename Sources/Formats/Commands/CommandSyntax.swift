@@ -49,8 +49,8 @@ package struct CommandSyntax: Sendable {
                 return .fault(.heal($0.isAtEnd ? nil : try $0.links()))
             } catch {
                 throw ValidationError(
-                    "expected the links of a fault, or nothing: to end a partition, write 'heal' "
-                        + "without nodes; to bring nodes back, use 'restart' or 'resume'")
+                    "expected the links of a fault, or nothing: write 'heal' without nodes to end "
+                        + "a partition, 'restart' to end a kill, or 'resume' to end a pause")
             }
         },
         CommandSyntax("restart", fault: "[NODES]", "n3") {

@@ -34,18 +34,30 @@ struct FaultSchedule {
     private func nothingToEnd(
         _ statement: FaultStatement, _ end: FaultEnd, _ time: TimeSpan
     ) -> ValidationError {
-        let suggestions = openFaults(at: time).map { faults[$0] }
-            .filter { end.everywhere.undoes($0.fault) }
-            .map { "'\($0.share == nil ? FaultEnd(of: $0.fault) : end.everywhere) at \(time)'" }
-        guard !suggestions.isEmpty else {
+        let open = openFaults(at: time).map { faults[$0] }
+        let ofSameKind = open.filter { end.everywhere.undoes($0.fault) }
+        guard ofSameKind.isEmpty else {
             return ValidationError(
-                "\(statement.option) ends nothing: no \(end.faultVerbs) without an end of its own "
-                    + "is in force at \(time); leave it out, or begin such a fault earlier, "
-                    + "without 'for' or 'until'.")
+                "\(statement.option) ends nothing: \(Self.advice(toEnd: ofSameKind, at: time)).")
         }
-        let shown = suggestions.listed(atMost: 3, separator: " or ")
+
+        let advice =
+            open.isEmpty
+            ? "leave it out, or begin such a fault earlier, without 'for' or 'until'"
+            : Self.advice(toEnd: open, at: time)
         return ValidationError(
-            "\(statement.option) ends nothing: end the faults in force at \(time) by \(shown).")
+            "\(statement.option) ends nothing: no \(end.faultVerbs) without an end of its own "
+                + "is in force at \(time); \(advice).")
+    }
+
+    private static func advice(toEnd faults: [ScheduledFault], at time: TimeSpan) -> String {
+        let statements = faults.map { scheduled in
+            let end = FaultEnd(of: scheduled.fault)
+            // The seed chooses the nodes of a share, so an end cannot name them.
+            return "'\(scheduled.share == nil ? end : end.everywhere) at \(time)'"
+        }
+        let shown = statements.listed(atMost: 3, separator: " or ")
+        return "end the faults in force at \(time) by \(shown)"
     }
 }
 

@@ -15,8 +15,42 @@ extension Script {
                     + "seeds that \(edit.addsLink ? "draw" : "do not draw") this link"
             }
         }
-        let notes = [named.isolationNote(in: scenario), editNote, idleHealNote(in: scenario)]
-        return notes.compactMap(\.self)
+        let idleEndNote = wrongVerbNote(in: scenario) ?? idleHealNote(in: scenario)
+        return [named.isolationNote(in: scenario), editNote, idleEndNote].compactMap(\.self)
+    }
+
+    /// Returns a note on the first `heal`, `restart` or `resume` that follows only faults of other
+    /// kinds, as in `kill n3@1s resume n3@2s`; nil if there is none.
+    private func wrongVerbNote(in scenario: Scenario) -> String? {
+        // The command may be meant for a scheduled or random fault.
+        guard !scenario.hasFaults else { return nil }
+
+        // The verbs that would end the faults so far.
+        var fitting: [FaultEnd] = []
+        for step in steps {
+            for command in step.command.resolved(in: scenario) {
+                let verb: FaultEnd
+                switch command {
+                case .strike(let fault):
+                    fitting.append(FaultEnd(of: fault).everywhere)
+                    continue
+                case .partition:
+                    fitting.append(.heal(nil))
+                    continue
+                case .change(.nemesis): return nil
+                case .heal, .healLinks: verb = .heal(nil)
+                case .restart: verb = .restart(nil)
+                case .resume: verb = .resume(nil)
+                case .broadcast, .change, .message: continue
+                }
+
+                if let latest = fitting.last, !fitting.contains(verb) {
+                    return "'\(verb)' at \(step.instant.inSeconds)s ends nothing: it is for a "
+                        + "\(verb.faultVerbs), whereas '\(latest)' ends a \(latest.faultVerbs)"
+                }
+            }
+        }
+        return nil
     }
 
     /// Returns a note on the first `heal LINKS` that ends nothing; nil if there is none.
