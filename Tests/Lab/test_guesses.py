@@ -204,4 +204,4 @@ def test_a_heal_that_ends_nothing_is_named(commands, idle):
 ])
 def test_an_end_for_another_kind_of_fault_names_the_right_verb(commands, notes):
     ended = run("run", "--do", f"{commands} end@3s")
-    assert re.findall("'(.*?)' at 2s ends nothing: .* whereas '(.*?)'", ended.stderr) == notes
+    assert re.findall("'(.*?)' at 2s ends nothing: .* use '(.*?)'", ended.stderr) == notes

@@ -45,8 +45,8 @@ extension Script {
                 }
 
                 if let latest = fitting.last, !fitting.contains(verb) {
-                    return "'\(verb)' at \(step.instant.inSeconds)s ends nothing: it is for a "
-                        + "\(verb.faultVerbs), whereas '\(latest)' ends a \(latest.faultVerbs)"
+                    return "'\(verb)' at \(step.instant.inSeconds)s ends nothing: after a "
+                        + "\(latest.faultVerbs), use '\(latest)'"
                 }
             }
         }
