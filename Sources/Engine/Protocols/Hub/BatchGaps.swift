@@ -1,9 +1,14 @@
-/// The sequence numbers of the hub's batches that a node has missed.
+/// The batches of the hub that a `HubNode` has missed.
+///
+/// The hub numbers its batches from 0, so a node that receives 0, 1 and 4 has missed 2 and 3. While
+/// a gap is open, the node asks for the missing values by sending its version vector to the hub.
 struct BatchGaps: Hashable, Sendable {
     /// The largest gap that is tracked batch by batch.
     private static let largestGap = 4_096
 
-    private var next = 0
+    /// The number of the batch that should arrive next.
+    private var expected = 0
+    /// The numbers below `expected` whose batches have not arrived.
     private var missed: [Int] = []
     /// True if the node may have missed values beyond the listed batches.
     var isUncertain = false
@@ -13,23 +18,29 @@ struct BatchGaps: Hashable, Sendable {
     /// True if the node has missed nothing.
     var areClosed: Bool { !isUncertain && missed.isEmpty }
 
-    /// Records the arrival of a batch.
+    /// Records the arrival of a batch. A duplicate of the latest batch changes nothing.
     mutating func note(_ number: Int) {
-        if number >= next {
-            if number - next <= Self.largestGap {
-                missed += next..<number
+        if number >= expected {
+            if number - expected <= Self.largestGap {
+                missed += expected..<number
             } else {
                 isUncertain = true
             }
-            next = number + 1
+            expected = number + 1
         } else if let index = missed.firstIndex(of: number) {
+            // The batch was only late.
             missed.remove(at: index)
-        } else if number + 1 < next {
-            // The hub has restarted.
-            (isUncertain, next, missed) = (true, number + 1, [])
+        } else if number + 1 < expected {
+            // An earlier number has come again, which is taken to mean that the hub has restarted.
+            isUncertain = true
+            expected = number + 1
+            missed = []
         }
     }
 
     /// Records a version vector comparison with the hub, after which nothing is missing.
-    mutating func close() { (missed, isUncertain) = ([], false) }
+    mutating func close() {
+        missed = []
+        isUncertain = false
+    }
 }

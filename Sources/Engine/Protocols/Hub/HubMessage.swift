@@ -1,7 +1,11 @@
-/// A message of the hub protocol.
+/// A message of the hub protocol (see `HubNode`), in which nodes report new values to one leader,
+/// the hub, which relays them to all nodes in batches.
+///
+/// A version vector summarizes the broadcasts that a node has seen. Its fingerprint is a hash.
 struct HubMessage: Hashable, Sendable {
     /// The hub that the sender follows.
     let leadership: Leadership
+    /// The values that the message carries, each with its origin and sequence number.
     let entries: [SequencedValue]
     /// Nil for a message that this version does not know. Its leadership and entries still count.
     let body: Body?
@@ -32,7 +36,7 @@ struct HubMessage: Hashable, Sendable {
         let number: Int
         /// The fingerprint of the hub's vector in a heartbeat; otherwise 0.
         let fingerprint: Int
-        /// The reports since the previous batch.
+        /// A receipt for each report that has arrived since the previous batch.
         var receipts: [Receipt] = []
     }
 
@@ -87,6 +91,7 @@ extension HubMessage {
             case .hello: (.hello, [])
             case .welcome: (.welcome, [])
             }
+
         let header: [Int] = [leadership.term, leadership.hub.index] + entries.numbers
         let hasNewValues = !entries.isEmpty && verb != .answer
         return Message.Content(
@@ -106,6 +111,7 @@ extension HubMessage.Report {
 }
 
 extension HubMessage.Batch {
+    /// The number, the fingerprint, and then three numbers for each receipt.
     fileprivate var numbers: [Int] {
         [number, fingerprint]
             + receipts.flatMap { [$0.source.index, $0.reportNumber, Int($0.wait.microseconds)] }

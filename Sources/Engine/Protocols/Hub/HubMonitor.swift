@@ -6,6 +6,8 @@
 struct HubMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let nodes = cluster.nodes.indices.map(NodeID.init)
+
+        // Entry i is the hub that node i follows; nil if it is down, or runs another protocol.
         var hubs = [NodeID?](repeating: nil, count: nodes.count)
         var followerCounts = [Int](repeating: 0, count: nodes.count)
         var marked = Marking.Group(mark: NodeMark("*", shade: 0, "hub"))
@@ -16,6 +18,7 @@ struct HubMonitor: ProtocolMonitor {
         }
         let center = nodes.max { followerCounts[$0.index] < followerCounts[$1.index] } ?? NodeID(0)
 
+        // A node without a hub is linked to the centre, so that it keeps a place in the star.
         var links = [NodeSet](repeating: NodeSet(), count: nodes.count)
         for node in nodes {
             let hub = hubs[node.index] ?? center
@@ -23,6 +26,7 @@ struct HubMonitor: ProtocolMonitor {
             links[node.index].insert(hub)
             links[hub.index].insert(node)
         }
+
         return ProtocolState(
             markings: [Marking(groups: [marked], hasColors: false)],
             links: links.map { Array($0) }, center: center)

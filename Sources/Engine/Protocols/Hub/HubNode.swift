@@ -1,49 +1,66 @@
 /// A node that reports new values to a leader, the hub, which relays them to all nodes in batches.
+/// Every other node is a spoke.
 ///
-/// The hub tells each node how long its last report waited, so that the next can arrive just before
-/// a batch. A value thus waits for at most one interval in total. Per interval, the hub sends n-1
-/// messages and receives at most as many.
+///     spoke ── report: its clients' new values ───────────────────▶ hub
+///     spoke ◀─ batch: all new values, and a receipt per report ──── hub, to every spoke
+///
+/// A receipt says how long the report waited at the hub, so that the spoke's next report can arrive
+/// just before a batch. A value thus waits for at most one interval in total. Per interval, the hub
+/// sends n-1 messages and receives at most as many. An idle hub sends heartbeats: empty batches.
+///
+/// An entry is a value with its origin and sequence number. At a spoke, a client's entry is first
+/// `pending`, and then `unacknowledged` from its report until it comes back in a batch. If the
+/// report seems lost, the entry is `pending` again.
 ///
 /// Failover: if the hub is silent, the next responsive node takes over, and the highest term wins.
-/// A node that has missed values sends its version vector with its next report. A restarted node
-/// announces itself, because it may have been the hub. A value is lost if its origin crashes before
-/// reporting it, unless nodes are durable.
+/// A node that has missed values "compares": its next report includes its version vector, a summary
+/// of the entries that it has, and the answer brings the rest. A restarted node announces itself,
+/// because it may have been the hub. A value is lost if its origin crashes before reporting it,
+/// unless nodes are durable.
 ///
 /// Only an outstanding report times out, so a node without new values never notices that it has
 /// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`.
+///
+/// This file has the state and the sending; see also `HubNode+Receiving` and `HubNode+Recovery`.
 struct HubNode: DisseminationStrategy {
     let id: NodeID
     let nodeCount: Int
     /// The time between two batches of the hub.
     private(set) var interval = TimeSpan.zero
+    /// All entries that the node knows.
     var log = OriginLog()
+    /// The hub that the node follows, which may be the node itself.
     var leadership = Leadership(term: 0, hub: NodeID(0))
     /// The time at which the node began to follow this hub.
     var followingSince = Instant.zero
     /// The entries for the next batch or report.
     var pending: [SequencedValue] = []
+    /// The time of the next batch or report; nil if `schedule` is free to choose any time.
     var sendingTime: Instant?
     var announcement = RestartAnnouncement()
     /// Nil unless anti-entropy compares version vectors.
     var vectorExchange: VectorExchange?
 
-    // MARK: Hub
+    // MARK: State of the hub
 
+    /// The number of batches that the node has sent as the hub of this term.
     var batchCount = 0
+    /// The time of the latest of those batches; nil before the first.
     var latestBatch: Instant?
     /// The reports since the latest batch.
     var reports: [(source: NodeID, number: Int, arrival: Instant)] = []
 
-    // MARK: Spoke
+    // MARK: State of a spoke
 
     /// The reported entries that no batch or reply has acknowledged.
     var unacknowledged: [SequencedValue] = []
+    /// The time at which the node sent its latest report.
     var latestReport: Instant?
     /// The number of consecutive reports that timed out.
     var failureCount = 0
     /// The round-trip time to the hub; a guess until the hub has said how long a report waited.
     var roundTrip = initialRoundTrip
-    /// The arrival of the hub's latest batch.
+    /// The arrival of the hub's latest batch, with or without values; nil before the first.
     var lastHeartbeat: Instant?
     /// True if the latest batch, sent or received, was an empty heartbeat.
     var isQuiet = false
@@ -55,7 +72,10 @@ struct HubNode: DisseminationStrategy {
     /// True if the hub is silent, and this node will take over unless another node does first.
     var isSuccessor = false
 
-    /// The time for which a hub waits for other reports after the first one.
+    // MARK: Constants
+
+    /// The time for which a hub waits for other reports after the first one. Spokes also use it as
+    /// a safety margin in their timing.
     static let margin = TimeSpan.milliseconds(20)
     static let initialRoundTrip = TimeSpan.milliseconds(250)
     /// The number of pending entries that triggers an early send.
@@ -64,10 +84,15 @@ struct HubNode: DisseminationStrategy {
     var quietInterval: TimeSpan { max(.seconds(3), interval * 2) }
 
     enum Timer {
+        /// The next batch or report is due.
         static let sending = firstStrategyTimer
+        /// A report is overdue, or it is this node's turn to take over from a silent hub.
         static let timeout = firstStrategyTimer + 1
+        /// The next nodes are to be told of this node's restart.
         static let announcement = firstStrategyTimer + 2
     }
+
+    // MARK: Life cycle
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -80,9 +105,11 @@ struct HubNode: DisseminationStrategy {
 
     private mutating func adoptSettings(of broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.batching.interval ?? .zero
-        if broadcastProtocol.antiEntropy?.usesVectors != true {
+
+        let usesVectors = broadcastProtocol.antiEntropy?.usesVectors ?? false
+        if !usesVectors {
             vectorExchange = nil
-        } else if !exchangesVectors {
+        } else if vectorExchange == nil {
             vectorExchange = VectorExchange(id: id, nodeCount: nodeCount, log: log)
         }
     }
@@ -91,6 +118,7 @@ struct HubNode: DisseminationStrategy {
 
     var exchangesVectors: Bool { vectorExchange != nil }
 
+    /// Describes the node for inspection. This is not a report to the hub.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         NodeReport(
             fields: [
@@ -121,6 +149,7 @@ struct HubNode: DisseminationStrategy {
             + (vectorExchange?.estimatedBytes ?? 0)
     }
 
+    /// Makes this node the origin of `value`, and queues it for the next batch or report.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         let storedNumber = host.sequenceNumber(ofStored: value)
         let entry = log.write(value, at: id, now: host.now, storedNumber: storedNumber)
@@ -141,44 +170,66 @@ struct HubNode: DisseminationStrategy {
         host.set(Timer.sending, at: time)
     }
 
+    /// Returns when the hub should send its next batch or, if nothing is pending, a heartbeat.
     private func batchTime(_ now: Instant) -> Instant {
-        let latest = latestBatch ?? now
-        if pending.isEmpty { return latest + quietInterval }
+        let previous = latestBatch ?? now
+        if pending.isEmpty { return previous + quietInterval }
         if pending.count >= Self.largestBatch { return now }
-        let next = now + min(Self.margin, interval)
-        return latestBatch == nil || isQuiet ? next : max(next, latest + interval)
+
+        // Only a batch with values holds the next batch back for a whole interval.
+        let earliest = now + min(Self.margin, interval)
+        let wasIdle = latestBatch == nil || isQuiet
+        return wasIdle ? earliest : max(earliest, previous + interval)
     }
 
     /// Returns when to send a report so that it arrives just before a batch; nil if none is needed.
+    ///
+    /// A busy hub's batches arrive here at `lastHeartbeat` plus whole intervals. To be in a batch,
+    /// a report must leave a round trip and a margin before that batch arrives:
+    ///
+    ///     ────┬─────────────┬────────────┬───────────────┬────▶ time at this node
+    ///     lastHeartbeat  earliest     result ── lead ──▶ a batch arrives
     private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
         guard !pending.isEmpty || wantsToCompare else { return nil }
         if pending.count >= Self.largestBatch { return now }
-        let pause = isQuiet ? Self.margin : max(interval / 2, Self.margin)
-        let earliest = latestReport.map { max(now, $0 + pause) } ?? now
-        // Report as early as possible if the hub's phase is unknown or the hub is silent.
+
+        let minSpacing = isQuiet ? Self.margin : max(interval / 2, Self.margin)
+        let earliest = latestReport.map { max(now, $0 + minSpacing) } ?? now
+
+        // Report as early as possible if the times of the batches are unknown or the hub is silent.
         guard let lastHeartbeat, !isQuiet, interval > .zero,
             now < lastHeartbeat + interval + roundTrip
         else {
             return earliest
         }
+
+        // If a report at `earliest` would miss a batch, delay it until just before the next batch.
         let lead = roundTrip + Self.margin + headStart
-        let late = (earliest + lead - lastHeartbeat).microseconds % interval.microseconds
-        return earliest + (late > 0 ? interval - .microseconds(late) : .zero)
+        let missedBy = (earliest + lead - lastHeartbeat).microseconds % interval.microseconds
+        return earliest + (missedBy > 0 ? interval - .microseconds(missedBy) : .zero)
     }
 
+    /// True if the next report should include the node's version vector, because the node may have
+    /// missed a batch or a report has timed out.
     private var wantsToCompare: Bool {
-        let isRetrying = failureCount > 0 && !(exchangesVectors && pending.isEmpty)
-        return !isComparing && (!gaps.areClosed || isRetrying)
+        if isComparing { return false }
+
+        let leavesRetryToAntiEntropy = exchangesVectors && pending.isEmpty
+        let isRetrying = failureCount > 0 && !leavesRetryToAntiEntropy
+        return !gaps.areClosed || isRetrying
     }
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         if timer == Timer.timeout { return handleTimeout(on: &host) }
         if timer == Timer.announcement, announcement.hasBegun { return sendHellos(on: &host) }
+
+        // Any other timer counts as `Timer.sending`.
         sendingTime = nil
         if isHub { sendBatch(on: &host) } else { sendReport(on: &host) }
         schedule(on: &host)
     }
 
+    /// Sends the pending entries and the receipts to all other nodes.
     mutating func sendBatch(on host: inout some NodeHost) {
         let now = host.now
         isQuiet = pending.isEmpty
@@ -187,6 +238,7 @@ struct HubNode: DisseminationStrategy {
             receipts: reports.map { source, number, arrival in
                 HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
             })
+
         let content = message(.batch(batch), carrying: pending)
         for node in (0..<nodeCount).lazy.map(NodeID.init) where node != id {
             host.send(content, to: node)
@@ -198,12 +250,16 @@ struct HubNode: DisseminationStrategy {
         latestBatch = now
     }
 
+    /// Sends the pending entries towards the hub, and starts the time-out unless it is running.
     private mutating func sendReport(on host: inout some NodeHost) {
         let compares = wantsToCompare
         guard !pending.isEmpty || compares else { return }
+
         // If batches arrive but reports do not reach the hub, route them through another node.
+        // Each further failure tries the next node.
         let detour = NodeID((id.index + failureCount) % nodeCount)
-        let receiver = failureCount > 1 && detour != id ? detour : leadership.hub
+        let takesDetour = failureCount > 1 && detour != id
+        let receiver = takesDetour ? detour : leadership.hub
         let report = HubMessage.Report(
             number: Self.number(ofReportAt: host.now), request: compares ? log.vector : nil)
         host.send(message(.report(report), carrying: pending), to: receiver)
@@ -212,7 +268,7 @@ struct HubNode: DisseminationStrategy {
         pending = []
         latestReport = host.now
         isComparing = isComparing || compares
-        if waitingSince == nil { wait(on: &host) }
+        if waitingSince == nil { startTimeout(on: &host) }
     }
 
     /// Returns the number of a report. It is unique for the node, even across restarts.
@@ -224,6 +280,8 @@ struct HubNode: DisseminationStrategy {
         HubMessage.content(body, carrying: entries, under: leadership)
     }
 
+    /// Begins a round of anti-entropy. Returns false if the node does not compare version vectors,
+    /// so that the generic exchange runs instead.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         vectorExchange?.begin(with: peers, log: log, on: &host)
         return exchangesVectors

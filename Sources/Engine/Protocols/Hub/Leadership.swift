@@ -1,9 +1,13 @@
-/// A hub and its term. The higher term wins; for equal terms, the lower node ID wins.
+/// The leader of the hub protocol, and its term: a number that grows by one with each takeover.
+///
+/// A `HubNode` follows the greatest leadership that it has heard of. The higher term wins; for
+/// equal terms, the lower node ID wins.
 struct Leadership: Hashable, Comparable, Sendable {
     var term: Int
     var hub: NodeID
 
     static func < (left: Leadership, right: Leadership) -> Bool {
+        // The hubs change sides, because the lower ID is the greater leadership.
         (left.term, right.hub) < (right.term, left.hub)
     }
 

@@ -1,5 +1,9 @@
 /// The limit on the values that a node sends to one peer to repair losses.
 ///
+/// `VectorExchange` keeps a budget for each peer. A comparison is a message with the node's version
+/// vector, to which the peer should reply. Values go to the peer in an answer to its own vector, or
+/// unasked in a push. `arrivals` are the node's values in the order in which it learned them.
+///
 /// Behind a one-way cut, a peer can ask for the same values for ever without receiving them. A
 /// request is therefore no proof that its answer will arrive. QUIC's anti-amplification limit
 /// follows the same reasoning.
@@ -41,7 +45,7 @@ struct RepairBudget: Sendable {
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
     /// The index of the entry to repeat next; nil before the first.
-    private var cursor: Int?
+    private var nextRepeatIndex: Int?
     /// The bytes that pushes may still repeat; negative after a large value.
     private var repeatCredit = 0
 
@@ -110,20 +114,22 @@ struct RepairBudget: Sendable {
     ) -> [SequencedValue] {
         var entries: [SequencedValue] = []
 
+        // 1. Repeat values that were offered before.
         // The peer may have missed earlier pushes, or lost its values in a crash. But a peer with
         // jitter misses a shortened time-out again and again, which must not cause idle traffic.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
         repeatCredit = min(0, repeatCredit) + (mayBeJitter ? 0 : Self.repeatedBytesPerPush)
         while repeatCredit > 0, entries.count < offeredCount {
-            let index = (cursor ?? firstIndex) % offeredCount
+            let index = (nextRepeatIndex ?? firstIndex) % offeredCount
             let bytes = host.size(of: arrivals[index].value)
             guard mayPush(bytes) else { break }
 
             entries.append(arrivals[index])
             repeatCredit -= bytes
-            cursor = index + 1
+            nextRepeatIndex = index + 1
         }
 
+        // 2. Add values that the peer was never offered.
         var newBytes = 0
         while newBytes < Self.newBytesPerPush, offeredCount < arrivals.count {
             let bytes = host.size(of: arrivals[offeredCount].value)

@@ -1,13 +1,14 @@
-/// The number of gossip rounds that one peer has to reply to a comparison.
+/// The number of gossip rounds that one peer has to reply to a comparison: a message with which a
+/// `VectorExchange` sends its version vector. A peer that misses it gets values pushed unasked.
 ///
 /// It is one round at first. A late reply doubles it, so the pushes to a slow peer soon end. When
 /// the slow spell is over, a series of prompt replies shortens it again, so that a peer which then
 /// falls silent gets its pushes in time.
 ///
 /// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
-/// to a later comparison. Such a peer gives itself away: sooner or later, two of its replies have
-/// no comparison between them. A series must therefore last for many rounds, and for twice the
-/// time-out.
+/// to a later comparison. But sooner or later, two replies of a slow peer have no comparison
+/// between them, which ends the series. A series must therefore last for many rounds, and for twice
+/// the time-out.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -46,6 +47,7 @@ struct ReplyTimeout: Sendable {
     /// Records that the latest comparison has timed out.
     mutating func expire() { replyState = .overdue }
 
+    /// Records a reply, and adapts the time-out to its delay.
     mutating func recordReply(in round: Int) {
         defer { replyState = .received }
 
@@ -62,17 +64,18 @@ struct ReplyTimeout: Sendable {
         }
     }
 
+    /// Extends the series. Once it is long enough, the time-out shrinks to fit its slowest reply.
     private mutating func recordPromptReply(after wait: Int, in round: Int) {
         guard rounds > 1 else { return }
 
-        var longer = series ?? PromptSeries(firstRound: round)
-        longer.replyCount += 1
-        longer.longestWait = max(longer.longestWait, wait)
-        series = longer
+        var extended = series ?? PromptSeries(firstRound: round)
+        extended.replyCount += 1
+        extended.longestWait = max(extended.longestWait, wait)
+        series = extended
 
-        let hasLasted = round - longer.firstRound >= max(Self.minPromptRounds, 2 * rounds)
-        guard hasLasted, longer.replyCount >= Self.minPromptReplies else { return }
-        rounds = longer.longestWait + 1
+        let hasLasted = round - extended.firstRound >= max(Self.minPromptRounds, 2 * rounds)
+        guard hasLasted, extended.replyCount >= Self.minPromptReplies else { return }
+        rounds = extended.longestWait + 1
         wasShortened = true
         series = nil
     }

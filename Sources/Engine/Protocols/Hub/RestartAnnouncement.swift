@@ -1,4 +1,4 @@
-/// The nodes that a restarted node has yet to tell of its restart.
+/// The nodes that a restarted `HubNode` has yet to tell of its restart.
 ///
 /// A crash erases the knowledge that a node was the hub, and its followers write to it only when
 /// they have new values. Any node may be such a follower, so each must acknowledge the news.
@@ -7,8 +7,10 @@ struct RestartAnnouncement: Sendable {
     private static let roundSize = 32
 
     private(set) var hasBegun = false
+    /// The nodes that have not acknowledged the restart, in the order in which they are told next.
     private var unaware: [NodeID] = []
 
+    /// Queues all nodes but the restarted node `id`, beginning with the next higher ID.
     mutating func begin(at id: NodeID, nodeCount: Int) {
         hasBegun = true
         unaware = (1..<max(1, nodeCount)).map { NodeID((id.index + $0) % nodeCount) }

@@ -1,12 +1,14 @@
-/// Anti-entropy for the hub protocol: a node compares version vectors with random peers.
+/// Anti-entropy for the hub protocol: in each round, a `HubNode` compares version vectors with
+/// random peers. A vector summarizes a node's entries, which are values with their origin and
+/// sequence number.
 ///
 /// An exchange has up to three messages. The node sends its vector, the peer replies with what the
 /// node lacks, and the node sends what the peer lacks. None of them names a hub, so values get
 /// around a cut or a dead hub without an election.
 ///
-/// A peer that does not reply may still be listening, behind a one-way cut. It gets the article's
-/// push, which needs no reply. But it may also be dead for ever, so pushes and answers pass through
-/// the peer's `RepairBudget`.
+/// A peer that does not reply may still be listening, behind a one-way cut. It gets a push: values
+/// that are sent unasked, and need no reply. But it may also be dead for ever, so pushes and
+/// answers pass through the peer's `RepairBudget`.
 struct VectorExchange: Sendable {
     /// A vector that was sent to a peer, and awaits its reply.
     private struct Comparison {
@@ -51,7 +53,8 @@ struct VectorExchange: Sendable {
         var partners = partners
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
-            // Ask again now, because it may be long until this peer is drawn again.
+            // A large value is pushed only after several misses in a row. Ask again now, because it
+            // may be long until this peer is drawn again.
             if self[peer].withholdsValue(of: arrivals, on: &host), !partners.contains(peer) {
                 partners.append(peer)
             }
@@ -89,13 +92,14 @@ struct VectorExchange: Sendable {
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
 
         case .tell(let received, let request):
-            // A reply does not say which comparison it answers. The oldest promises the least.
+            // A reply does not say which comparison it answers. Assume the oldest, whose vector
+            // offered the peer the fewest entries.
             if let oldest = outstanding.first(where: { $0.peer == peer }) {
                 self[peer].offeredCount = oldest.entryCount
                 outstanding.removeAll { $0.peer == peer }
             }
 
-            // Any message shows that the peer can send, but only a reply that it can receive.
+            // Only a reply proves that the peer can receive. A push of the peer's own does not.
             let mayBePush = request == nil && !received.isEmpty
             if !mayBePush { self[peer].recordReply(in: round) }
 
@@ -135,6 +139,7 @@ struct VectorExchange: Sendable {
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
     }
 
+    /// The budget of `peer`.
     private subscript(peer: NodeID) -> RepairBudget {
         get { budgets[peer] ?? RepairBudget() }
         set { budgets[peer] = newValue }
