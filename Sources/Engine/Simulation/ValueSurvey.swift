@@ -153,35 +153,72 @@ final class ValueSurvey {
 
     // MARK: Conclusions
 
-    /// Returns the state of a value, given the `evidence` of messages and plans.
+    /// Returns the state of a value, given the `evidence` of messages and plans, which is
+    /// `inFlight`, `waiting`, `blocked` or, if nothing was found, `unknown`.
+    ///
+    /// The first rule that applies decides:
+    ///
+    /// 1. A message is in flight: the value is in flight.
+    /// 2. A node plans to send it: it is waiting, unless a fault keeps the holders from the others.
+    /// 3. The protocol repairs losses, and `stateUnderRepair` has an answer: that state.
+    /// 4. A node will send it only if its peers change in time: unknown.
+    /// 5. A fault blocks a message or a plan: blocked.
+    /// 6. Something that the survey cannot look into may still send it: unknown.
+    /// 7. Nothing above will send it: see `stateWithoutSender`.
+    ///
+    /// The order matters, because several rules can apply at once. For example, a repair (3) may
+    /// get around the cut that blocks a message (5), and then the value is not blocked.
     private func conclusion(
         on spread: ValueSpread, _ evidence: ValueState, _ faults: FaultLog
     ) -> ValueState {
-        if evidence == .inFlight { return evidence }
+        // Rules 1 and 2: the value is under way.
+        if evidence == .inFlight { return .inFlight }
         let others = spread.holders.complement(nodeCount: nodes.count)
-        if evidence.isUnderWay {
-            guard reach.canPush(from: spread.holders) == false,
-                let obstacle = obstacle(before: others)
-            else { return evidence }
+        if case .waiting = evidence {
+            // `canPush` is nil if it cannot tell, and then the plan is trusted.
+            let areHoldersCutOff = reach.canPush(from: spread.holders) == false
+            guard areHoldersCutOff, let obstacle = obstacle(before: others) else { return evidence }
             return .blocked(by: obstacle)
         }
+
+        // Rules 3 and 4: it may spread in another way.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
-        guard !uncertain.contains(spread.value) else { return .unknown }
-        guard evidence == .unknown, !isOpaque else { return evidence }
-        if !simulation.stores.isEmpty, spread.holders.isEmpty,
+        if uncertain.contains(spread.value) { return .unknown }
+
+        // Rules 5 to 7: no way forward is known.
+        if case .blocked = evidence { return evidence }
+        if isOpaque { return .unknown }
+        return stateWithoutSender(of: spread, missingAt: others, faults)
+    }
+
+    /// Returns the state of a value that no message, plan or repair will spread, by the first rule
+    /// that applies:
+    ///
+    /// 1. Only the store of its crashed origin has it: blocked, since a restart brings it back.
+    /// 2. A protocol file may be keeping it to send it with later values: unknown.
+    /// 3. No link of the topology leads from its holders to another node: unreachable.
+    /// 4. Otherwise it was lost or has died out, as the `faults` tell.
+    private func stateWithoutSender(
+        of spread: ValueSpread, missingAt others: NodeSet, _ faults: FaultLog
+    ) -> ValueState {
+        let areNodesDurable = !simulation.stores.isEmpty
+        if areNodesDurable, spread.holders.isEmpty,
             simulation.outages.states[spread.origin.index] == .down
         {
             return .blocked(by: .crash)
         }
-        let state = faults.stoppedState(
+
+        let lostOrDiedOut = faults.stoppedState(
             of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
-        // Without a loss, a protocol file may be keeping the value to send it with later ones.
-        if case .diedOut = state, spreading.traits.file != nil, simulation.phase == .operating,
-            simulation.current.workload.rate > 0
-        {
-            return .unknown
-        }
-        return reach.isEnclosedByTopology(spread.holders) ? .unreachable : state
+        if case .diedOut = lostOrDiedOut, mayFileSendWithLaterValues { return .unknown }
+
+        return reach.isEnclosedByTopology(spread.holders) ? .unreachable : lostOrDiedOut
+    }
+
+    /// True if the nodes run a protocol file, and the clients are still sending requests.
+    private var mayFileSendWithLaterValues: Bool {
+        spreading.traits.file != nil && simulation.phase == .operating
+            && simulation.current.workload.rate > 0
     }
 
     /// Returns the state of a value that only anti-entropy can spread; nil if that never will.
