@@ -1,4 +1,5 @@
 /// The protocol-specific part of a message, in addition to the values that the message carries.
+/// For example, a Plumtree node requests value 7 with the verb `graft` and `named` set to `[7]`.
 ///
 /// The wire format, traces, message sizes and digests treat all control messages alike. A protocol
 /// with its own messages therefore fits in one file.
@@ -23,17 +24,22 @@ package struct ControlMessage: Hashable, Sendable {
     /// The element of `numbers` with which a protocol file announces the bits of a float.
     package static let floatMark = Int.min
 
-    /// The `numbers` as a protocol file means them.
+    /// The `numbers` as a protocol file means them: a `floatMark` and the element after it are one
+    /// float, and any other element is an integer.
     package var fileNumbers: [Number] {
         var decoded: [Number] = []
         var rest = numbers[...]
         while let number = rest.popFirst() {
-            let bits = number == Self.floatMark ? rest.popFirst() : nil
-            decoded.append(bits.map(Number.float) ?? .integer(number))
+            if number == Self.floatMark, let bits = rest.popFirst() {
+                decoded.append(.float(bits: bits))
+            } else {
+                decoded.append(.integer(number))
+            }
         }
         return decoded
     }
 
+    /// The `fileNumbers` in decimal notation.
     var numberTexts: [String] {
         fileNumbers.map { number in
             switch number {
@@ -74,7 +80,8 @@ extension Message.Content {
         return members
     }
 
-    /// Calls `body` with each of the `members`. Sizing every message must not allocate.
+    /// Calls `body` with each of the `members`. Unlike that array, it does not allocate, so the
+    /// simulation can use it to compute the size of every message.
     @inline(__always)
     func forEachMember(_ body: (String, MessageMember) -> Void) {
         switch payload {
@@ -88,11 +95,22 @@ extension Message.Content {
             if kind != .dissemination { body("repair", .flag) }
             if kind == .request { body("pull", .flag) }
         }
+
         guard let controlMessage else { return }
         body("says", .text(controlMessage.verb))
         if !controlMessage.named.isEmpty { body("about", .list(controlMessage.named)) }
         if !controlMessage.numbers.isEmpty { body("numbers", .numbers(controlMessage.numbers)) }
         if !controlMessage.data.isEmpty { body("data", .text(controlMessage.dataText)) }
+    }
+}
+
+extension NodeHost {
+    /// Sends a control message, with the values that it carries.
+    mutating func send(
+        _ controlMessage: ControlMessage, _ kind: Message.Kind, carrying values: [ValueID] = [],
+        to destination: NodeID
+    ) {
+        send(Message.Content(kind, carrying: values, controlMessage), to: destination)
     }
 }
 

@@ -2,39 +2,22 @@
 /// effects immediately. Because the node calls its host directly, no event needs an array of
 /// outputs.
 ///
+/// `Simulation` is the host in the simulator, and `ServiceHost` in a process. The article's system
+/// needs only the first group of requirements. The later groups serve particular options and
+/// protocols, and `NodeHost+Defaults.swift` has defaults for most of them.
+///
 /// Even the queries are mutating. A strategy's code is not specialized for its host, and would
 /// otherwise copy the whole simulation for some of them.
 package protocol NodeHost {
+    // MARK: The article's system
+
     /// The current time.
     var now: Instant { mutating get }
     /// The values that the node holds. O(values / 64) at worst.
     var values: ValueSet { mutating get }
     /// The nodes to which it disseminates values; may contain the node itself.
     var neighbors: ArraySlice<NodeID> { mutating get }
-    /// The values of clients that the node has stored; none unless it is durable.
-    var storedValues: [ValueID] { mutating get }
-    /// The margin by which a time-critical message is sent early, in case nodes run late. It is
-    /// zero in the simulation.
-    var headStart: TimeSpan { mutating get }
 
-    /// The payload size of a value in bytes, in addition to its number.
-    var valueSize: Int { mutating get }
-    /// A seed that all nodes of the cluster share.
-    var runSeed: UInt64 { mutating get }
-
-    /// True if each packet has a TCP connection of its own.
-    var opensConnections: Bool { mutating get }
-
-    /// Returns true if the node holds `value`.
-    mutating func holds(_ value: ValueID) -> Bool
-    /// Returns the bytes that `value` adds to a list in a message.
-    mutating func size(of value: ValueID) -> Int
-    /// Persists a client's value if the node is durable. On failure, it replies to the client with
-    /// an error and returns false.
-    mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
-    /// Returns the sequence number of a value that the node stored before its latest restart; nil
-    /// for any other value. The number stays the same after later restarts.
-    mutating func sequenceNumber(ofStored value: ValueID) -> Int?
     /// Stores a value from another node or, if `source` is nil, from a client. Returns false if the
     /// node already held it.
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool
@@ -52,97 +35,77 @@ package protocol NodeHost {
     /// Replies to the client's read with the values that the node holds.
     mutating func answer(_ request: RequestID)
 
+    // MARK: Durable nodes, which keep their clients' values through a crash
+
+    /// The values of clients that the node has stored; none unless it is durable.
+    var storedValues: [ValueID] { mutating get }
+
+    /// Persists a client's value if the node is durable. On failure, it replies to the client with
+    /// an error and returns false.
+    mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
+    /// Returns the sequence number of a value that the node stored before its latest restart; nil
+    /// for any other value. The number stays the same after later restarts.
+    mutating func sequenceNumber(ofStored value: ValueID) -> Int?
+
+    // MARK: Protocols that announce values, limit their bytes or meet deadlines
+
+    /// The payload size of a value in bytes, in addition to its number.
+    var valueSize: Int { mutating get }
+    /// The margin by which a time-critical message is sent early, in case nodes run late. It is
+    /// zero in the simulation.
+    var headStart: TimeSpan { mutating get }
+
+    /// Returns true if the node holds `value`.
+    mutating func holds(_ value: ValueID) -> Bool
+    /// Returns the bytes that `value` adds to a list in a message.
+    mutating func size(of value: ValueID) -> Int
+
+    // MARK: Protocols that use connections, such as GossipSub
+
+    /// A number that changes whenever `neighbors` or `isConnected` may have changed.
+    var connectionVersion: Int { mutating get }
+
     /// Returns false if the host knows that a connection to `node` has closed or cannot be opened.
     /// A paused node stays connected.
     mutating func isConnected(to node: NodeID) -> Bool
-    /// A number that changes whenever `neighbors` or `isConnected` may have changed.
-    var connectionVersion: Int { mutating get }
     /// Returns true if the host knows that a connection to `node` has closed since that
     /// `connectionVersion`, even if it is open again.
     mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool
+    /// Sends a message over an open stream, where it is neither lost nor duplicated.
+    mutating func stream(_ content: Message.Content, to destination: NodeID)
+
+    // MARK: The failure detector of memberlist
 
     /// The settings of the failure detector.
     var membership: MembershipSettings { mutating get }
+    /// True if each packet has a TCP connection of its own.
+    var opensConnections: Bool { mutating get }
+
     /// Returns true if `node` is running and the links to and from it are open.
     mutating func canReach(_ node: NodeID) -> Bool
     /// Draws whether an attempt to open a stream to another node is lost, in either direction.
     mutating func losesHandshake(with node: NodeID) -> Bool
-    /// Sends a message over an open stream, where it is neither lost nor duplicated.
-    mutating func stream(_ content: Message.Content, to destination: NodeID)
     /// Records that this node changed its view of the status of `node`.
     mutating func note(_ status: MemberStatus, of node: NodeID)
 
+    // MARK: Protocol files, whose handlers run in Python
+
+    /// A seed that all nodes of the cluster share.
+    var runSeed: UInt64 { mutating get }
     /// True if the dashboard shows the run.
     var isObserved: Bool { mutating get }
-
-    /// True if the host only collects the events of a protocol file with `expect`.
+    /// True if the host only wants to know which events will come. The node then passes each event
+    /// to `expect`, and runs no handler.
     var isLookingAhead: Bool { mutating get }
-
-    mutating func expect(_ event: ExpectedEvent)
-
     /// True once `stop` has been called.
     var isStopped: Bool { mutating get }
+
+    /// Collects an event while the host is looking ahead.
+    mutating func expect(_ event: ExpectedEvent)
     /// Ends the run, or the process, because of a mistake in a protocol file.
     mutating func stop(after failure: ProtocolFailure)
     /// Records a line that a protocol file has printed.
     mutating func log(_ line: NodeLogLine)
-}
-
-/// The defaults are mutating as well, or an immutable host would silently get them.
-extension NodeHost {
-    package var storedValues: [ValueID] { mutating get { [] } }
-
-    package var headStart: TimeSpan { mutating get { .zero } }
-
-    package var valueSize: Int { mutating get { 0 } }
-
-    package var runSeed: UInt64 { mutating get { 0 } }
-
-    package var opensConnections: Bool { mutating get { false } }
-
-    package mutating func size(of value: ValueID) -> Int {
-        valueSize + value.rawValue.decimalDigitCount + ",".utf8.count
-    }
-
-    package mutating func store(_ value: ValueID, _ request: RequestID) -> Bool { true }
-
-    package mutating func sequenceNumber(ofStored value: ValueID) -> Int? { nil }
-
-    package var membership: MembershipSettings { mutating get { MembershipSettings() } }
-
-    package mutating func isConnected(to node: NodeID) -> Bool { true }
-
-    package mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool { false }
-
-    package mutating func canReach(_ node: NodeID) -> Bool { true }
-
-    package mutating func losesHandshake(with node: NodeID) -> Bool { false }
-
-    package mutating func stream(_ content: Message.Content, to destination: NodeID) {
-        send(content, to: destination)
-    }
-
-    package mutating func note(_ status: MemberStatus, of node: NodeID) {}
-
-    package var isObserved: Bool { mutating get { false } }
-
-    package var isLookingAhead: Bool { mutating get { false } }
-
-    package mutating func expect(_ event: ExpectedEvent) {}
-
-    package var isStopped: Bool { mutating get { false } }
-
-    package mutating func stop(after failure: ProtocolFailure) {}
-
-    package mutating func log(_ line: NodeLogLine) {}
-
-    /// Sends a control message, with the values that it carries.
-    mutating func send(
-        _ controlMessage: ControlMessage, _ kind: Message.Kind, carrying values: [ValueID] = [],
-        to destination: NodeID
-    ) {
-        send(Message.Content(kind, carrying: values, controlMessage), to: destination)
-    }
 }
 
 /// The number by which a host matches a reply to its request.
