@@ -1,4 +1,7 @@
-/// A dissemination protocol, with its settings.
+/// A dissemination protocol, with its settings: the choice that `--protocol` makes.
+///
+/// A simple rule, such as the flood, only names the `receivers` of a new value. A rule with its own
+/// messages or state names a `DisseminationStrategy` in its `traits`.
 ///
 /// To add a protocol, put its `DisseminationStrategy` and its rule in a file in `Protocols`, and
 /// list the rule in `all`. For marks and metrics of its own, add a `ProtocolMonitor`.
@@ -29,6 +32,7 @@ package struct DisseminationRule: Hashable, Sendable {
     @RuleSetting package var roundInterval: TimeSpan?
     /// The settings that only this rule has. Its file declares a `SettingKey` for each.
     var settings: [OwnSetting] = []
+    /// The nodes that get a new value, unless a strategy sends it.
     var receivers = Receivers.nobody
     /// The traits. They are indirect, so that the rule's copies in a million nodes share them.
     @Indirect package var traits: ProtocolTraits
@@ -56,7 +60,10 @@ package struct DisseminationRule: Hashable, Sendable {
 @propertyWrapper
 package struct RuleSetting<Value: Hashable & Sendable>: Hashable, Sendable {
     package var wrappedValue: Value? {
-        didSet { if oldValue == nil || wrappedValue == nil { wrappedValue = oldValue } }
+        didSet {
+            // A rule can neither gain the setting nor lose it.
+            if oldValue == nil || wrappedValue == nil { wrappedValue = oldValue }
+        }
     }
 
     package init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }

@@ -31,6 +31,7 @@ protocol FaultCapability {
 }
 
 /// The timer that also fires at a paused node, if the scenario lets timers run during pauses.
+/// The failure detector of memberlist uses it.
 let unpausedTimer = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -49,7 +50,8 @@ protocol InspectionCapability {
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport
 
     /// Returns everything that the node's timers will do for single values. `event` is the
-    /// protocol's batch or round. A value that no plan and no message has is reported as stopped.
+    /// protocol's batch or round. A value that is in no plan and in no message is reported as
+    /// stopped.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
     /// True if a timer may yet send any value, although `unsent` does not list it.

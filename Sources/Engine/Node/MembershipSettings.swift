@@ -32,10 +32,13 @@ package struct MembershipSettings: Hashable, Sendable {
 
     package init() {}
 
-    /// Returns the minimum suspicion time-out in a cluster of `count` nodes.
+    /// Returns the minimum suspicion time-out in a cluster of `count` nodes:
+    /// `suspicionMultiplier * max(1, log10(count)) * probeInterval`.
     package func minSuspicionTimeout(count: Int) -> TimeSpan {
-        // memberlist rounds the logarithm down to thousandths.
-        let scale = max(1_000, Int64(1_000 * max(1, count).logarithm / 10.logarithm + 1e-6))
+        // memberlist rounds the logarithm down to thousandths. The small addend keeps a rounding
+        // error from lowering an exact result, such as the logarithm of 1,000.
+        let thousandths = Int64(1_000 * max(1, count).logarithm / 10.logarithm + 1e-6)
+        let scale = max(1_000, thousandths)
         return TimeSpan(
             microseconds: Int64(suspicionMultiplier) * scale * probeInterval.microseconds / 1_000)
     }

@@ -1,4 +1,9 @@
-/// The size of a message on Maelstrom's wire, where it is one line of JSON.
+/// The size of a message on Maelstrom's wire, where it is one line of JSON:
+///
+///     {"src":"n0","dest":"n12","body":{"type":"gossip","messages":[7,8],"repair":true}}
+///
+/// The size is computed without writing the line. It is the fixed text, plus the digits of the two
+/// nodes, the list of values, and any further members, such as `repair`.
 extension Message.Content {
     /// Returns the bytes of the line that `source` writes to send the message to `destination`,
     /// including the line end. Nodes are named n0, n1 …, and value i is the number i.
@@ -10,6 +15,7 @@ extension Message.Content {
         let frame =
             WireText.gossip + source.rawValue.decimalDigitCount
             + destination.rawValue.decimalDigitCount
+
         // Nearly all messages are a single new value.
         if case .one(let value) = payload, case .dissemination = kind {
             return frame + value.rawValue.decimalDigitCount
@@ -31,7 +37,8 @@ extension Message.Content {
             case .one, .batch, .digest, .difference: values.listSize
             }
         forEachMember { key, member in size += member.size(underKey: key) }
-        // JSON escapes these characters, which no verb has.
+
+        // JSON escapes each quote and backslash with one more byte. No verb contains any.
         for control in controlMessages where !control.data.isEmpty {
             size += control.data.count { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }
         }
@@ -42,7 +49,8 @@ extension Message.Content {
 extension [ValueID] {
     /// The bytes of the values as a list, without its brackets.
     fileprivate var listSize: Int {
-        reduce(Swift.max(0, count - 1)) { $0 + $1.rawValue.decimalDigitCount }
+        let commaCount = Swift.max(0, count - 1)
+        return reduce(commaCount) { $0 + $1.rawValue.decimalDigitCount }
     }
 }
 
@@ -50,6 +58,7 @@ extension MessageMember {
     /// The bytes of the member with its key and the comma before it.
     @inline(__always)
     fileprivate func size(underKey key: String) -> Int {
+        // Two quotes enclose a text, and two brackets a list.
         let valueSize =
             switch self {
             case .flag: "true".utf8.count
@@ -57,10 +66,11 @@ extension MessageMember {
             case .values(let values): values.listSize + 2
             case .list(let values): values.listSize + 2
             case .numbers(let numbers):
+                // The sum starts with the two brackets and the commas between the numbers.
                 numbers.reduce(numbers.count + 1) { size, number in
                     let isSmall = (0...Int(Int32.max)).contains(number)
-                    return size
-                        + (isSmall ? Int32(number).decimalDigitCount : "\(number)".utf8.count)
+                    let length = isSmall ? Int32(number).decimalDigitCount : "\(number)".utf8.count
+                    return size + length
                 }
             }
         return #","":"#.utf8.count + key.utf8.count + valueSize
@@ -89,10 +99,11 @@ private enum WireText {
 extension ValueSet {
     /// The bytes of the values as a list, without its brackets. O(highest value / 64).
     fileprivate var listSize: Int {
+        // Start with one digit for each value, and the commas between the values.
         let count = count
-        // One digit for each value, the commas, and one more digit for each power of ten that a
-        // value reaches.
         var size = count == 0 ? 0 : 2 * count - 1
+
+        // Each value from 10 on has a second digit, each value from 100 on a third, and so on.
         var power = 10
         while case let longerCount = count - self.count(below: power), longerCount > 0 {
             size += longerCount

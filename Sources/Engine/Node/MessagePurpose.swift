@@ -24,7 +24,8 @@ package struct MessageVerb: Hashable, Sendable {
     package let purpose: MessagePurpose
 
     package init(_ name: String, _ purpose: MessagePurpose) {
-        (self.name, self.purpose) = (name, purpose)
+        self.name = name
+        self.purpose = purpose
     }
 }
 
@@ -54,7 +55,10 @@ extension Message.Content {
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
         guard let name = controlMessage?.verb else { return .repair }
+
+        // The verbs of a protocol file have no built-in meaning.
         if controlMessage?.isFromFile == true { return valueCount == 0 ? .control : .repair }
+
         let verb =
             rule?.traits.messages.verbs.first { $0.name == name }
             ?? Self.builtInVerbs.first { $0.name == name }
@@ -72,6 +76,7 @@ extension ControlMessage {
             if !data.isEmpty { parts.append(dataText.shortened(to: 400)) }
             return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
         }
+
         for rule in DisseminationRule.all {
             if let words = rule.traits.wording.message?(self) { return words }
         }

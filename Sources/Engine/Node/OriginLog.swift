@@ -9,6 +9,8 @@ struct SequencedValue: Hashable, Sendable {
 
 /// The values that a node knows, indexed by origin and sequence number, so that two nodes can find
 /// their difference by exchanging version vectors.
+///
+/// `vector` says which broadcasts are known, and `segments` holds the value of each of them.
 struct OriginLog: Sendable {
     /// All broadcasts known.
     private(set) var vector = VersionVector()
@@ -19,8 +21,12 @@ struct OriginLog: Sendable {
 
     /// The values of consecutive broadcasts. A dictionary would take ten times the memory.
     private struct Segment: Sendable {
+        /// The sequence number of `values[0]`.
         let start: Int
         var values: [ValueID]
+
+        /// The sequence number that would continue the segment.
+        var end: Int { start + values.count }
     }
 
     /// The approximate size in memory. O(segments).
@@ -50,15 +56,16 @@ struct OriginLog: Sendable {
     /// Adds an entry. Returns false if it was already known.
     mutating func insert(_ entry: SequencedValue) -> Bool {
         guard vector.insert(entry.number, of: entry.origin) else { return false }
-        let (origin, number) = (entry.origin.index, entry.number)
+
+        let origin = entry.origin.index
         while segments.count <= origin { segments.append([]) }
-        let index = index(of: number, of: entry.origin)
-        if let index, segments[origin][index].start + segments[origin][index].values.count == number
-        {
-            segments[origin][index].values.append(entry.value)
+
+        let preceding = index(of: entry.number, of: entry.origin)
+        if let preceding, segments[origin][preceding].end == entry.number {
+            segments[origin][preceding].values.append(entry.value)
         } else {
-            let segment = Segment(start: number, values: [entry.value])
-            segments[origin].insert(segment, at: index.map { $0 + 1 } ?? 0)
+            let segment = Segment(start: entry.number, values: [entry.value])
+            segments[origin].insert(segment, at: preceding.map { $0 + 1 } ?? 0)
         }
         return true
     }
@@ -73,16 +80,18 @@ struct OriginLog: Sendable {
     func entries(
         of vector: VersionVector? = nil, missingFrom other: VersionVector
     ) -> [SequencedValue] {
-        (vector ?? self.vector).subtracting(other).flatMap { origin, numbers in
-            numbers.compactMap { number in
-                index(of: number, of: origin).map { index in
-                    let segment = segments[origin.index][index]
-                    return SequencedValue(
-                        origin: origin, number: number,
-                        value: segment.values[number - segment.start])
-                }
-            }
+        let missing = (vector ?? self.vector).subtracting(other)
+        return missing.flatMap { origin, numbers in
+            numbers.compactMap { entry(numbered: $0, of: origin) }
         }
+    }
+
+    /// Returns the entry of a broadcast that the log knows.
+    private func entry(numbered number: Int, of origin: NodeID) -> SequencedValue? {
+        guard let index = index(of: number, of: origin) else { return nil }
+        let segment = segments[origin.index][index]
+        return SequencedValue(
+            origin: origin, number: number, value: segment.values[number - segment.start])
     }
 
     /// Returns the vector with which to request values; nil unless `other` has some that this log
@@ -94,13 +103,17 @@ struct OriginLog: Sendable {
 
 /// The run-length encoding of entries in a message, which carries their values in order. The
 /// numbers are the count of runs, and then the origin, start and length of each run.
+///
+/// For example, the broadcasts 5, 6 and 7 of n0 and 9 of n2 become `[2, 0, 5, 3, 2, 9, 1]`.
 extension [SequencedValue] {
     var numbers: [Int] {
         var runs: [Int] = []
         for entry in self {
-            if runs.count > 0, runs[runs.count - 3] == entry.origin.index,
-                runs[runs.count - 2] + runs[runs.count - 1] == entry.number
-            {
+            // The last three numbers are the origin, start and length of the latest run.
+            let continuesRun =
+                !runs.isEmpty && runs[runs.count - 3] == entry.origin.index
+                && runs[runs.count - 2] + runs[runs.count - 1] == entry.number
+            if continuesRun {
                 runs[runs.count - 1] += 1
             } else {
                 runs += [entry.origin.index, entry.number, 1]
@@ -115,15 +128,24 @@ extension [SequencedValue] {
         guard let runCount = numbers.popFirst(), runCount >= 0, runCount <= values.count else {
             return nil
         }
+
         for _ in 0..<runCount {
-            guard let origin = numbers.popFirst(), (0..<nodeCount).contains(origin),
-                let start = numbers.popFirst(), start >= 0, let length = numbers.popFirst(),
-                length > 0, length <= values.count - count, length <= .max - start
+            guard let origin = numbers.popFirst(), (0..<nodeCount).contains(origin) else {
+                return nil
+            }
+            guard let start = numbers.popFirst(), start >= 0 else { return nil }
+
+            // Each number of the run needs a value, and the end of the run must not overflow.
+            let remainingCount = values.count - count
+            guard let length = numbers.popFirst(), length > 0, length <= remainingCount,
+                length <= .max - start
             else { return nil }
+
             for number in start..<(start + length) {
                 append(SequencedValue(origin: NodeID(origin), number: number, value: values[count]))
             }
         }
+
         if count != values.count { return nil }
     }
 }

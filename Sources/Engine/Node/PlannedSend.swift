@@ -13,6 +13,8 @@ package struct AwaitedEvent: Hashable, Sendable {
 }
 
 /// Values that a node will send, offer or request on a timer, without any further message.
+///
+/// `ValueSurvey` reads these plans to tell a value that is waiting from a value that has stopped.
 struct PlannedSend: Sendable {
     let values: [ValueID]
     /// The only node that can learn them this way; nil if there are several.

@@ -1,5 +1,8 @@
 /// The properties that a dissemination rule declares, so that other code never has to test for a
 /// particular rule.
+///
+/// For example, the hub's rule declares `recovery.isBuiltIn`, and other code asks for that trait
+/// instead of the rule's name. A trait that depends on settings is a closure.
 package struct ProtocolTraits: Hashable, Sendable {
     /// The links that values take.
     package enum Routing: Hashable, Sendable {
@@ -30,6 +33,7 @@ package struct ProtocolTraits: Hashable, Sendable {
     package var reporting = Reporting()
     package let wording: Wording
 
+    /// Closures cannot be compared, so the name and the file identify the traits.
     package static func == (left: Self, right: Self) -> Bool {
         left.name == right.name && left.file == right.file
     }
@@ -61,7 +65,7 @@ extension ProtocolTraits {
         /// Returns the time for which a node checks a value from another node before it forwards
         /// it.
         var validationTime: (@Sendable (DisseminationRule) -> TimeSpan)?
-        /// Returns those of a number of nodes that receive values, but pass none on.
+        /// Returns the nodes of a cluster that receive values, but pass none on.
         var silentNodes: (@Sendable (DisseminationRule, _ nodeCount: Int) -> NodeSet)?
     }
 
@@ -84,7 +88,8 @@ extension ProtocolTraits {
 
     /// The rule's own messages.
     package struct Messages: Sendable {
-        /// The verbs whose purpose is declared. That of any other follows from the message's kind.
+        /// The verbs with a declared purpose. Any other verb gets its purpose from the message's
+        /// kind.
         package var verbs: [MessageVerb] = []
         /// The verb of messages that only offer the values that they name; nil if there is none.
         /// The simulation does not visit a receiver that holds them all.

@@ -1,3 +1,4 @@
+/// Random peers among all nodes of the cluster.
 extension RandomStream {
     /// Returns `count` different nodes other than `node`, drawn uniformly, or all of them if there
     /// are fewer.
@@ -9,16 +10,22 @@ extension RandomStream {
         let usesSet = count > 64
         var taken = NodeSet()
         var chosen: [NodeID] = []
+
+        // Each turn draws a number up to `limit`. If that number is taken, it chooses `limit`
+        // itself, which no earlier turn could draw.
         for limit in max(0, others - count)..<others {
             let draw = NodeID(integer(below: limit + 1))
             let isTaken = usesSet ? taken.contains(draw) : chosen.contains(draw)
             chosen.append(isTaken ? NodeID(limit) : draw)
             if usesSet { taken.insert(chosen[chosen.count - 1]) }
         }
+
+        // The numbers count only the other nodes, so those from `node` on move up by one.
         return chosen.map { $0 < node ? $0 : NodeID($0.index + 1) }
     }
 }
 
+/// Random peers among a node's neighbours, which may include the node itself.
 extension RandomStream {
     /// Returns one of `neighbors` other than `node`, drawn uniformly; nil if there is none.
     mutating func peer(of node: NodeID, among neighbors: ArraySlice<NodeID>) -> NodeID? {
@@ -35,9 +42,12 @@ extension RandomStream {
         count: Int, of node: NodeID, among neighbors: ArraySlice<NodeID>
     ) -> [NodeID] {
         if count == 1 { return peer(of: node, among: neighbors).map { [$0] } ?? [] }
+
         var others = Array(neighbors)
         others.removeAll { $0 == node }
         guard count < others.count else { return others }
+
+        // A Fisher-Yates shuffle that stops after the first `count` places.
         for index in 0..<count {
             others.swapAt(index, index + integer(below: others.count - index))
         }

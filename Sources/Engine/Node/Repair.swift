@@ -2,10 +2,10 @@
 package struct Repair: Hashable, Sendable {
     /// The values that it recovers.
     package enum Scope: Hashable, Sendable {
-        /// Those of the last few seconds. It is part of every run, and ends for each value, so that
-        /// long faults still need anti-entropy.
+        /// The values of the last few seconds. Such a repair is part of every run, and gives up on
+        /// older values, so long faults still need anti-entropy.
         case recentValues
-        /// Those of lost messages, but not those that a node forgets in a crash.
+        /// The values of lost messages, but not the values that a node forgets in a crash.
         case lostMessages
         case allValues
     }
@@ -22,7 +22,8 @@ extension BroadcastProtocol {
     /// The rule's own repair of some values; nil if it has none with these settings.
     package var partialRepair: Repair? { traits.recovery.partialRepair?(rule) }
 
-    /// The widest repair; nil if there is none. With two, its name stands for both.
+    /// The repair with the widest scope; nil if there is none. If the protocol has a partial repair
+    /// beside a full one, the name is just `repair`.
     package var repair: Repair? {
         guard repairsLosses else { return partialRepair }
         return partialRepair == nil ? .antiEntropy : Repair(name: "repair", scope: .allValues)
@@ -34,6 +35,8 @@ extension BroadcastProtocol {
     /// True if values cross a partition of any length once it has healed; nil if that is not known.
     package var survivesPartitions: Bool? {
         if let scope = repair?.scope, scope != .recentValues { return true }
+
+        // A protocol file may repair losses in its own code.
         return traits.file == nil ? false : nil
     }
 }

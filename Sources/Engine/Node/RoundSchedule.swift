@@ -25,7 +25,8 @@ struct RoundSchedule: Sendable {
 
     /// Sets the strategy's first timer to the start of the next round.
     func setTimer(on host: inout some NodeHost) {
-        host.set(firstStrategyTimer, at: .zero + interval * (host.now.round(of: interval) + 1))
+        let nextRound = host.now.round(of: interval) + 1
+        host.set(firstStrategyTimer, at: .zero + interval * nextRound)
     }
 
     /// Draws the peer of a round; nil if the node has none.

@@ -1,6 +1,10 @@
 /// A setting that only one dissemination rule has, with its type and its default.
+///
+/// A rule stores each such setting as a name and an integer. The key converts between that integer
+/// and the setting's type, such as the `TimeSpan` of Plumtree's `--graft-after`.
 package struct SettingKey<Value: RuleValue>: Sendable {
     package let name: String
+    /// The default value.
     let standard: Value
 
     init(_ name: String, default standard: Value) {

@@ -1,4 +1,7 @@
-/// A message of anti-entropy with version vectors.
+/// A message of anti-entropy with version vectors, and its encoding as a `ControlMessage`.
+///
+/// A node sends its `VersionVector` in `compare`. From it, the peer sees which values each side
+/// lacks, and can reply with `tell`.
 enum VectorMessage: Hashable, Sendable {
     /// Starts an exchange with the sender's vector.
     case compare(VersionVector)

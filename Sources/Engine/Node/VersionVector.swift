@@ -35,6 +35,7 @@ struct VersionVector: Hashable, Sendable {
         let following = numbers(at: index, of: origin)
         if following?.contains(number) == true { return false }
 
+        // The number may close a gap, so it joins the run after it and the run before it.
         var end = number + 1
         if let following, following.lowerBound == end {
             end = following.upperBound
@@ -69,6 +70,8 @@ struct VersionVector: Hashable, Sendable {
     /// order. O(runs of both).
     func subtracting(_ other: VersionVector) -> [(origin: NodeID, numbers: Range<Int>)] {
         var difference: [(origin: NodeID, numbers: Range<Int>)] = []
+
+        // Both vectors are sorted, so `index` passes through the runs of `other` only once.
         var index = 0
         for run in runs {
             var start = run.numbers.lowerBound
@@ -93,17 +96,22 @@ struct VersionVector: Hashable, Sendable {
             let product = (word ^ UInt64(truncatingIfNeeded: number)) &* 0x9E37_79B9_7F4A_7C15
             return product ^ product >> 29
         }
+        // Keep the highest 31 bits.
         return Int(mixed >> 33)
     }
 }
 
 /// The encoding of a vector in a message. For each origin with any broadcasts, it lists the origin,
 /// the number of runs, and the start and length of each run.
+///
+/// For example, the broadcasts 5, 6, 7 and 9 of n2 become `[2, 2, 5, 3, 9, 1]`.
 extension VersionVector {
     var numbers: [Int] {
         var numbers: [Int] = []
         numbers.reserveCapacity(4 * runs.count)
+
         var origin: NodeID?
+        // The place of the present origin's number of runs, which grows with each run.
         var indexOfCount = 0
         for run in runs {
             if run.origin != origin {
@@ -124,11 +132,13 @@ extension VersionVector {
         runs.reserveCapacity(numbers.count / 4)
         var rest = numbers.makeIterator()
         while let index = rest.next() {
+            // The origins must ascend, and each must have a run.
             let previous = runs.last?.origin.index ?? -1
             guard index > previous, index < nodeCount, let count = rest.next(), count > 0 else {
                 return nil
             }
 
+            // Its runs must ascend too, with gaps between them, and their ends must not overflow.
             var end = -1
             for _ in 0..<count {
                 guard let start = rest.next(), let length = rest.next(), start > end,

@@ -28,7 +28,10 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
         problem += "; self.neighbors has changed since the node started"
     }
 
-    package init(_ problem: String, in path: String) { (self.problem, self.path) = (problem, path) }
+    package init(_ problem: String, in path: String) {
+        self.problem = problem
+        self.path = path
+    }
 
     /// The place as editors read it: `fanout.py:7`.
     package var place: String { line > 0 ? "\(path):\(line)" : path }
@@ -39,9 +42,9 @@ extension ProtocolFailure: CustomStringConvertible {
     package var description: String {
         var details = code.isEmpty ? [] : [code]
         if let occasion {
-            details.append(
-                "at \(occasion.node) after \(occasion.instant.sinceStart.inSeconds.fixed(3)) s, "
-                    + "on \(occasion.event.phrase { "\($0)" })")
+            let seconds = occasion.instant.sinceStart.inSeconds.fixed(3)
+            let event = occasion.event.phrase(naming: \.description)
+            details.append("at \(occasion.node) after \(seconds) s, on \(event)")
         }
         for field in fields {
             if case .text(let text) = field.value { details.append("self.\(field.name) = \(text)") }
@@ -57,18 +60,24 @@ extension NodeEvent {
         case .start: return "the start"
         case .stop: return "the end of the run"
         case .timer(let timer): return "the timer '\(timer.name)'"
+
         case .values(let new, let source):
-            return
-                "\(new.count == 1 ? "value" : "values") \(new.map(\.description).listed(atMost: 8)) "
-                + "from \(source.map(name) ?? "a client")"
+            let noun = new.count == 1 ? "value" : "values"
+            let list = new.map(\.description).listed(atMost: 8)
+            return "\(noun) \(list) from \(source.map(name) ?? "a client")"
+
         case .message(let control, let values, _, let source):
+            var phrase = "the message '\(control.verb)' from \(name(source))"
             let lists = [
-                ("values", values.map(\.description)), ("about", control.named.map(\.description)),
+                ("values", values.map(\.description)),
+                ("about", control.named.map(\.description)),
                 ("numbers", control.numberTexts),
             ]
-            return "the message '\(control.verb)' from \(name(source))"
-                + lists.filter { !$0.1.isEmpty }.map { ", \($0) \($1.listed(atMost: 8))" }.joined()
-                + (control.data.isEmpty ? "" : ", data \(control.dataText.shortened(to: 200))")
+            for (label, items) in lists where !items.isEmpty {
+                phrase += ", \(label) \(items.listed(atMost: 8))"
+            }
+            if !control.data.isEmpty { phrase += ", data \(control.dataText.shortened(to: 200))" }
+            return phrase
         }
     }
 }

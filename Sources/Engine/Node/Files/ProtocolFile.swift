@@ -1,6 +1,6 @@
 import Text
 
-/// A protocol that a file defines, with its settings.
+/// A protocol that a user has written in a Python file, with its settings.
 ///
 /// The engine keeps the state of each node as a `StoredNode`, and a `ProtocolRunner` computes the
 /// next state. So checkpoints, rewinding and branches need nothing of their own.
@@ -18,7 +18,9 @@ package struct ProtocolFile: Hashable, Sendable {
         package let kind: Kind
 
         package init(_ name: String, _ value: String, _ kind: Kind) {
-            (self.name, self.value, self.kind) = (name, value, kind)
+            self.name = name
+            self.value = value
+            self.kind = kind
         }
     }
 
@@ -92,7 +94,10 @@ package struct ProtocolFile: Hashable, Sendable {
     }
 
     /// The hash by which a stored run knows the code.
-    package var hash: String { hasLegacyCopying ? declarations?.legacyHash ?? codeHash : codeHash }
+    package var hash: String {
+        guard hasLegacyCopying, let declarations else { return codeHash }
+        return declarations.legacyHash
+    }
 
     /// The name of the file, without its folder.
     package var name: String { path.pathParts.name }
@@ -102,8 +107,11 @@ package struct ProtocolFile: Hashable, Sendable {
 
     /// Returns the given value of a setting, or else its default; nil unless that is a number.
     func number(_ name: String) -> Double? {
-        (settings + (declarations?.settings ?? [])).first { $0.name == name }
-            .flatMap { Double($0.value) }
+        let defaults = declarations?.settings ?? []
+        guard let setting = (settings + defaults).first(where: { $0.name == name }) else {
+            return nil
+        }
+        return Double(setting.value)
     }
 
     package static func == (left: Self, right: Self) -> Bool {

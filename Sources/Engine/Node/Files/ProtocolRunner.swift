@@ -1,4 +1,9 @@
 /// The interpreter of a `ProtocolFile`. Its results depend only on its arguments.
+///
+///     NodeEvent + NodeContext -> handle -> NodeEffects, and a new StoredNode in the context
+///
+/// The handlers run in another process, so each call takes time. The simulation therefore tells the
+/// runner which events it expects, and the runner may compute many of them at once.
 package protocol ProtocolRunner: Sendable {
     /// Returns the effects of `event`, and updates the node's `state`.
     func handle(_ event: NodeEvent, at node: inout NodeContext) throws(ProtocolFailure)
@@ -45,6 +50,8 @@ struct NodeForecast {
 }
 
 /// The state of a node in its runner's format. It is a value, so a copy of a run can continue.
+///
+/// The runner can rebuild the node from it, by replaying `history` on `checkpoint`.
 package struct StoredNode: Sendable {
     /// The node's fields at some earlier time; empty if that is before its start.
     package var checkpoint: [UInt8] = []
@@ -105,7 +112,9 @@ package struct NodeEffects: Sendable {
 
         package init(_ controlMessage: ControlMessage, carrying values: [ValueID], to node: NodeID)
         {
-            (self.controlMessage, self.values, destination) = (controlMessage, values, node)
+            self.controlMessage = controlMessage
+            self.values = values
+            destination = node
         }
     }
 
@@ -116,7 +125,9 @@ package struct NodeEffects: Sendable {
         package let key: Int
 
         package init(_ name: String, after delay: TimeSpan, key: Int = 0) {
-            (self.name, self.delay, self.key) = (name, delay, key)
+            self.name = name
+            self.delay = delay
+            self.key = key
         }
     }
 

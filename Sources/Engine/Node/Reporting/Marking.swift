@@ -13,7 +13,9 @@ package struct NodeMark: Hashable, Sendable {
 
     package init(_ symbol: Unicode.Scalar, shade: Int, _ meaning: String = "") {
         precondition(Self.shades.contains(shade), "a shade is in \(Self.shades), not \(shade)")
-        (self.symbol, self.shade, self.meaning) = (symbol, shade, meaning)
+        self.symbol = symbol
+        self.shade = shade
+        self.meaning = meaning
     }
 }
 

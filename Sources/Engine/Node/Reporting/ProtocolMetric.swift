@@ -7,7 +7,9 @@ package struct ProtocolMetric: Hashable, Sendable {
     package let definition: String
 
     package init(_ name: String, _ unit: MetricUnit, _ definition: String) {
-        (self.name, self.unit, self.definition) = (name, unit, definition)
+        self.name = name
+        self.unit = unit
+        self.definition = definition
     }
 }
 
@@ -23,20 +25,21 @@ extension ProtocolMetric {
         }
     }
 
+    /// Returns the metric that counts the nodes with a mark, such as `mark.L`.
     static func nodes(marked symbol: Unicode.Scalar) -> ProtocolMetric {
         ProtocolMetric(markPrefix + String(symbol), .real, "The live nodes with a mark.")
     }
 
     /// Creates the metric with a name such as `estimate.mean` or `mark.L`; nil for any other name.
     package init?(ofFile name: String) {
-        let candidates =
-            Self.statistics(of: String(name.prefix { $0 != "." }))
-            + name.unicodeScalars.suffix(1).map(Self.nodes)
+        // Build the metrics that the name could stand for, and see if one of them has that name.
+        let record = String(name.prefix { $0 != "." })
+        let mark = name.unicodeScalars.suffix(1)
+        let candidates = Self.statistics(of: record) + mark.map(Self.nodes)
         guard let metric = candidates.first(where: { $0.name == name }) else { return nil }
         self = metric
     }
 
-    /// Returns true if the metric called `name` counts the nodes with a mark.
     /// Returns true if the metric called `name` is the number of nodes with a mark.
     package static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
 }
@@ -59,9 +62,10 @@ package struct ProtocolMetricValues: Hashable, Sendable, ExpressibleByDictionary
     }
 
     /// The value of the metric called `name`; nil if the protocol has no such metric, or if there
-    /// is nothing to measure.
+    /// is nothing to measure. A mark that no node has counts as 0.
     package subscript(name: String) -> Double? {
-        entries.first { $0.metric.name == name }?.value
-            ?? (ProtocolMetric.countsMarks(name) ? 0 : nil)
+        let entry = entries.first { $0.metric.name == name }
+        if let value = entry?.value { return value }
+        return ProtocolMetric.countsMarks(name) ? 0 : nil
     }
 }

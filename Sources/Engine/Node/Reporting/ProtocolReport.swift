@@ -47,7 +47,10 @@ package struct ProtocolField: Hashable, Sendable {
     package let name: String
     package let value: Value
 
-    package init(_ name: String, _ value: Value) { (self.name, self.value) = (name, value) }
+    package init(_ name: String, _ value: Value) {
+        self.name = name
+        self.value = value
+    }
 }
 
 /// A node's own account of its state.
@@ -57,6 +60,7 @@ package struct NodeReport: Hashable, Sendable {
     package var links: [NodeID]?
 
     package init(fields: [ProtocolField] = [], links: [NodeID]? = nil) {
-        (self.fields, self.links) = (fields, links)
+        self.fields = fields
+        self.links = links
     }
 }

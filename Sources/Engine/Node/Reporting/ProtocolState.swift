@@ -1,6 +1,7 @@
 import Text
 
-/// A protocol's own part of a snapshot of the cluster.
+/// A protocol's own part of a snapshot of the cluster: what its `ProtocolMonitor` wants the
+/// dashboard to show. It is plain data, so that the views need not know the protocol.
 package struct ProtocolState: Hashable, Sendable {
     /// The most important result, which the dashboard shows in place of the time to the last node.
     package struct Headline: Hashable, Sendable {
@@ -20,13 +21,19 @@ package struct ProtocolState: Hashable, Sendable {
         package init(
             _ heading: String, _ number: String? = nil, _ unit: String = "", notes: [String] = []
         ) {
-            (self.heading, self.number, self.unit, self.notes) = (heading, number, unit, notes)
+            self.heading = heading
+            self.number = number
+            self.unit = unit
+            self.notes = notes
         }
 
         /// Returns a share in percent, with three digits and without the sign: `0.25`, `14.5`.
         static func percent(_ share: Double) -> String {
             let percent = share * 100
-            return percent.fixed(percent == 0 || percent >= 99.95 ? 0 : percent < 9.995 ? 2 : 1)
+
+            // From these limits on, a number is rounded up to 100 or to 10.
+            if percent == 0 || percent >= 99.95 { return percent.fixed(0) }
+            return percent.fixed(percent < 9.995 ? 2 : 1)
         }
     }
 

@@ -1,0 +1,86 @@
+/// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
+///
+/// The simulation fills in the first group of fields for each call of the monitor. It adds the
+/// other groups only for a report, or for a snapshot that the dashboard shows.
+struct MonitoredCluster {
+    /// The times from a node's crash or pause until other nodes noticed it.
+    struct Detection {
+        let name: String
+        let firstSuspicion: TimeSpan
+        /// The time until the last node declared it dead.
+        let lastVerdict: TimeSpan
+    }
+
+    // MARK: The cluster
+
+    var now: Instant
+    let broadcastProtocol: BroadcastProtocol
+    /// Entry i is node i. A node that was stopped during a switch still runs its former protocol.
+    let nodes: [HostedNode]
+    let nodeStates: [NodeState]
+    /// The time between two tests for convergence.
+    let roundLength: TimeSpan
+    /// True if the dashboard shows the run, so that a monitor should keep samples for its charts.
+    let isWatched: Bool
+    /// Returns the messages in flight. O(messages).
+    let messagesInFlight: () -> [Message]
+    /// True if results are also about the nodes that are down (`--legacy-convergence`).
+    let countsDownNodes: Bool
+    /// The nodes that have restarted, and stay idle until a message arrives.
+    let dormantNodes: NodeSet
+    /// Returns the groups of live nodes that can exchange messages from now on; nil if the run has
+    /// had no fault, if a fault is due to end, or if it does not wait for convergence. O(links).
+    let finalParts: () -> [[NodeID]]?
+    /// False if no value has been broadcast, and clients will broadcast none.
+    let hasValues: Bool
+    /// The number of messages in flight; 0 unless the simulation measures its trace.
+    let inFlightCount: Int
+    let hasTimeLimit: Bool
+    /// The nodes that have restarted only for the final reads.
+    let lateRestarts: NodeSet
+
+    // MARK: For a report
+
+    /// The number of broadcasts, and of messages sent to disseminate them; 0 except in a report.
+    var broadcastCount = 0
+    var disseminationCount = 0
+
+    // MARK: For a snapshot
+
+    /// The spread of the newest values, oldest first; empty except in a snapshot.
+    var recentValues: [ValueSpread] = []
+    /// Returns true if a useful message with a recent value is about to arrive. O(messages).
+    var isOnItsWay: (ValueID) -> Bool = { _ in false }
+    /// The spread of the values since the last change of settings, newest first and at most a
+    /// thousand; empty except in a snapshot.
+    var values = AnySequence<ValueSpread>([])
+    /// True if clients send new values while others are spreading.
+    var isUnderLoad = false
+    /// Returns the number of messages that have listed a recent value; nil except in a snapshot.
+    var copyCount: (ValueID) -> Int? = { _ in nil }
+    /// The latest outage that every live node has detected; nil except in a snapshot.
+    var detection: Detection?
+
+    // MARK: Queries
+
+    /// The number of nodes that are not down. O(nodes).
+    var liveCount: Int { nodeStates.count { $0 != .down } }
+
+    /// The word for a node in results: `live node` if any node is down. O(nodes).
+    var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
+
+    /// Returns the values that a headline is about, newest first: the latest finished value or,
+    /// under load, enough of them for a steady mean.
+    func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
+        Array(values.lazy.filter(isFinished).prefix(isUnderLoad ? 50 : 1))
+    }
+
+    /// Returns the nodes that are not down and run a strategy of this type. O(nodes).
+    func liveNodes<Strategy: DisseminationStrategy>(
+        running type: Strategy.Type
+    ) -> some Sequence<(id: NodeID, strategy: Strategy)> {
+        zip(nodes, nodeStates).lazy.compactMap { node, state in
+            state == .down ? nil : node.strategy(as: type).map { (id: node.id, strategy: $0) }
+        }
+    }
+}
