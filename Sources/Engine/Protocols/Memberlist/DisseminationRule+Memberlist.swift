@@ -1,3 +1,5 @@
+/// The rule `--protocol memberlist`, which simulates HashiCorp's library of that name: its traits,
+/// its settings, and the words for them.
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
@@ -24,6 +26,8 @@ extension DisseminationRule {
         return DisseminationRule(fanout: fanout, settings: settings, traits: traits)
     }
 
+    /// The values that a search for good settings tries, and the library's batches and push/pull
+    /// for a protocol that has none.
     private static let memberlistTuning = ProtocolTraits.Tuning(
         settings: [
             .init(
@@ -31,15 +35,16 @@ extension DisseminationRule {
             .init(name: "retransmit-mult", values: [2, 3, 4, 6], valuesUnderFaults: [4, 6]),
         ],
         adoptDefaults: { broadcastProtocol in
-            let usual = GossipSettings(broadcastProtocol)
+            let defaults = GossipSettings(broadcastProtocol)
             if broadcastProtocol.batching == .eager {
-                broadcastProtocol.batching = .every(usual.interval, sendsEmpty: false)
+                broadcastProtocol.batching = .every(defaults.interval, sendsEmpty: false)
             }
             broadcastProtocol.antiEntropy =
                 broadcastProtocol.antiEntropy
-                ?? AntiEntropy(.pushPull, every: usual.exchangeInterval, fanout: 1)
+                ?? AntiEntropy(.pushPull, every: defaults.exchangeInterval, fanout: 1)
         })
 
+    /// The words for the protocol. `settingNames` maps our options to the library's names.
     private static let memberlistWording = ProtocolTraits.Wording(
         summary: "to a few random nodes, several times, as Consul does",
         settingNames: [
@@ -77,7 +82,8 @@ extension BroadcastProtocol {
     /// streams.
     package var withoutProbes: BroadcastProtocol {
         var plain = self
-        (plain.rule.probes, plain.rule.isLegacy) = (false, false)
+        plain.rule.probes = false
+        plain.rule.isLegacy = false
         return plain
     }
 }

@@ -1,8 +1,15 @@
-/// A node's membership list, with its suspicion timers.
+/// A `SWIMNode`'s view of the other nodes, with its suspicion timers.
 ///
-/// It stores only the entries that differ from an all-alive cluster, so that large clusters fit in
-/// memory. For the same reason, the `ProbeOrder` is computed rather than stored. The memory of a
-/// cluster becomes quadratic only under mass suspicion.
+///     alive ──▶ suspect ──▶ dead ──▶ forgotten
+///
+/// Gossiped updates change a node's status, and a dead node is forgotten after a while. Each update
+/// names an incarnation: a version number that only the node itself raises. `suspect` and `dead`
+/// apply unless their incarnation is older than the entry's, whereas `alive` needs a newer
+/// incarnation, and so refutes them.
+///
+/// The list stores only the entries that differ from an all-alive cluster, so that large clusters
+/// fit in memory. For the same reason, the `ProbeOrder` is computed rather than stored. The memory
+/// of a cluster becomes quadratic only under mass suspicion.
 ///
 /// Suspicion time-outs use floating point, as memberlist's do. They stay deterministic because they
 /// need only basic IEEE 754 operations and `Int.logarithm`, and are rounded to integers.
@@ -48,6 +55,7 @@ struct MemberList: Sendable {
     private(set) var changed: [(node: NodeID, entry: Entry)] = []
     /// A suspicion for each entry that is `suspect`, sorted by node ID.
     private var suspicions: [Suspicion] = []
+    /// The number of suspicions that have ever begun.
     private var suspicionCount = 0
     /// The earliest suspicion deadline. It is cached, because every packet needs it.
     private(set) var nextDeadline = Instant.distantFuture
@@ -55,7 +63,9 @@ struct MemberList: Sendable {
     private(set) var count: Int
 
     init(nodeCount: Int, settings: MembershipSettings, at now: Instant) {
-        (self.settings, self.nodeCount, count) = (settings, nodeCount, nodeCount)
+        self.settings = settings
+        self.nodeCount = nodeCount
+        count = nodeCount
         defaultEntry = Entry(since: now)
     }
 
@@ -77,7 +87,8 @@ struct MemberList: Sendable {
 
     /// Returns the index of `node` in `changed`, or its insertion point, by binary search.
     private func index(of node: NodeID) -> Int {
-        // The fuller the array is, the closer the index must be to the node's ID.
+        // The index is the node's ID minus the number of lower IDs that `changed` lacks, and the
+        // array lacks only `nodeCount - changed.count` IDs in all. That narrows the search.
         let low = max(0, node.index - (nodeCount - changed.count))
         let high = min(node.index, changed.count)
         return (low..<high).partitioningIndex { changed[$0].node.index >= node.index }
@@ -138,10 +149,12 @@ struct MemberList: Sendable {
     }
 
     private mutating func applyAlive(_ update: MembershipUpdate, at now: Instant) -> Effect {
+        // A forgotten node returns with incarnation 0, so that any real incarnation is newer.
         if !self[update.node].isKnown {
             self[update.node] = Entry(status: .dead, incarnation: 0, since: now)
             count += 1
         }
+
         guard update.incarnation > self[update.node].incarnation else { return .none }
         endSuspicion(of: update.node)
         return change(to: update, at: now)
@@ -151,41 +164,58 @@ struct MemberList: Sendable {
         let entry = self[update.node]
         guard entry.isKnown, update.incarnation >= entry.incarnation else { return .none }
         if entry.status == .dead { return .none }
+
         let index = indexOfSuspicion(of: update.node)
         if entry.status == .suspect {
-            return confirm(index, by: update.source, at: now) ? .accepted(isNew: false) : .none
+            let isConfirmed = confirmSuspicion(at: index, by: update.source, now: now)
+            return isConfirmed ? .accepted(isNew: false) : .none
         }
-        let wanted = settings.suspicionMultiplier - 2
-        let requiredConfirmations = count - 2 < wanted ? 0 : wanted
-        let minTimeout = settings.minSuspicionTimeout(count: count)
-        let maxTimeout = minTimeout * Int64(settings.suspicionMaxMultiplier)
-        let suspicion = Suspicion(
-            node: update.node, number: suspicionCount, start: now, minTimeout: minTimeout,
-            maxTimeout: maxTimeout, requiredConfirmations: requiredConfirmations,
-            sources: [update.source],
-            deadline: now + (requiredConfirmations < 1 ? minTimeout : maxTimeout))
+
+        let suspicion = makeSuspicion(from: update, at: now)
         suspicions.insert(suspicion, at: index)
         suspicionCount += 1
         nextDeadline = min(nextDeadline, suspicion.deadline)
         return change(to: update, at: now)
     }
 
+    /// Returns a new suspicion. If confirmations are expected, it starts with the maximum time-out,
+    /// which they then shorten.
+    private func makeSuspicion(from update: MembershipUpdate, at now: Instant) -> Suspicion {
+        // As in memberlist, none is expected if too few nodes remain besides the owner of the list
+        // and the suspect.
+        let wantedConfirmations = settings.suspicionMultiplier - 2
+        let requiredConfirmations = count - 2 < wantedConfirmations ? 0 : wantedConfirmations
+
+        let minTimeout = settings.minSuspicionTimeout(count: count)
+        let maxTimeout = minTimeout * Int64(settings.suspicionMaxMultiplier)
+        return Suspicion(
+            node: update.node, number: suspicionCount, start: now, minTimeout: minTimeout,
+            maxTimeout: maxTimeout, requiredConfirmations: requiredConfirmations,
+            sources: [update.source],
+            deadline: now + (requiredConfirmations < 1 ? minTimeout : maxTimeout))
+    }
+
     /// Adds an independent confirmation, which shortens the time-out logarithmically (Lifeguard).
     /// Returns false if the confirmation is a repeat or is not needed.
-    private mutating func confirm(_ index: Int, by source: NodeID, at now: Instant) -> Bool {
-        let count = suspicions[index].sources.count
-        guard count <= suspicions[index].requiredConfirmations,
+    private mutating func confirmSuspicion(at index: Int, by source: NodeID, now: Instant) -> Bool {
+        // The first source is no confirmation, so this count includes the new confirmation.
+        let confirmations = suspicions[index].sources.count
+        guard confirmations <= suspicions[index].requiredConfirmations,
             !suspicions[index].sources.contains(source)
         else { return false }
-        let suspicion = suspicions[index]
+        let old = suspicions[index]
         suspicions[index].sources.append(source)
-        let share = (count + 1).logarithm / (suspicion.requiredConfirmations + 1).logarithm
-        let range = (suspicion.maxTimeout - suspicion.minTimeout).inSeconds
-        let milliseconds = 1_000 * (suspicion.maxTimeout.inSeconds - share * range)
-        let time = max(suspicion.minTimeout, .milliseconds(Int64(milliseconds.rounded(.down))))
-        suspicions[index].deadline = max(now, suspicion.start + time)
+
+        // timeout = max - (max - min) × log(confirmations + 1) / log(required + 1)
+        let progress = (confirmations + 1).logarithm / (old.requiredConfirmations + 1).logarithm
+        let range = (old.maxTimeout - old.minTimeout).inSeconds
+        let milliseconds = 1_000 * (old.maxTimeout.inSeconds - progress * range)
+        let timeout = max(old.minTimeout, .milliseconds(Int64(milliseconds.rounded(.down))))
+        suspicions[index].deadline = max(now, old.start + timeout)
+
+        // If the cache still holds the old deadline, that deadline may have moved to a later time.
         nextDeadline = min(nextDeadline, suspicions[index].deadline)
-        if suspicion.deadline == nextDeadline { findNextDeadline() }
+        if old.deadline == nextDeadline { findNextDeadline() }
         return true
     }
 
@@ -199,7 +229,8 @@ struct MemberList: Sendable {
     private mutating func change(to update: MembershipUpdate, at now: Instant) -> Effect {
         var entry = self[update.node]
         let isNew = entry.status != update.status
-        (entry.status, entry.incarnation) = (update.status, update.incarnation)
+        entry.status = update.status
+        entry.incarnation = update.incarnation
         if isNew { entry.since = now }
         self[update.node] = entry
         return .accepted(isNew: isNew)

@@ -1,9 +1,11 @@
 import Text
 
-/// The observer of the failure detector, whose result is the time to detection.
+/// The observer of memberlist's failure detector. Its headline on the dashboard is the time from
+/// a node's crash or pause until all live nodes had declared that node dead.
 struct MemberlistMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         guard let detection = cluster.detection else { return ProtocolState() }
+
         let headline = ProtocolState.Headline(
             "time to detection of \(detection.name)", detection.lastVerdict.inSeconds.fixed(1), "s",
             notes: [

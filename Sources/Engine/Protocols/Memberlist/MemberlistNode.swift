@@ -4,7 +4,7 @@
 /// New values wait in a queue. Every interval, the node picks a few random peers and sends each a
 /// packet with as much of the queue as fits, least-sent values first. A value leaves the queue at
 /// the retransmit limit, which grows with the logarithm of the cluster size. Nothing detects a lost
-/// packet or a missed node: only the push/pull exchange repairs them.
+/// packet or a missed node: only the push/pull, a periodic exchange of all values, repairs them.
 ///
 /// `SWIMNode` adds failure detection, and piggybacks values on its probes. Compression is not
 /// simulated.
@@ -34,12 +34,16 @@ struct MemberlistNode: DisseminationStrategy {
     /// Returns the factor that stretches the push/pull interval. It grows by one each time the
     /// cluster doubles beyond 32 nodes.
     static func exchangeScale(nodeCount: Int) -> Int {
-        var (scale, size) = (1, 32)
-        while size < nodeCount { (scale, size) = (scale + 1, size * 2) }
+        var scale = 1
+        var largestCluster = 32
+        while largestCluster < nodeCount {
+            scale += 1
+            largestCluster *= 2
+        }
         return scale
     }
 
-    /// A node that joins a running cluster begins with a full exchange.
+    /// Begins a push/pull with a random peer if the node joins a cluster that is already running.
     mutating func start(on host: inout some NodeHost) {
         guard host.now > .zero else { return }
         for peer in random.peers(count: 1, of: id, nodeCount: nodeCount) {
@@ -72,54 +76,23 @@ struct MemberlistNode: DisseminationStrategy {
         return true
     }
 
+    /// Sends a packet to each of a few random peers, until the queue has nothing more to send.
     mutating func flush(on host: inout some NodeHost) {
         if queue.isEmpty { return }
+
         var peers = random.peers(count: gossip.fanout, of: id, nodeCount: nodeCount)
         // The first peer gets the most values, and the sample is not in random order.
         random.shuffle(&peers)
-        let room =
-            host.packetSize
-            - Message.Content(kind: .dissemination, payload: .batch([]))
-            .wireSize(from: id, to: NodeID(nodeCount - 1))
+
+        // The overhead of a packet is the size of an empty batch to the node with the longest name.
+        let emptyBatch = Message.Content(kind: .dissemination, payload: .batch([]))
+        let room = host.packetSize - emptyBatch.wireSize(from: id, to: NodeID(nodeCount - 1))
         for peer in peers {
             let values = queue.next(room: room, size: host.valueSize)
             if values.isEmpty { break }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: peer)
         }
         queue.removeSent()
-    }
-}
-
-/// The gossip settings of a memberlist node.
-struct GossipSettings: Hashable, Sendable {
-    let interval: TimeSpan
-    let fanout: Int
-    private let multiplier: Int
-    let exchangeInterval: TimeSpan
-    let isLegacy: Bool
-    /// True if values travel in memberlist's own push/pull, which then carries both members and
-    /// values. The library lacks any other `--gossip-mode`, `--gossip-fanout` or `--gossip-clock`,
-    /// so such anti-entropy uses a separate timer. With a failure detector, both kinds of exchange
-    /// skip peers that are not alive.
-    let exchangesValues: Bool
-
-    /// Takes the settings from `broadcastProtocol`, with memberlist's defaults for the rest.
-    init(_ broadcastProtocol: BroadcastProtocol) {
-        interval = broadcastProtocol.batching.interval ?? .milliseconds(200)
-        fanout = broadcastProtocol.rule.fanout ?? 3
-        multiplier = broadcastProtocol.rule.multiplier ?? 4
-        exchangeInterval = broadcastProtocol.antiEntropy?.interval ?? .seconds(30)
-        isLegacy = broadcastProtocol.rule.isLegacy == true
-        let repair = broadcastProtocol.antiEntropy
-        exchangesValues =
-            !isLegacy && repair?.mode == .pushPull && repair?.fanout == 1
-            && repair?.clock == .periodic
-    }
-
-    /// Returns the number of packets in which a value or an update is sent.
-    func retransmitLimit(nodeCount: Int) -> Int {
-        // ceil(log10(n + 1)) is the number of digits of n.
-        multiplier * Int32(nodeCount).decimalDigitCount
     }
 }
 

@@ -1,4 +1,5 @@
-/// A message of SWIM, without the membership updates and values that ride on it.
+/// A message of the failure detector SWIM (see `SWIMNode`), without the membership updates and
+/// values that ride on it. A reply repeats the sequence number of the message that it answers.
 enum SWIMMessage: Hashable, Sendable {
     /// Asks the receiver for an `ack`.
     case ping(sequenceNumber: Int)
@@ -78,6 +79,7 @@ extension SWIMMessage {
         return (message, updates)
     }
 
+    /// Returns the message with `verb`, and removes its fields from the front of `fields`.
     private static func decode(
         _ verb: Verb, fields: inout ArraySlice<Int>, nodeCount: Int
     ) -> SWIMMessage? {

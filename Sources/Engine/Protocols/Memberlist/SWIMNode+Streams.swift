@@ -1,5 +1,8 @@
 /// Everything that uses TCP: the push/pull exchange, the rejoin, and the fallback ping of a probe.
 ///
+/// In a push/pull, two nodes send each other their whole member lists. A rejoin is a push/pull with
+/// a node that was declared dead. `gossip.isLegacy` selects an older model, for replaying old runs.
+///
 /// Loss affects only the handshake. An open connection delivers everything.
 extension SWIMNode {
     /// The time between two exchanges, which is longer in a large cluster.
@@ -17,10 +20,10 @@ extension SWIMNode {
 
     /// Begins a push/pull with a random live member.
     mutating func beginExchange(on host: inout some NodeHost) {
-        guard !isStalled, let peer = randomMembers(count: 1, where: { $1.status == .alive }).first
-        else {
-            return
-        }
+        guard !isStalled else { return }
+        let peers = randomMembers(count: 1) { _, entry in entry.status == .alive }
+        guard let peer = peers.first else { return }
+
         exchange = Exchange(peer: peer, stream: ConnectionAttempts(next: host.now))
         tryStreams(on: &host)
     }
@@ -32,9 +35,11 @@ extension SWIMNode {
     /// its seed nodes, so they send more than we simulate.
     mutating func beginRejoin(on host: inout some NodeHost) {
         let dead = list.changed.filter { $0.entry.status == .dead }
-        guard !isStalled, !gossip.isLegacy, !dead.isEmpty,
-            random.integer(below: nodeCount - dead.count) < dead.count
-        else { return }
+        guard !isStalled, !gossip.isLegacy, !dead.isEmpty else { return }
+
+        let aliveCount = nodeCount - dead.count
+        guard random.integer(below: aliveCount) < dead.count else { return }
+
         let peer = dead[random.integer(below: dead.count)].node
         rejoin = Exchange(peer: peer, stream: ConnectionAttempts(next: host.now))
         tryStreams(on: &host)
@@ -51,11 +56,13 @@ extension SWIMNode {
                 probe?.stream.fail()
             }
         }
+
         exchange = attempt(exchange, on: &host)
         rejoin = attempt(rejoin, on: &host)
     }
 
-    /// Tries to open an exchange that is due. Returns nil once it is open.
+    /// Tries to open an exchange that is due, and sends the first half of its push/pull. Returns
+    /// the exchange with its next attempt, or nil once it is open.
     private func attempt(_ exchange: Exchange?, on host: inout some NodeHost) -> Exchange? {
         guard var due = exchange, due.stream.next <= host.now else { return exchange }
         guard connect(to: due.peer, on: &host) else {
@@ -66,11 +73,12 @@ extension SWIMNode {
         return nil
     }
 
+    /// Makes one attempt to open a connection, and returns true if it succeeds.
     private func connect(to peer: NodeID, on host: inout some NodeHost) -> Bool {
         host.canReach(peer) && (gossip.isLegacy || !host.losesHandshake(with: peer))
     }
 
-    /// Sends one half of a push/pull: the list of members, and all values.
+    /// Sends one half of a push/pull: the list of members and, with `exchangesValues`, all values.
     func sendState(_ message: SWIMMessage, to peer: NodeID, on host: inout some NodeHost) {
         let content = Message.Content(
             kind: message == .pushPull ? .request : .repair,
@@ -94,13 +102,15 @@ extension SWIMNode {
     /// Merges the member list of a peer. A node that the peer has declared dead is only suspected
     /// here.
     mutating func merge(_ memberStates: [MembershipUpdate], on host: inout some NodeHost) {
+        // Incarnation 0 stands for a node that the peer has forgotten.
         for update in memberStates where update.incarnation > 0 {
-            take(
-                update.status == .alive
-                    ? update : makeUpdate(.suspect, of: update.node, update.incarnation),
-                on: &host)
+            let isAlive = update.status == .alive
+            let claim = isAlive ? update : makeUpdate(.suspect, of: update.node, update.incarnation)
+            take(claim, on: &host)
         }
-        // The peer omits the nodes that it has always seen as alive.
+
+        // The peer omits the nodes that it has always seen as alive. If this node has forgotten
+        // such a node, the omission brings it back.
         let forgotten = Array(list.changed.lazy.filter { !$0.entry.isKnown }.map(\.node))
         if forgotten.isEmpty { return }
         let mentioned = NodeSet(memberStates.map(\.node))

@@ -1,22 +1,34 @@
-/// The state of the failure detector.
+/// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports.
+///
+/// An outage is a crash or a pause. A `FailureRumor` records how the suspicion about one node has
+/// spread: the belief of each other node, and since when.
 extension SimulatedCluster {
+    /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
-        simulation.outages.states[node.index] == .down
-            ? nil : nodes.all[node.index].member.map(MemberView.init)
+        guard simulation.outages.states[node.index] != .down else { return nil }
+        return nodes.all[node.index].member.map(MemberView.init)
     }
 
-    /// Prefers an undetected outage, then the rumour about `favorite`, then the oldest rumour.
+    /// Returns the rumour to show, by the first rule that applies:
+    ///
+    /// 1. An outage that no node has noticed yet.
+    /// 2. The latest active rumour about `favorite`.
+    /// 3. The oldest active rumour.
+    ///
+    /// A rumour is active if a belief has changed within `memory`, or a live node still suspects.
     func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
         guard current.detectsFailures else { return nil }
         let log = watchLog.alarms
         let states = simulation.outages.states
+
         if let unnoticed = log.unnoticedOutage, states[unnoticed.node.index] != .running {
             return FailureRumor(unnoticed.node, since: unnoticed.start, nodeCount: states.count)
         }
-        let current = log.alarms.filter { rumor in
+
+        let active = log.alarms.filter { rumor in
             simulation.now - rumor.latest <= memory || rumor.count(.suspect, states) > 0
         }
-        return current.last { $0.node == favorite } ?? current.first
+        return active.last { $0.node == favorite } ?? active.first
     }
 
     /// Returns the latest outage after which all other live nodes have declared the node dead; nil
@@ -26,12 +38,15 @@ extension SimulatedCluster {
         for rumor in watchLog.alarms.alarms.reversed() where states[rumor.node.index] != .running {
             let others = states.indices.filter { $0 != rumor.node.index && states[$0] != .down }
             let verdicts = others.compactMap { rumor.beliefs[$0] }.filter { $0.status == .dead }
-            guard verdicts.count == others.count, let last = verdicts.map(\.at).max(),
-                let alarm = rumor.alarm, alarm > rumor.start
+            guard verdicts.count == others.count, let lastVerdict = verdicts.map(\.at).max()
             else { continue }
+
+            // A rumour that starts with its first suspicion has no known outage as its cause.
+            guard let firstSuspicion = rumor.alarm, firstSuspicion > rumor.start else { continue }
+
             return MonitoredCluster.Detection(
-                name: names[rumor.node], firstSuspicion: alarm - rumor.start,
-                lastVerdict: last - rumor.start)
+                name: names[rumor.node], firstSuspicion: firstSuspicion - rumor.start,
+                lastVerdict: lastVerdict - rumor.start)
         }
         return nil
     }
@@ -47,9 +62,11 @@ extension SimulatedCluster {
         return declaredDead.count { simulation.outages.states[$0.index] != .down }
     }
 
-    /// The membership lists of all nodes; nil if they run no failure detector.
+    /// The membership lists of all nodes, and the indirect probes in progress; nil if the nodes run
+    /// no failure detector. A node that is down has no row.
     var membership: MembershipMatrix? {
         guard current.detectsFailures else { return nil }
+
         var probes: [MembershipMatrix.IndirectProbe] = []
         var rows: [MembershipMatrix.Row?] = []
         for (node, state) in zip(nodes.all, simulation.outages.states) {
@@ -57,27 +74,34 @@ extension SimulatedCluster {
                 rows.append(state == .down ? nil : MembershipMatrix.Row())
                 continue
             }
+
             var row = MembershipMatrix.Row()
             for (other, entry) in member.list.changed {
                 if entry.status == .suspect { row.suspects.insert(other) }
                 if entry.status == .dead { row.dead.insert(other) }
             }
             rows.append(row)
-            guard state == .running, let probe = member.probe, probe.step == .watching else {
-                continue
+
+            if state == .running, let probe = member.probe, probe.step == .awaitingIndirectAck {
+                probes.append(
+                    MembershipMatrix.IndirectProbe(
+                        source: member.id, target: probe.node, helpers: probe.helpers,
+                        deadline: probe.deadline))
             }
-            probes.append(
-                MembershipMatrix.IndirectProbe(
-                    source: member.id, target: probe.node, helpers: probe.helpers,
-                    deadline: probe.deadline))
         }
+
         probes.sort { ($0.deadline, $0.source) < ($1.deadline, $1.source) }
         return MembershipMatrix(rows: rows, probes: probes)
     }
 
     /// The packets that the failure detectors of all nodes have sent, and their bytes.
     var probeTraffic: (packets: Int, bytes: Int) {
-        nodes.all.compactMap(\.member?.traffic).reduce((0, 0)) { ($0.0 + $1.0, $0.1 + $1.1) }
+        var total = (packets: 0, bytes: 0)
+        for traffic in nodes.all.compactMap(\.member?.traffic) {
+            total.packets += traffic.packets
+            total.bytes += traffic.bytes
+        }
+        return total
     }
 }
 

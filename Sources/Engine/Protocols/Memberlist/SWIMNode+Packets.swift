@@ -1,0 +1,158 @@
+/// The packets that a SWIM node receives and sends, including its periodic gossip.
+///
+/// A packet is a `SWIMMessage`, such as a ping, with a `Piggyback`: the queued membership updates
+/// and values that fit beside the message. A packet of gossip is sent only for its piggyback.
+extension SWIMNode {
+    /// The bytes that remain in a UDP packet beside a ping.
+    private static let piggybackRoom = 1_320
+
+    // MARK: Receiving
+
+    /// Handles a packet from another node.
+    mutating func receive(
+        _ controlMessage: ControlMessage, from source: NodeID, on host: inout some NodeHost
+    ) {
+        guard let (message, received) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
+        else { return }
+
+        switch message {
+        case .ping(let number):
+            send(.ack(sequenceNumber: number), to: source, on: &host)
+        case .ack(let number):
+            receiveAck(to: number, on: &host)
+        case .pingRequest(let number, let target):
+            // Ping the target on behalf of `source`. `receiveAck` passes the reply on.
+            pingCount += 1
+            pingRequests.append(
+                PingRequest(
+                    number: pingCount, source: source, sourceNumber: number,
+                    deadline: host.now + settings.probeTimeout))
+            send(.ping(sequenceNumber: pingCount), to: target, on: &host)
+        case .nack(let number):
+            if probe?.number == number { probe?.nackCount += 1 }
+        case .gossip:
+            break
+        case .pushPull, .pushPullReply:
+            if message == .pushPull { sendState(.pushPullReply, to: source, on: &host) }
+            merge(received, on: &host)
+            return setTimer(on: &host)
+        }
+
+        // Like memberlist, apply the `alive` updates first, and each group newest first.
+        for update in received.reversed() where update.status == .alive { take(update, on: &host) }
+        for update in received.reversed() where update.status != .alive { take(update, on: &host) }
+        setTimer(on: &host)
+    }
+
+    /// Handles the `ack` to a ping, which was for another node's probe or for this node's own.
+    private mutating func receiveAck(to number: Int, on host: inout some NodeHost) {
+        if let index = pingRequests.firstIndex(where: { $0.number == number }) {
+            let request = pingRequests.remove(at: index)
+            send(.ack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
+            return
+        }
+
+        guard let current = probe, current.number == number, host.now < current.deadline else {
+            return
+        }
+        switch current.step {
+        case .awaitingAck, .awaitingIndirectAck: finishProbe(healthChange: -1, on: &host)
+        case .pingDue, .indirectProbesDue: probe?.isAcknowledged = true
+        }
+    }
+
+    // MARK: Sending
+
+    /// Sends a packet with the `given` updates and values or, by default, with the next in the
+    /// queues.
+    mutating func send(
+        _ message: SWIMMessage, with given: Piggyback? = nil, to destination: NodeID,
+        on host: inout some NodeHost
+    ) {
+        let piggyback = given ?? nextPiggyback(on: &host)
+        traffic.packets += 1
+        traffic.bytes += message.size + piggyback.updates.size
+
+        host.send(
+            message.encoded(with: piggyback.updates),
+            piggyback.values.isEmpty ? .repair : .dissemination, carrying: piggyback.values,
+            to: destination)
+    }
+
+    /// Sends a packet of gossip. Without updates, it is a plain batch of values.
+    mutating func send(_ piggyback: Piggyback, to destination: NodeID, on host: inout some NodeHost)
+    {
+        if piggyback.updates.isEmpty {
+            let content = Message.Content(kind: .dissemination, payload: .batch(piggyback.values))
+            return host.send(content, to: destination)
+        }
+        send(.gossip, with: piggyback, to: destination, on: &host)
+    }
+
+    /// Returns the updates and values to piggyback on a packet, and counts them as sent. Updates
+    /// take priority over values.
+    mutating func nextPiggyback(on host: inout some NodeHost) -> Piggyback {
+        let updates = updateQueue.next(
+            room: Self.piggybackRoom, limit: gossip.retransmitLimit(nodeCount: list.count))
+
+        // A packet with its own TCP connection is larger than a datagram. Only values use the rest.
+        let extraRoom = host.packetSize - MemberlistNode.datagramSize
+        let valueRoom = extraRoom + Self.piggybackRoom - updates.size
+        let values = valueQueue.next(room: valueRoom, size: host.valueSize)
+        valueQueue.removeSent()
+        return Piggyback(updates: updates, values: values)
+    }
+
+    // MARK: Gossip
+
+    /// Returns true if a node that was declared dead may still get gossip. O(changed entries).
+    func gossipsToDead(at now: Instant) -> Bool {
+        list.changed.contains {
+            $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
+        }
+    }
+
+    /// Sends the queued updates and values to a few random members. These include the recently
+    /// dead, which can then refute their death.
+    mutating func sendGossip(on host: inout some NodeHost) {
+        if updateQueue.isEmpty && valueQueue.isEmpty { return }
+
+        let now = host.now
+        let gossipToDeadTime = gossipToDeadTime
+        let peers = randomMembers(count: gossip.fanout) { _, entry in
+            entry.status != .dead || now - entry.since <= gossipToDeadTime
+        }
+
+        if isStalled {
+            stalledBatch = (peers, nextPiggyback(on: &host))
+        } else {
+            sendGossip(peers[...], on: &host)
+        }
+    }
+
+    /// Sends a packet to each of `peers`, until the queues have nothing more to send.
+    mutating func sendGossip(_ peers: ArraySlice<NodeID>, on host: inout some NodeHost) {
+        for peer in peers {
+            let piggyback = nextPiggyback(on: &host)
+            if piggyback.isEmpty { return }
+            send(piggyback, to: peer, on: &host)
+        }
+    }
+
+    /// Returns up to `count` random peers from the list. As in memberlist, it may find fewer if
+    /// many are dead.
+    mutating func randomMembers(
+        count: Int, where isWanted: (NodeID, MemberList.Entry) -> Bool
+    ) -> [NodeID] {
+        var chosen: [NodeID] = []
+        for _ in 0..<3 * nodeCount {
+            if chosen.count >= count { break }
+            let node = NodeID(random.integer(below: nodeCount))
+            let entry = list[node]
+            if node != id && entry.isKnown && isWanted(node, entry) && !chosen.contains(node) {
+                chosen.append(node)
+            }
+        }
+        return chosen
+    }
+}
