@@ -5,11 +5,14 @@ import Text
 /// other values.
 ///
 /// `Value 12, new at n7: 9 of 25 nodes have it.   4 nodes lack other values.`
+///
+/// The value in focus is the one that the map shows in colour. The result of `text(within:)` is
+/// meant for the `caption` of a `ClusterPane`.
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
     let focus: ValueSpread?
-    /// The time that it took to reach the last node; nil before, or if unknown.
+    /// The time that the value took to reach the last node; nil before then, or if unknown.
     let latency: TimeSpan?
     /// True if anti-entropy delivered the value to nodes that had missed it.
     let isRepaired: Bool
@@ -26,7 +29,9 @@ package struct ClusterCaption {
         snapshot: ClusterSnapshot, focus: ValueSpread?, latency: TimeSpan? = nil,
         isRepaired: Bool = false, hasTime: Bool = true
     ) {
-        (self.snapshot, self.focus, self.latency) = (snapshot, focus, latency)
+        self.snapshot = snapshot
+        self.focus = focus
+        self.latency = latency
         // If gossip is all there is, it repairs nothing.
         self.isRepaired = isRepaired && !snapshot.scenario.broadcastProtocol.rule.sendsNothing
         self.hasTime = hasTime && !snapshot.hasHiddenValues
@@ -35,7 +40,10 @@ package struct ClusterCaption {
     /// Returns as much of the sentence as fits into `columns`.
     package func text(within columns: Int) -> StyledText {
         guard snapshot.liveCount > 0 else { return StyledText("All nodes are down.", .crashed) }
-        let (long, warning) = (spread(hasAge: true), warning)
+
+        // The candidates, best first. A warning displaces any countdown.
+        let long = spread(isDetailed: true)
+        let warning = warning
         let waits = warning.columns == 0 ? warmUpTexts + countdowns.map { long + $0 } : []
         var texts = waits + [.joining([long, warning], by: "   ")]
         // Without a focus, the warning explains the grey nodes, and the rest only counts values.
@@ -47,7 +55,7 @@ package struct ClusterCaption {
 
     /// Returns a short sentence about the value or, if that is too long, only its numbers.
     private func briefSpread(within columns: Int) -> StyledText {
-        let sentence = spread(hasAge: false)
+        let sentence = spread(isDetailed: false)
         guard sentence.columns > columns, let focus else { return sentence }
         return .label("Value ") + .metric("\(focus.value)") + .label(" is at ")
             + .metric("\(focus.holderCount.grouped) of \(snapshot.liveCount.grouped)")
@@ -56,7 +64,8 @@ package struct ClusterCaption {
 
     /// The sentences for the time before the first value, longest first; empty after the warm-up.
     private var warmUpTexts: [StyledText] {
-        let (scenario, workload) = (snapshot.scenario, snapshot.scenario.workload)
+        let scenario = snapshot.scenario
+        let workload = scenario.workload
         guard snapshot.valueCount == 0, snapshot.now.sinceStart < workload.warmUp else { return [] }
         let wait = seconds(until: .zero + workload.warmUp)
         let texts =
@@ -80,46 +89,66 @@ package struct ClusterCaption {
         "\(Int(((instant - snapshot.now).microseconds + 999_999) / 1_000_000).grouped) s"
     }
 
-    /// Returns how far the value has spread and, with `hasAge`, its origin or its final time.
-    private func spread(hasAge: Bool) -> StyledText {
-        let live = snapshot.liveCount
+    /// Returns the sentence about the value in focus or, without one, about the workload.
+    /// `isDetailed` adds details such as the value's origin or its final time.
+    private func spread(isDetailed: Bool) -> StyledText {
         if let answers = snapshot.answers { return summary(of: answers) }
         guard let focus else {
             return snapshot.valueCount == 0
                 ? .label("Clients give values to single nodes. All nodes must get them.")
                 : .label(snapshot.valueCount.grouped("value") + " so far.")
         }
+
+        let live = snapshot.liveCount
         let noun = live < snapshot.nodeStates.count ? "live node" : "node"
-        guard focus.holderCount < live else {
-            let time = hasAge && hasTime ? latency : nil
-            let all = live == 1 ? "1" : "\(isRepaired ? "Repaired: all" : "All") \(live.grouped)"
-            return StyledText(all, .pass)
-                + .label(live == 1 ? " \(noun) has value " : " \(noun)s have value ")
-                + .metric("\(focus.value)")
-                + .label(time.map { " after \($0.wholeMilliseconds) ms" } ?? "")
-                + .label(hasAge && isFromEarlierSettings ? ", before the last change." : ".")
+        if focus.holderCount >= live {
+            return completion(of: focus, live: live, noun: noun, isDetailed: isDetailed)
         }
-        if case let state = snapshot.valueStates.state(of: focus.value), state.isStranded, tellsFate
-        {
-            return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
-                + .metric(focus.holderCount.grouped + (hasAge ? " of \(live.grouped)" : ""))
-                + .label(focus.holderCount == 1 ? " has it." : " have it.")
-        }
-        // The nodes of a protocol file may reach fewer nodes than their links do, or more.
-        let isLimited = !snapshot.blockedLinks.isEmpty && !snapshot.runsProtocolFile
-        let audience = isLimited ? snapshot.audience(of: focus).count : live
-        if tellsFate, audience < live, focus.holderCount > 0 {
-            let share = StyledText.metric("\(audience.grouped) of \(live.grouped)")
-            return .label("Only ") + share + .label(" can get value ")
-                + .metric("\(focus.value)") + .label(hasAge ? ". The cut stops it." : ".")
+        if tellsFate, let obstacle = obstacle(to: focus, live: live, isDetailed: isDetailed) {
+            return obstacle
         }
         guard focus.holderCount > 0 else {
             return .label("No node has value ") + .metric("\(focus.value)") + .label(".")
         }
-        return .label("Value ") + .metric("\(focus.value)")
-            + .label("\(hasAge ? ", new at \(snapshot.label(of: focus.origin))" : ""): ")
+
+        let origin = isDetailed ? ", new at \(snapshot.label(of: focus.origin))" : ""
+        return .label("Value ") + .metric("\(focus.value)") + .label("\(origin): ")
             + .metric("\(focus.holderCount.grouped) of \(live.grouped)")
             + .label(" \(noun)s \(focus.holderCount == 1 ? "has" : "have") it.")
+    }
+
+    /// Returns the sentence for a value that all `live` nodes have:
+    /// `All 25 nodes have value 4 after 600 ms.`
+    private func completion(of focus: ValueSpread, live: Int, noun: String, isDetailed: Bool)
+        -> StyledText
+    {
+        let time = isDetailed && hasTime ? latency : nil
+        let all = isRepaired ? "Repaired: all" : "All"
+        return StyledText(live == 1 ? "1" : "\(all) \(live.grouped)", .pass)
+            + .label(live == 1 ? " \(noun) has value " : " \(noun)s have value ")
+            + .metric("\(focus.value)")
+            + .label(time.map { " after \($0.wholeMilliseconds) ms" } ?? "")
+            + .label(isDetailed && isFromEarlierSettings ? ", before the last change." : ".")
+    }
+
+    /// Returns a sentence that says why the value does not reach all `live` nodes: it is stranded,
+    /// or a cut will stop it. Nil if neither is the case.
+    private func obstacle(to focus: ValueSpread, live: Int, isDetailed: Bool) -> StyledText? {
+        let state = snapshot.valueStates.state(of: focus.value)
+        if state.isStranded {
+            return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
+                + .metric(focus.holderCount.grouped + (isDetailed ? " of \(live.grouped)" : ""))
+                + .label(focus.holderCount == 1 ? " has it." : " have it.")
+        }
+
+        // The nodes of a protocol file may reach fewer nodes than their links do, or more.
+        guard !snapshot.blockedLinks.isEmpty, !snapshot.runsProtocolFile else { return nil }
+        let reachableCount = snapshot.audience(of: focus).count
+        guard reachableCount < live, focus.holderCount > 0 else { return nil }
+
+        let share = StyledText.metric("\(reachableCount.grouped) of \(live.grouped)")
+        return .label("Only ") + share + .label(" can get value ")
+            + .metric("\(focus.value)") + .label(isDetailed ? ". The cut stops it." : ".")
     }
 
     /// Returns a summary of the replies, for workloads that broadcast no values.
@@ -133,16 +162,18 @@ package struct ClusterCaption {
             + .metric("\(current) of \(snapshot.neighbors.count)") + .label(" nodes show it.")
     }
 
+    /// The second sentence, about live nodes that are declared dead or lack values; empty for none.
     private var warning: StyledText {
         if snapshot.declaredDeadCount > 0 {
             let words = snapshot.declaredDeadCount.grouped("live node is", plural: "live nodes are")
             return StyledText("\(words) declared dead.", .fail)
         }
+
         let others = snapshot.valueStates.incomplete.filter { $0.value != focus?.value }
         // The first sentence already covers nodes that lack only the value in focus.
         let count = snapshot.outdatedNodes.count { node in
-            focus?.holders.contains(node) ?? true
-                || others.contains { !$0.holders.contains(node) }
+            guard let focus, !focus.holders.contains(node) else { return true }
+            return others.contains { !$0.holders.contains(node) }
         }
         guard count > 0 else { return .empty }
 

@@ -1,6 +1,9 @@
 package import Engine
 
-/// The symbols of the cluster's picture for a set of characters.
+/// The symbols of the cluster's map, for the picture itself and for the legends that explain it.
+///
+/// Terminals differ in the characters that they can show, so each symbol has three forms, one for
+/// each `GlyphSet`: `pick(braille, blocks, ascii)`.
 package struct ClusterGlyphs {
     private let glyphs: GlyphSet
 
@@ -37,18 +40,20 @@ package struct ClusterGlyphs {
     /// The tail of a message, and the thicker part of a long tail.
     package var tail: Unicode.Scalar { pick("·", "·", ".") }
     package var thickTail: Unicode.Scalar { pick("•", "·", ":") }
-    /// The arrowheads of links: right, down, left, up.
+    /// The arrowheads of links, indexed by `Direction.rawValue`: right, down, left, up.
     package var arrows: [Unicode.Scalar] {
-        glyphs == .braille
-            ? ["▸", "▾", "◂", "▴"]
-            : glyphs == .blocks ? ["►", "▼", "◄", "▲"] : [">", "v", "<", "^"]
+        switch glyphs {
+        case .braille: ["▸", "▾", "◂", "▴"]
+        case .blocks: ["►", "▼", "◄", "▲"]
+        case .ascii: [">", "v", "<", "^"]
+        }
     }
 
     private static let heads = Array("▶▼◀▲".unicodeScalars)
     private static let hollowHeads = Array("▷▽◁△".unicodeScalars)
 
-    /// Returns the head of a message that delivers the value in focus. Sets with one size of
-    /// triangles leave those to the links.
+    /// Returns the head of a message that delivers the value in focus. Only the braille set has
+    /// two sizes of triangles; in the others, the links use the arrows, and messages another sign.
     package func head(_ heading: Direction) -> Unicode.Scalar {
         pick(Self.heads[heading.rawValue], "☼", "@")
     }
@@ -67,13 +72,17 @@ package struct ClusterGlyphs {
     package func pick(
         _ braille: Unicode.Scalar, _ blocks: Unicode.Scalar, _ ascii: Unicode.Scalar
     ) -> Unicode.Scalar {
-        glyphs == .braille ? braille : glyphs == .blocks ? blocks : ascii
+        switch glyphs {
+        case .braille: braille
+        case .blocks: blocks
+        case .ascii: ascii
+        }
     }
 
     /// Returns the notation for a batch of `size` values.
     package static func batch(of size: Int) -> String { "[\(batchSize(size))]" }
 
-    /// Returns the same without its brackets.
+    /// Returns the size of a batch without brackets: `3`, or `12k` for 12,345.
     static func batchSize(_ size: Int) -> String { size < 1_000 ? "\(size)" : "\(size / 1_000)k" }
 }
 

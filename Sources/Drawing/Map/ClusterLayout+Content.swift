@@ -1,6 +1,7 @@
 package import Engine
 import Text
 
+/// The inputs of a layout besides its topology and area, and the cache that they are the key to.
 extension ClusterLayout {
     /// The text that nodes should have room for.
     package struct NodeContent {
@@ -24,12 +25,15 @@ extension ClusterLayout {
 
         /// Returns the possible sizes of the nodes, best first.
         func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
-            let shortest = NodeID(nodeCount - 1).description.columns
-            let widest = max(shortest, nameColumns)
-            let sets =
+            let defaultNameColumns = NodeID(nodeCount - 1).description.columns
+            let widest = max(defaultNameColumns, nameColumns)
+            let withValueSets =
                 hasValues ? NodeSize.withValueSet(widest, nodeCount: nodeCount, in: area) : []
-            let long = nameColumns > shortest ? NodeSize.named(nameColumns) : []
-            let sizes = sets + long.filter { $0.columns >= nameColumns } + NodeSize.named(shortest)
+
+            // Long names are shortened only if no size that holds them fits.
+            let forLongNames = nameColumns > defaultNameColumns ? NodeSize.named(nameColumns) : []
+            let withWholeNames = forLongNames.filter { $0.columns >= nameColumns }
+            let sizes = withValueSets + withWholeNames + NodeSize.named(defaultNameColumns)
             return hasOnlyNames ? sizes.filter { $0.rows == 1 } : sizes
         }
     }
@@ -67,8 +71,10 @@ extension ClusterLayout {
             center = snapshot.protocolState.center
             names = snapshot.names
             latencyMap = snapshot.scenario.network.latencyMap
-            (serviceCount, ignoresLinks) = (snapshot.services.count, snapshot.ignoresLinks)
-            (hasValues, self.bounds) = (snapshot.answers == nil, bounds)
+            serviceCount = snapshot.services.count
+            ignoresLinks = snapshot.ignoresLinks
+            hasValues = snapshot.answers == nil
+            self.bounds = bounds
         }
     }
 

@@ -1,7 +1,12 @@
 import Engine
 
+/// The layout of a topology to which the user has added nodes, or from which nodes were removed.
+///
 /// Edits leave all other nodes where they are: a removed node leaves a gap, and an added node gets
 /// a free place near its first neighbours.
+///
+/// Removing a node changes the IDs of later nodes, so edits name nodes by "edit numbers", which
+/// never change: first the nodes of the unedited base, then the added nodes in order.
 extension ClusterLayout {
     /// The largest number of added nodes for which places are searched.
     private static let maxAddedNodes = 200
@@ -25,30 +30,40 @@ extension ClusterLayout {
             return self
         }
         guard edits.count(where: { $0 == .addNode }) <= Self.maxAddedNodes else { return nil }
+        // Entry i is the edit number of node i.
         let numbers = (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
-        var (layout, room) = (self, FreeRoom(self, of: overlay.base, in: area))
+
+        // Replay the edits. During the loop, the layout's arrays are indexed by edit number.
+        var layout = self
+        var room = FreeRoom(self, of: overlay.base, in: area)
         for (index, edit) in edits.enumerated() {
             if case .removeNode(let number) = edit { room.remove(number) }
             guard edit == .addNode else { continue }
+
             let number = layout.positions.count
             var width = size.columns
             if let form, size != .dot {
+                // A node that a later edit removes has no name.
                 let name = numbers.firstIndex(of: number).map { overlay.nodeNames[NodeID($0)] }
                 let label = [name ?? "n\(number)"].abbreviated(to: form.labelColumns)[0]
                 width = form.width(of: label)
                 layout.labels.append(label)
             }
-            let links = edits[(index + 1)...].prefix {
+
+            // The node's first neighbours are those in the edits of links that directly follow.
+            let linkEdits = edits[(index + 1)...].prefix {
                 !$0.changesNodes && $0.numbers.contains(number)
             }
-            let box = room.add(
-                Rect(columns: width, rows: size.rows),
-                linkedTo: links.flatMap(\.numbers).filter { $0 < number })
-            guard let box else { return nil }
+            let neighbors = linkEdits.flatMap(\.numbers).filter { $0 < number }
+            guard let box = room.add(Rect(columns: width, rows: size.rows), linkedTo: neighbors)
+            else { return nil }
+
             layout.positions.append(box.middle)
             if form != nil { layout.widths.append(width) }
             layout.isInRows = false
         }
+
+        // Drop the removed nodes, so that the arrays are indexed by node again.
         let all = layout
         layout.positions = numbers.map { all.positions[$0] }
         if !all.labels.isEmpty { layout.labels = numbers.map { all.labels[$0] } }
@@ -58,6 +73,9 @@ extension ClusterLayout {
 }
 
 /// The boxes and links of a picture, among which new nodes are placed.
+///
+/// Every possible place gets a cost, and the cheapest wins. The cost grows with the distance from
+/// the node's neighbours, with the nearness of any box, and if the place covers a link.
 private struct FreeRoom {
     private let area: Rect
     /// The boxes by edit number; nil for a removed node.
@@ -96,8 +114,11 @@ private struct FreeRoom {
     /// Moves `box` to the best free place, and returns it; nil if there is none.
     mutating func add(_ box: Rect, linkedTo numbers: [Int]) -> Rect? {
         guard box.columns <= area.columns, box.rows <= area.rows else { return nil }
-        let (others, anchors) = (boxes.compactMap(\.self), numbers.compactMap { boxes[$0] })
+        let others = boxes.compactMap(\.self)
+        let anchors = numbers.compactMap { boxes[$0] }
+        // The unit of all distances: roughly that between nodes that are spread evenly.
         let spacing = (Double(2 * area.columns * area.rows) / Double(others.count + 8)).squareRoot()
+
         var best: (cost: Double, box: Rect?) = (.infinity, nil)
         for row in 0...area.rows - box.rows {
             for column in 0...area.columns - box.columns {
@@ -106,12 +127,14 @@ private struct FreeRoom {
                 cost /= Double(max(1, anchors.count))
                 // Among equal places, the outside leaves the most room for links.
                 cost -= 0.02 * place.distance(to: area) / spacing
+                // Crowding only adds to the cost, so it need not be computed for a hopeless place.
                 guard cost < best.cost else { continue }
                 cost += crowding(at: place, among: others, spacing: spacing)
                 if cost < best.cost { best = (cost, place) }
             }
         }
         guard let place = best.box else { return nil }
+
         // Smaller nodes are better than a node that is far from its only neighbour.
         if place.rows > 1, anchors.count == 1, place.distance(to: anchors[0]) > 1.7 * spacing {
             return nil
@@ -147,7 +170,8 @@ private struct FreeRoom {
 extension Rect {
     /// Returns the distance between the middles in columns; a cell is twice as high as wide.
     fileprivate func distance(to other: Rect) -> Double {
-        let (across, down) = (middle.column - other.middle.column, middle.row - other.middle.row)
+        let across = middle.column - other.middle.column
+        let down = middle.row - other.middle.row
         return Double(across * across + 4 * down * down).squareRoot()
     }
 }

@@ -2,14 +2,18 @@ import Engine
 import GraphLayout
 import Text
 
-/// Graphs without a fixed outline. Each node is as wide as its label.
+/// The layout of a graph without a fixed outline, such as a random graph or one from a file.
+///
+/// `GraphPlacement` finds a point for each node. The code here turns the points into boxes, each as
+/// wide as its label. The caller tries the `NodeForm`s in order, until `fitting` accepts one.
 extension ClusterLayout {
     /// A way to draw the nodes of a graph.
     struct NodeForm: Hashable {
         /// The smallest size of a node.
         let size: NodeSize
-        /// The width beyond which labels are shortened, and the cells beside a label.
+        /// The width beyond which labels are shortened.
         var labelColumns = 0
+        /// The cells beside a label, on both sides together.
         var padding = 0
         /// The cells around a node that its links need.
         let gap: CellBox.Size
@@ -30,6 +34,8 @@ extension ClusterLayout {
             let isSparse =
                 count < smallestSlowGraph
                 && graph.overlay.neighbors(nodeCount: count).joined().count <= 5 * count
+
+            // Nodes with value sets, then nodes with padded labels.
             var forms = sizes.filter(\.hasValueSet).dropLast().map {
                 NodeForm(size: $0, labelColumns: $0.columns - 2, gap: wide, maxLoad: load)
             }
@@ -40,10 +46,13 @@ extension ClusterLayout {
                 NodeForm(size: line, labelColumns: 15, padding: 2, gap: narrow, maxLoad: 0.3),
                 NodeForm(size: line, labelColumns: 10, padding: 2, gap: narrow, maxLoad: 0.3),
             ]
-            forms += [(10, 0.45), (7, 0.55), (5, 0.6)].map {
-                NodeForm(size: line, labelColumns: $0, gap: narrow, maxLoad: $1)
-            }
-            // With fewer than two cells per node, no form fits, and no links are drawn.
+            // Bare labels, ever shorter and more crowded.
+            forms += [
+                NodeForm(size: line, labelColumns: 10, gap: narrow, maxLoad: 0.45),
+                NodeForm(size: line, labelColumns: 7, gap: narrow, maxLoad: 0.55),
+                NodeForm(size: line, labelColumns: 5, gap: narrow, maxLoad: 0.6),
+            ]
+            // Dots. With fewer than two cells per node, no form fits, and no links are drawn.
             return forms + [
                 NodeForm(size: .dot, gap: CellBox.Size(columns: 0, rows: 0), maxLoad: 0.5)
             ]
@@ -84,9 +93,11 @@ extension ClusterLayout {
         let placement = GraphPlacement.placement(for: key)
         let labels = form.size == .dot ? [] : placement.labels.abbreviated(to: form.labelColumns)
         let widths = form.size == .dot ? placement.labels.map { _ in 1 } : labels.map(form.width)
-        let cells: Int = widths.reduce(0) { $0 + $1 + form.gap.columns }
-        let load = Double(cells * (form.size.rows + form.gap.rows))
-        guard load <= form.maxLoad * Double(area.columns * area.rows) else { return nil }
+
+        let totalColumns: Int = widths.reduce(0) { $0 + $1 + form.gap.columns }
+        let usedCells = Double(totalColumns * (form.size.rows + form.gap.rows))
+        guard usedCells <= form.maxLoad * Double(area.columns * area.rows) else { return nil }
+
         return graphs.value(for: GraphKey(placement: key, form: form, area: area)) {
             let boxes = placement.graph.boxes(
                 at: placement.points,
@@ -96,9 +107,14 @@ extension ClusterLayout {
             var layout = ClusterLayout(
                 size: form.size,
                 positions: boxes.map { Point(column: $0.center.column, row: $0.center.row) })
-            (layout.labels, layout.widths, layout.isInRows) = (labels, widths, false)
+            layout.labels = labels
+            layout.widths = widths
+            layout.isInRows = false
+
             // Names that touch would read as one.
-            return form.size == .dot || layout.areNodesApart(by: (1, 0), in: area) ? layout : nil
+            let isLegible =
+                form.size == .dot || layout.areNodesApart(by: (columns: 1, rows: 0), in: area)
+            return isLegible ? layout : nil
         }
     }
 }
@@ -114,19 +130,26 @@ extension [String] {
         {
             return map { String($0.dropLast(domain.count)) }.abbreviated(to: columns)
         }
-        let options: [[String]] = map { label in
-            guard label.columns > columns else { return [label] }
-            let words = label.split { " ,;({[".contains($0) }
-            let phrases = words.indices.map { words[...$0].joined(separator: " ") }
-            let initials = words.count > 1 ? [String(words.compactMap(\.first))] : []
-            let whole = phrases.reversed().filter { $0.columns <= columns && $0.count > 3 }
-            let end = (0..<columns).reversed().lazy.map { "…" + String(label.suffix($0)) }
-            var found: [String] = whole + [label.shortened(to: columns)]
-            found += initials.filter { $0.columns <= columns }
-            return found + end.filter { $0.columns <= columns }.prefix(1)
-        }
-        var counts: [String: Int] = [:]
-        for option in options.flatMap({ Set($0) }) { counts[option, default: 0] += 1 }
-        return options.map { $0.first { counts[$0] == 1 } ?? $0[$0.count - 1] }
+
+        // Each label takes its first candidate that no other label has, or else its last one.
+        let candidates = map { Self.abbreviations(of: $0, within: columns) }
+        var labelCounts: [String: Int] = [:]
+        for candidate in candidates.flatMap({ Set($0) }) { labelCounts[candidate, default: 0] += 1 }
+        return candidates.map { own in own.first { labelCounts[$0] == 1 } ?? own[own.count - 1] }
+    }
+
+    /// Returns the ways to write `label` in at most `columns`, best first: its first words, its
+    /// start, its initials, its end. There is at least one.
+    private static func abbreviations(of label: String, within columns: Int) -> [String] {
+        guard label.columns > columns else { return [label] }
+        let words = label.split { " ,;({[".contains($0) }
+        let phrases = words.indices.map { words[...$0].joined(separator: " ") }
+        let initials = words.count > 1 ? [String(words.compactMap(\.first))] : []
+        let endings = (0..<columns).reversed().lazy.map { "…" + String(label.suffix($0)) }
+
+        var found: [String] = phrases.reversed().filter { $0.columns <= columns && $0.count > 3 }
+        found.append(label.shortened(to: columns))
+        found += initials.filter { $0.columns <= columns }
+        return found + endings.filter { $0.columns <= columns }.prefix(1)
     }
 }

@@ -1,4 +1,11 @@
-/// A line in rows of alternating directions, so that neighbours stay next to each other.
+/// The layout of the line topology: rows of alternating directions, so that neighbours stay next to
+/// each other.
+///
+/// ```
+/// n0───n1───n2
+///           │
+/// n5───n4───n3
+/// ```
 extension ClusterLayout.Region {
     /// Returns one row if nodes and links fit, or else as few rows as possible.
     ///
@@ -7,10 +14,14 @@ extension ClusterLayout.Region {
     func serpentine() -> [Point] {
         let hasLongLinks = size.hasValueSet && nodeCount > ClusterLayout.largestSmallCluster
         let gap = hasLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
+        // The number of rows of nodes that fit with a free row between them.
         let spacedRows = (rows + size.rows) / (size.rows + 1)
-        if rowCount(gap: size == .dot ? 1 : gap) <= spacedRows || size.rows > 1 || columns < 3 {
+        let fitsSpaced = rowCount(gap: size == .dot ? 1 : gap) <= spacedRows
+        if fitsSpaced || size.rows > 1 || columns < 3 {
             return turning(inAtMost: size.rows > 1 ? rows : spacedRows, gap: gap)
         }
+
+        // The rows may touch, so keep the outer columns free for the turns.
         var inner = self
         inner.columns -= 2
         return inner.turning(inAtMost: rows, gap: gap).map { $0.moved(.right) }
@@ -18,10 +29,11 @@ extension ClusterLayout.Region {
 
     /// Returns the number of rows if nodes are `gap` columns apart.
     private func rowCount(gap: Int) -> Int {
-        let length = (columns - 1) / (size.columns + gap) + 1
-        return (nodeCount + length - 1) / length
+        let nodesPerRow = (columns - 1) / (size.columns + gap) + 1
+        return (nodeCount + nodesPerRow - 1) / nodesPerRow
     }
 
+    /// Returns the nodes in at most `limit` rows, even if they are then less than `gap` apart.
     private func turning(inAtMost limit: Int, gap: Int) -> [Point] {
         let count = min(limit, rowCount(gap: gap))
         return inRows(of: (nodeCount + count - 1) / count, turning: true)

@@ -2,7 +2,12 @@ import Engine
 import Platform
 
 extension ClusterLayout {
-    /// The cells in which the middles of nodes may be.
+    /// The geometry of the fixed outlines: it spreads nodes of one size over a picture as a grid, a
+    /// line, a tree, a star or a circle. It does not check that they fit; `outlining` does.
+    ///
+    /// `columns` and `rows` count the cells in which a node's top left corner may be, so that the
+    /// node stays inside the picture. The shapes are computed as such corners, and
+    /// `positions(of:)` converts them to middle cells.
     struct Region {
         let nodeCount: Int
         let size: NodeSize
@@ -42,20 +47,20 @@ extension ClusterLayout {
 
         private var center: Point { Point(column: columns / 2, row: rows / 2) }
 
-        /// Points on an ellipse, the first one at the top, clockwise.
+        /// Returns points on an ellipse, the first one at the top, clockwise.
         private func ellipse(of count: Int) -> [Point] {
-            let width = Double(columns - 1) / 2
-            let height = Double(rows - 1) / 2
+            let radiusAcross = Double(columns - 1) / 2
+            let radiusDown = Double(rows - 1) / 2
             return (0..<count).map { index in
                 let angle = 2 * Double.pi * Double(index) / Double(count)
                 return Point(
-                    column: Int((width + width * sin(angle)).rounded()),
-                    row: Int((height - height * cos(angle)).rounded()))
+                    column: Int((radiusAcross + radiusAcross * sin(angle)).rounded()),
+                    row: Int((radiusDown - radiusDown * cos(angle)).rounded()))
             }
         }
 
-        /// Rows of `length` nodes, left to right; with `turning`, every second row goes right to
-        /// left.
+        /// Returns rows of `length` nodes, left to right; with `turning`, every second row goes
+        /// right to left.
         func inRows(of length: Int, turning: Bool = false) -> [Point] {
             let across = Self.evenly(length, over: columns, hasMargins: hasMargins || length < 3)
             let rowCount = (nodeCount + length - 1) / length

@@ -1,6 +1,13 @@
 /// Trees in layers: the root at the top, parents above the middle of their children.
+///
+/// ```
+///      n0          The nodes are in heap order: the children of node i start at arity * i + 1.
+///   ┌──┴──┐        A "fork" is the set of lines from a parent to its children.
+///   n1    n2
+///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
+/// ```
 extension ClusterLayout.Region {
-    /// A tree in heap order with `arity` children per node.
+    /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
         let layers = Self.layers(nodeCount: nodeCount, arity: arity)
         let across = columnsOfTree(layers, arity: arity)
@@ -14,9 +21,13 @@ extension ClusterLayout.Region {
     /// crowded.
     private func rowsOfTree(_ count: Int) -> [Int] {
         let (step, spare) = (rows - 1).quotientAndRemainder(dividingBy: max(1, count - 1))
-        return count > 3 && step > 0
-            ? (0..<count).map { $0 * step + max(0, $0 - (count - 1 - spare)) }
-            : Self.evenly(count, over: rows, hasMargins: hasMargins)
+        guard count > 3, step > 0 else {
+            return Self.evenly(count, over: rows, hasMargins: hasMargins)
+        }
+
+        // Each layer below this one is an extra row away from the layer above it.
+        let lastEvenLayer = count - 1 - spare
+        return (0..<count).map { layer in layer * step + max(0, layer - lastEvenLayer) }
     }
 
     /// Entry i is the row of layer i in a tree whose leaves have labels.
@@ -25,8 +36,10 @@ extension ClusterLayout.Region {
     /// layer above, below which the last forks pass. The root comes last, because its links can
     /// leave at its sides.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
+        // Entry i is the number of free rows between layers i and i + 1.
         var gaps = [Int](repeating: 0, count: layers.count - 1)
         var spare = max(0, rows - 1 - gaps.count * size.rows)
+        /// Widens a gap to `wanted` rows if the spare rows suffice; otherwise does nothing.
         func widen(_ index: Int, to wanted: Int) {
             guard gaps.indices.contains(index), (0...spare).contains(wanted - gaps[index]) else {
                 return
@@ -34,27 +47,40 @@ extension ClusterLayout.Region {
             spare -= wanted - gaps[index]
             gaps[index] = wanted
         }
-        let (last, forkRows) = (gaps.count - 1, size.rows > 1 ? 2 : 1)
+
+        // 1. The forks, from the bottom up. In a deep tree, that of the root waits for step 4.
+        let forkRows = size.rows > 1 ? 2 : 1
         for index in gaps.indices.dropFirst(layers.count > 3 ? 1 : 0).reversed() {
             widen(index, to: forkRows)
         }
+
+        // 2. The labels below the last layer.
         if spare >= LinkLabel.rows { spare -= LinkLabel.rows }
-        let isFull = arity * layers[layers.count - 1].lowerBound + 1 == nodeCount
-        let labelRows = isFull ? 0 : LinkLabel.rows
-        widen(last, to: labelRows + 1)
-        let excess = { (index: Int) in gaps[index] - (index == last ? labelRows : 0) }
-        while spare > 0, let index = gaps.indices.min(by: { excess($0) < excess($1) }),
-            excess(index) < Self.tallestFork
+
+        // 3. The labels of the layer above, which has leaves unless the last layer is full.
+        let lastGap = gaps.count - 1
+        let isLastLayerFull = arity * layers[layers.count - 1].lowerBound + 1 == nodeCount
+        let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
+        widen(lastGap, to: labelRows + 1)
+
+        // 4. Each further row goes to the shortest fork.
+        func forkHeight(_ index: Int) -> Int { gaps[index] - (index == lastGap ? labelRows : 0) }
+        while spare > 0, let index = gaps.indices.min(by: { forkHeight($0) < forkHeight($1) }),
+            forkHeight(index) < Self.tallestFork
         {
             widen(index, to: gaps[index] + 1)
         }
-        return gaps.reduce(into: [spare / 2]) { $0.append($0[$0.count - 1] + size.rows + $1) }
+
+        // The rows that are still left centre the tree.
+        var layerRows = [spare / 2]
+        for gap in gaps { layerRows.append(layerRows[layerRows.count - 1] + size.rows + gap) }
+        return layerRows
     }
 
     /// The largest number of rows for the links between two layers of a tree with labels.
     private static let tallestFork = 7
 
-    /// The nodes of each layer, from the root down.
+    /// Returns the nodes of each layer, from the root down.
     static func layers(nodeCount: Int, arity: Int) -> [Range<Int>] {
         var layers: [Range<Int>] = []
         var first = 0
@@ -70,10 +96,13 @@ extension ClusterLayout.Region {
     private func columnsOfTree(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let tree = TidyTree(nodeCount: nodeCount, arity: arity)
         let separation = size.columns + 1
-        let longest = layers.map(\.count).max() ?? 1
-        let isWide = Double(columns - 1) >= tree.width * Double(separation)
-        return isWide || longest == 1 || columns - 1 < (longest - 1) * separation
-            ? tree.columns(over: columns) : squeezed(tree, layers, arity: arity)
+        let widestCount = layers.map(\.count).max() ?? 1
+
+        // Squeeze the tree only if its tidy form is too wide, and if its widest layer can fit.
+        let fitsTidily = Double(columns - 1) >= tree.width * Double(separation)
+        if fitsTidily || widestCount == 1 { return tree.columns(over: columns) }
+        let fitsSqueezed = columns - 1 >= (widestCount - 1) * separation
+        return fitsSqueezed ? squeezed(tree, layers, arity: arity) : tree.columns(over: columns)
     }
 
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they
@@ -85,13 +114,17 @@ extension ClusterLayout.Region {
         let span = tree.positions[widest.upperBound - 1] - first
         let scale = min(Double(separation), Double(columns - 1) / span)
         var across = tree.positions.map { Int((($0 - first) * scale).rounded()) }
+
         for layer in layers.reversed() {
+            // Centre each parent above its children, which are already in place.
             for node in layer {
                 let children = (arity * node + 1..<arity * node + arity + 1)
                     .clamped(to: 0..<nodeCount)
                 guard let first = children.first, let last = children.last else { continue }
                 across[node] = (across[first] + across[last]) / 2
             }
+
+            // Push nodes to the right until they are apart, then back from the right edge.
             var least = 0
             for node in layer {
                 across[node] = max(across[node], least)
@@ -117,23 +150,36 @@ extension ClusterLayout {
         }
     }
 
-    /// True if each parent of a tree in heap order has room for its own fork. Tall nodes must also
-    /// leave room for the labels.
+    /// Returns true if each parent of a tree in heap order has room for its own fork. Tall nodes
+    /// must also leave room for the labels.
     func isLegibleTree(arity: Int, in bounds: Rect) -> Bool {
         let last = positions.count - 1
-        var previous = Point(column: -1, row: -1)
-        for parent in 0..<(last + arity - 1) / arity {
+        let firstLeaf = (last + arity - 1) / arity
+        // The right end of the previous fork, in the row of its parent.
+        var previousEnd = Point(column: -1, row: -1)
+        for parent in 0..<firstLeaf {
             let children = arity * parent + 1...min(last, arity * parent + arity)
-            let (box, across) = (area(of: parent), children.map { positions[$0].column })
-            let span = (across + [box.middle.column]).sorted()
-            if previous.row == box.row && previous.column >= span[0] { return false }
-            previous = Point(column: span[span.count - 1], row: box.row)
-            let touches = area(of: children.lowerBound).row == box.endRow
-            if touches && across.contains(where: box.columnRange.contains) { return false }
+            let box = area(of: parent)
+            let childColumns = children.map { positions[$0].column }
+            let forkColumns = (childColumns + [box.middle.column]).sorted()
+
+            let overlapsPrevious =
+                previousEnd.row == box.row && previousEnd.column >= forkColumns[0]
+            if overlapsPrevious { return false }
+            previousEnd = Point(column: forkColumns[forkColumns.count - 1], row: box.row)
+
+            // A child right below its parent, with no row between them, leaves no cell for a line.
+            let layersTouch = area(of: children.lowerBound).row == box.endRow
+            if layersTouch && childColumns.contains(where: box.columnRange.contains) {
+                return false
+            }
         }
         guard size.rows > 1 else { return true }
-        let (lowest, leaf) = (area(of: last), area(of: (last + arity - 1) / arity))
+
+        // Leaves are in the last layer, and perhaps in the layer above it.
+        let lowest = area(of: last)
+        let highest = area(of: firstLeaf)
         return lowest.endRow + LinkLabel.rows <= bounds.rows
-            && (leaf.row == lowest.row || leaf.endRow + LinkLabel.rows < lowest.row)
+            && (highest.row == lowest.row || highest.endRow + LinkLabel.rows < lowest.row)
     }
 }

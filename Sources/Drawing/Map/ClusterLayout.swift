@@ -2,42 +2,17 @@ package import Engine
 import Text
 
 /// The positions and size of a cluster's nodes in a picture, arranged to suit the topology.
+/// `ClusterPane` draws from it, and the dashboard asks it which node a click or an arrow key means.
+///
+/// A layout is the first of these that applies and fits:
+///
+/// 1. Groups in frames, if the run has a latency map (`GroupLayout`).
+/// 2. The topology's own shape, with the largest nodes that fit. Its "outline" is either fixed, as
+///    for a grid or a tree (`outlining`), or free, and then computed from the links (`fitting`).
+/// 3. A "territory", in which each node is a patch of cells, and no links are drawn.
+///
+/// In the code, a topology is an `Overlay`: a `base` and the user's edits, such as added nodes.
 package struct ClusterLayout: Hashable, Sendable {
-    /// The size of a node in cells. Both numbers are odd, unless there is only room for the node's
-    /// number, or for its name above its value set.
-    struct NodeSize: Hashable {
-        let columns: Int
-        let rows: Int
-        /// True if the node shows its value set below its name. Small tiles have none, because a
-        /// second row would leave the links no room for messages.
-        var hasValueSet = false
-
-        /// Returns the sizes of nodes with value sets that suit `area`, largest first.
-        static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
-            // In a larger cluster, the links need the room for their batches.
-            let isSmall = nodeCount <= largestSmallCluster
-            let narrowest = area.columns < 44 ? 9 : 11
-            let usual = isSmall ? max(narrowest, area.columns / 6) : min(11, area.columns / 10)
-            let padded = (nameColumns | 1) + 2
-            let widths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= usual }
-            return (widths + [padded, max(3, padded - 2)]).map {
-                NodeSize(columns: $0, rows: 2, hasValueSet: true)
-            }
-        }
-
-        /// A node without room for its name.
-        static let dot = NodeSize(columns: 1, rows: 1)
-
-        /// The sizes of nodes whose longest name has this width, largest first.
-        static func named(_ nameColumns: Int) -> [NodeSize] {
-            let odd = nameColumns | 1
-            return [
-                NodeSize(columns: odd + 4, rows: 3), NodeSize(columns: odd + 2, rows: 3),
-                NodeSize(columns: odd + 2, rows: 1), NodeSize(columns: odd, rows: 1),
-            ] + (nameColumns == 3 ? [NodeSize(columns: 2, rows: 1)] : [])
-        }
-    }
-
     /// The size of all nodes, unless they have `widths`.
     let size: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
@@ -45,7 +20,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The width and the text of each node; empty if nodes have one size, and show their names.
     var widths: [Int] = []
     var labels: [String] = []
-    /// True if the nodes are arranged in rows.
+    /// True if the nodes are arranged in rows, which decides how the arrow keys move among them.
     var isInRows = true
     /// True if the cluster is drawn as a territory, in which each node has an area. Then
     /// `positions` are the middles of these areas. A territory has no links. It is the last resort,
@@ -61,7 +36,9 @@ package struct ClusterLayout: Hashable, Sendable {
     private(set) var hopBar: Rect?
 
     init(size: NodeSize, positions: [Point], isTerritory: Bool = false) {
-        (self.size, self.positions, self.isTerritory) = (size, positions, isTerritory)
+        self.size = size
+        self.positions = positions
+        self.isTerritory = isTerritory
     }
 
     /// Lays out `nodeCount` nodes in a picture of `columns` by `rows` cells, at least one each. The
@@ -74,30 +51,52 @@ package struct ClusterLayout: Hashable, Sendable {
     ) {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
         // The nodes of a real cluster need not match its topology.
-        let overlay = overlay.fixedNodeCount ?? nodeCount == nodeCount ? overlay : .ring
+        let matchesTopology = (overlay.fixedNodeCount ?? nodeCount) == nodeCount
+        let overlay = matchesTopology ? overlay : .ring
+
+        let layout = Self.largestFitting(overlay, nodeCount: nodeCount, content: content, in: area)
+        self = layout ?? ClusterLayout(territoryOf: nodeCount, in: area)
+    }
+
+    /// Tries ever smaller nodes, and returns the first layout that has room for the base of
+    /// `overlay` and for its edits; nil if there is none.
+    private static func largestFitting(
+        _ overlay: Overlay, nodeCount: Int, content: NodeContent, in area: Rect
+    ) -> ClusterLayout? {
         let key = GraphPlacement.Key(
             overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
         let sizes = content.sizes(nodeCount: key.nodeCount, in: area)
+
+        // The first layout of the base that fitted, which is the one that the user saw before the
+        // edits. If an added node has no room in it, the others shrink where they are before they
+        // move.
         var unedited: ClusterLayout?
-        // If an added node has no room, the others shrink where they are before they move.
         func edited(_ base: ClusterLayout?, form: NodeForm?) -> ClusterLayout? {
             guard let base else { return nil }
-            let inPlace = unedited.flatMap(base.moved(into:))
+            let shrunkInPlace = unedited.flatMap(base.moved(into:))
             unedited = unedited ?? base
-            return inPlace?.applyingEdits(of: overlay, form: form, in: area)
+            return shrunkInPlace?.applyingEdits(of: overlay, form: form, in: area)
                 ?? base.applyingEdits(of: overlay, form: form, in: area)
         }
-        var layout: ClusterLayout?
+
         if key.overlay.outline == .free {
-            for form in NodeForm.all(sizes: sizes, graph: key) where layout == nil {
-                layout = edited(Self.fitting(key, as: form, in: area), form: form)
+            for form in NodeForm.all(sizes: sizes, graph: key) {
+                if let layout = edited(fitting(key, as: form, in: area), form: form) {
+                    return layout
+                }
             }
-        } else if key.overlay.outline != .square || key.nodeCount <= Self.largestNamedGrid {
-            for size in sizes + (key.overlay.outline == .square ? [] : [.dot]) where layout == nil {
-                layout = edited(Self.outlining(key, size: size, in: area), form: nil)
+            return nil
+        }
+
+        // A grid without room for names becomes a territory, and never a grid of dots.
+        let isGrid = key.overlay.outline == .square
+        if isGrid, key.nodeCount > largestNamedGrid { return nil }
+        for size in isGrid ? sizes : sizes + [.dot] {
+            if let layout = edited(outlining(key, size: size, in: area), form: nil) {
+                return layout
             }
         }
-        self = layout ?? ClusterLayout(territoryOf: nodeCount, in: area)
+        return nil
     }
 
     private init(territoryOf nodeCount: Int, in area: Rect) {
@@ -105,49 +104,17 @@ package struct ClusterLayout: Hashable, Sendable {
         self.init(size: .dot, positions: (0..<nodeCount).map(territory.middle), isTerritory: true)
     }
 
-    /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
-    private static func outlining(_ key: GraphPlacement.Key, size: NodeSize, in area: Rect)
-        -> ClusterLayout?
-    {
-        let (overlay, nodeCount) = (key.overlay, key.nodeCount)
-        guard size == .dot || nodeCount * size.columns * size.rows < area.columns * area.rows,
-            var region = Region(nodeCount: nodeCount, size: size, area: area)
-        else { return nil }
-        region.hasMargins = !size.hasValueSet || area.rows >= 24
-        region.hasLabels = size != .dot && overlay.hasMinorLinks
-        var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
-        layout.isInRows = overlay.outline != .circle && overlay.outline != .star
-        var fits = layout.areNodesApart(by: layout.gap(for: overlay.outline), in: area)
-        if fits, region.hasLabels, case .tree(let arity) = overlay.outline {
-            fits = layout.isLegibleTree(arity: arity, in: area)
-        } else if fits, size.hasValueSet, case .tree(let arity) = overlay.outline {
-            fits = layout.hasCenteredParents(arity: arity)
-        } else if fits, overlay.outline == .line {
-            fits = layout.isLegibleLine
-        } else if fits, overlay.outline == .square, size.rows == 1, size.columns == 5,
-            nodeCount <= 100
-        {
-            // Batches need the cells more than names need their padding.
-            fits = layout.areNodesApart(by: (messageColumns, 0), in: area)
-        }
-        // For the sake of large nodes alone, a ring does not give up its round shape.
-        if overlay == .ring, size != .dot, fits ? layout.hasTouchingNeighbors : size.rows == 1,
-            let rectangle = ClusterLayout(rectangularRingIn: region)
-        {
-            return rectangle
-        }
-        return fits ? layout : nil
-    }
-
     /// Lays out a snapshot's cluster, including its services and latency groups if they fit.
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options = Options())
     {
         let nodeCount = snapshot.neighbors.count
+        // The stand-in for a slow layout stays out of the cache, where it would hide the result.
         guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
             return
         }
+
         let key = Key(
             snapshot, bounds: Rect(columns: columns, rows: rows), options: options)
         self = Self.cache.value(for: key) {
@@ -156,8 +123,11 @@ package struct ClusterLayout: Hashable, Sendable {
         }
     }
 
+    /// Computes a layout that the cache lacks.
     private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options) {
-        let (serviceCount, service) = (snapshot.services.count, Self.serviceSize)
+        // Either the services or the hop bar may take rows at the bottom. The nodes get the rest.
+        let serviceCount = snapshot.services.count
+        let service = Self.serviceSize
         let hasServices =
             serviceCount > 0 && rows >= Self.minRowsWithServices
             && columns >= serviceCount * (service.columns + 1)
@@ -189,6 +159,7 @@ package struct ClusterLayout: Hashable, Sendable {
                 positions.insert(middle, at: center.index)
             }
         }
+
         if hasHopBar { hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows) }
         guard hasServices else { return }
         services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {
@@ -209,6 +180,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The length of a link on which a message with its tail can be seen to move.
     static let messageColumns = 5
 
+    /// True if a node has a row for its values below its name.
     var hasRoomForValueSets: Bool { size.rows > 1 }
 
     /// True if the nodes are so small that they show their numbers without the `n`.
@@ -226,36 +198,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// True if the areas of nodes overlap, and are large enough to leave a margin around each tile.
     var hasTileMargins: Bool { isGrouped && size.rows > 2 }
 
-    /// Returns the free cells that links need around a node. Tall nodes need two rows. In a small
-    /// cluster, value sets matter more than long links.
-    private func gap(for outline: Overlay.Outline) -> (columns: Int, rows: Int) {
-        guard size.hasValueSet else { return (size == .dot ? 0 : 1, size.rows > 1 ? 2 : 0) }
-        if positions.count <= Self.largestSmallCluster {
-            return size.columns > 9 ? (Self.messageColumns, 2) : (1, size.rows - 1)
-        }
-        // No link runs between the nodes of a tree's layer, or between the leaves of a star.
-        if case .tree = outline { return (1, 2) }
-        if outline == .star, size.columns <= 7 { return (1, 1) }
-        return (Self.messageColumns, 2)
-    }
-
-    /// True if all nodes are inside `area`, and no node is within `gap` of another.
-    func areNodesApart(by gap: (columns: Int, rows: Int), in area: Rect) -> Bool {
-        guard positions.count <= area.columns * area.rows else { return false }
-        var isTaken = CellMap(false, columns: area.columns, rows: area.rows)
-        for node in positions.indices {
-            let cells = self.area(of: node)
-            guard cells.column >= 0, cells.endColumn <= area.columns, cells.row >= 0,
-                cells.endRow <= area.rows
-            else { return false }
-            let around = cells.inset(columns: -gap.columns, rows: -gap.rows)
-            for row in around.rowRange {
-                for column in around.columnRange where isTaken[column, row] { return false }
-            }
-            isTaken.fill(cells, with: true)
-        }
-        return true
-    }
+    // MARK: Animation
 
     /// Creates the layout at which the animation `transition` starts.
     package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
@@ -268,6 +211,7 @@ package struct ClusterLayout: Hashable, Sendable {
         }
     }
 
+    /// Everything that the layout at the start of an animation depends on.
     private struct Origin: Equatable {
         let overlay: Overlay
         let nodeCount: Int
@@ -289,26 +233,24 @@ package struct ClusterLayout: Hashable, Sendable {
             positions: zip(previous.positions, positions).map { start, end in
                 Point(column: between(start.column, end.column), row: between(start.row, end.row))
             }, isTerritory: isTerritory)
-        (layout.services, layout.widths, layout.labels) = (services, widths, labels)
+        layout.services = services
+        layout.widths = widths
+        layout.labels = labels
         layout.levels = levels
         layout.hopBar = hopBar
         return layout
     }
 }
 
-/// The four directions, clockwise.
-package enum Direction: Int, Sendable {
-    case right
-    case down
-    case left
-    case up
-}
-
 /// The animation that moves the nodes from the layout of the previous topology.
 package struct LayoutTransition: Hashable, Sendable {
+    /// The previous topology.
     package let from: Overlay
     /// The part of the movement that is done, 0...1.
     package var share: Double
 
-    package init(from: Overlay, share: Double) { (self.from, self.share) = (from, share) }
+    package init(from: Overlay, share: Double) {
+        self.from = from
+        self.share = share
+    }
 }

@@ -1,18 +1,22 @@
 package import Engine
 import Text
 
-/// The picture of a protocol with a mesh. The links of a dense topology would be a tangle, so only
-/// the selected node has any: lines to its mesh, and stubs at its other peers.
+/// The parts of the map for a protocol with a mesh, such as GossipSub. A node's mesh is the subset
+/// of its neighbours to which it pushes values.
+///
+/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`) only the selected
+/// node has any: lines to its mesh, and stubs, the first cells of a line, at its other neighbours.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
         let node: NodeID
+        /// Its neighbours in the mesh.
         let peers: [NodeID]
         /// Its neighbours outside the mesh.
         let others: [NodeID]
     }
 
-    /// The largest cluster in which the copies of other nodes leave a mesh visible.
+    /// The largest cluster in which the messages between other nodes leave a mesh visible.
     private static let maxNodesWithCopies = 200
 
     /// The mesh of the selected node; nil if there is none.
@@ -40,12 +44,12 @@ extension ClusterPane {
     func messagesBesideMesh(_ messages: [InFlightMessage]) -> [InFlightMessage] {
         guard let node = mesh?.node else { return messages.filter { $0.content.valueCount > 0 } }
         let isSmall = snapshot.neighbors.count <= Self.maxNodesWithCopies
-        var served = NodeSet()
+        var servedNodes = NodeSet()
         return messages.filter { message in
-            let isFirst =
-                isSmall && message.role != .redundant && !served.contains(message.destination)
-            if isFirst { served.insert(message.destination) }
-            return isFirst || message.source == node || message.destination == node
+            let isFirstNewCopy =
+                isSmall && message.role != .redundant && !servedNodes.contains(message.destination)
+            if isFirstNewCopy { servedNodes.insert(message.destination) }
+            return isFirstNewCopy || message.source == node || message.destination == node
                 || message.number == selectedMessage
         }
     }
@@ -53,7 +57,9 @@ extension ClusterPane {
     /// The titles for a picture of one mesh, longest first; empty for any other picture.
     var meshTitles: [String] {
         guard snapshot.showsOneMesh, let mesh else { return [] }
-        let (name, count) = (snapshot.names[mesh.node], mesh.peers.count)
+        let name = snapshot.names[mesh.node]
+        let count = mesh.peers.count
+        // The links that a protocol file has chosen are not called a mesh.
         guard snapshot.hasMesh else {
             return ["\(size); those of \(name) are drawn", "\(nodes); the links of \(name)"]
                 .map { "cluster ── \($0)" }
@@ -69,22 +75,26 @@ extension ClusterPane {
     /// Returns the explanations of the mesh, longest first; empty if none is drawn.
     func meshSymbols(in layout: ClusterLayout) -> [StyledText] {
         guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
+        let name = snapshot.names[mesh.node]
+
         // Slanted lines consist of dots.
         let isDotted = glyphs == .braille && snapshot.showsOneMesh
-        var own = StyledText(isDotted ? "⠶⠶" : "══", .title)
-        var other = StyledText(isDotted ? "⠒" : "─", .link)
-        let name = snapshot.names[mesh.node]
-        var start = StyledText.empty
+        var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
+        var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
+        var selection = StyledText.empty
         if layout.hasSingleCells {
-            (own, other) = (.sign("m", .title), .sign("p", .label))
-            start = .sign("+", .selected) + .faint(" \(name)")
+            // These are the letters of `drawMeshLetters`.
+            meshSample = .sign("m", .title)
+            otherSample = .sign("p", .label)
+            selection = .sign("+", .selected) + .faint(" \(name)")
         }
-        let brief = own + .faint(" mesh")
-        let long = start.columns > 0 ? brief : own + .faint(" mesh of \(name)")
-        guard !mesh.others.isEmpty else { return [.joining([start, long]), brief] }
+
+        let brief = meshSample + .faint(" mesh")
+        let long = selection.columns > 0 ? brief : meshSample + .faint(" mesh of \(name)")
+        guard !mesh.others.isEmpty else { return [.joining([selection, long]), brief] }
         return [
-            .joining([start, long, other + .faint(" other peer")]),
-            .joining([brief, other + .faint(" peer")]), brief,
+            .joining([selection, long, otherSample + .faint(" other peer")]),
+            .joining([brief, otherSample + .faint(" peer")]), brief,
         ]
     }
 
@@ -137,8 +147,8 @@ extension ClusterSnapshot {
     package var showsOneMesh: Bool {
         guard hasMesh || hasChosenLinks else { return false }
         let maxMeanDegree = hasMesh ? 5 : 6
-        return hasMesh && hasImplicitLinks
-            || neighbors.reduce(0) { $0 + $1.count } > maxMeanDegree * neighbors.count
+        if hasMesh && hasImplicitLinks { return true }
+        return neighbors.reduce(0) { $0 + $1.count } > maxMeanDegree * neighbors.count
     }
 
     /// Returns the other nodes to which `node` has links, except for those in `mesh`.

@@ -1,10 +1,11 @@
 import Engine
 import Text
 
-/// The batches in flight. A link shows one for each direction: that with the value in focus, in
-/// colour, or else the leading one, in grey. Among many, grey batches stay at their receivers, so
-/// that only the value in focus moves. More batches would cover the links, and hide that value in
-/// the motion.
+/// The batches in flight: messages with several values, which are drawn as their size.
+///
+/// A link shows one batch for each direction. That is the batch with the value in focus, in colour,
+/// or else the leading batch, in grey. More would cover the links. In a busy picture (`isBusy`),
+/// grey batches stay at their receivers, so that only the value in focus moves.
 ///
 /// ```
 /// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short
@@ -19,9 +20,16 @@ extension ClusterPicture {
         var standsOut: Bool { style == .batch || style == .selected }
     }
 
-    /// The forms of a batch, widest first.
+    /// The forms of a batch, widest first: `[5]`, `5` and `■`.
     private enum Form {
         case bracketed, bare, oneCell
+    }
+
+    /// The glyphs of a batch, in one row.
+    private struct Shape {
+        let text: [Unicode.Scalar]
+        /// The cell of the first glyph.
+        let start: Point
     }
 
     /// Draws the batches among the messages with the indices `order`, most important first. Returns
@@ -34,16 +42,14 @@ extension ClusterPicture {
         for index in order {
             let message = messages[index]
             let size = message.content.valueCount
-            guard message.content.kind == .dissemination, size > (sendsBatches ? 0 : 1),
-                message.fate != .cut
-            else {
+            // If the protocol sends batches, even a single value is drawn as one.
+            let isBatch = message.content.kind == .dissemination && size > (sendsBatches ? 0 : 1)
+            guard isBatch, message.fate != .cut else {
                 rest.append(index)
                 continue
             }
-            guard
-                shownArcs.insert(LinkPlan.Arc(from: message.source, to: message.destination))
-                    .inserted
-            else { continue }
+            let arc = LinkPlan.Arc(from: message.source, to: message.destination)
+            guard shownArcs.insert(arc).inserted else { continue }
 
             let style: Style =
                 switch ranks[index] {
@@ -87,7 +93,10 @@ extension ClusterPicture {
     /// Draws a dot for the leading empty batch on each arc that carries nothing else.
     mutating func drawEmptyBatches() {
         let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
-        var takenArcs = Set(zip(arcs, messages).filter { !isQuietBatch($1) }.map(\.0))
+        var takenArcs = Set<LinkPlan.Arc>()
+        for (arc, message) in zip(arcs, messages) where !isQuietBatch(message) {
+            takenArcs.insert(arc)
+        }
 
         for (index, message) in messages.enumerated() where message.fate != .cut {
             guard takenArcs.insert(arcs[index]).inserted, let cell = cell(forEmptyBatch: message)
@@ -119,10 +128,11 @@ extension ClusterPicture {
         var steps = link.route(from: message.source).steps[...]
         // A one-way link keeps its arrowhead, unless that is a part of a fork.
         let end = steps[steps.count - 1]
-        if !link.isMutual, steps.count > 1, end.forward == end.backward.opposite {
-            steps.removeLast()
-        }
-        let share = isBusy && !batch.standsOut ? 1 : message.progress(at: snapshot.now)
+        let endsStraight = end.forward == end.backward.opposite
+        if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
+
+        let staysAtReceiver = isBusy && !batch.standsOut
+        let share = staysAtReceiver ? 1 : message.progress(at: snapshot.now)
         let wanted = Self.position(at: share, count: steps.count)
 
         for form in forms(of: batch, on: link) {
@@ -131,25 +141,30 @@ extension ClusterPicture {
                 let step = steps[position]
                 let shape = shape(
                     of: batch, form, at: step.cell, heading: hasHead ? step.forward : nil)
-                let hidesOtherLine = shape.text.indices.contains { offset in
-                    let cell = Point(column: shape.start.column + offset, row: shape.start.row)
-                    guard case .box? = plan.router.strokes[cell] else { return false }
-                    return !steps.contains { $0.cell == cell }
-                }
+                if hidesOtherLine(shape, ownSteps: steps) { continue }
                 // A bare size would read as a part of a name beside it.
-                let hasBareStart = form == .bare && GlyphSet.digits.contains(shape.text[0])
-                let hasBareEnd =
-                    form == .bare && shape.text.last.map(GlyphSet.digits.contains) == true
-                let end = Point(column: shape.start.column + shape.text.count, row: shape.start.row)
-                let touchesName =
-                    (hasBareStart && isCovered(shape.start.moved(.left)))
-                    || (hasBareEnd && isCovered(end))
-                if !hidesOtherLine, !touchesName, put(shape.text, at: shape.start, for: batch) {
-                    return true
-                }
+                if form == .bare, hasDigitBesideName(shape) { continue }
+                if put(shape.text, at: shape.start, for: batch) { return true }
             }
         }
         return false
+    }
+
+    /// Returns true if `shape` covers a horizontal or vertical line outside `ownSteps`.
+    private func hidesOtherLine(_ shape: Shape, ownSteps: ArraySlice<LinkRoute.Step>) -> Bool {
+        shape.text.indices.contains { offset in
+            let cell = Point(column: shape.start.column + offset, row: shape.start.row)
+            guard case .box? = plan.router.strokes[cell] else { return false }
+            return !ownSteps.contains { $0.cell == cell }
+        }
+    }
+
+    /// Returns true if `shape` starts or ends with a digit that touches a node or a label.
+    private func hasDigitBesideName(_ shape: Shape) -> Bool {
+        let before = shape.start.moved(.left)
+        let after = Point(column: shape.start.column + shape.text.count, row: shape.start.row)
+        return (GlyphSet.digits.contains(shape.text[0]) && isCovered(before))
+            || (GlyphSet.digits.contains(shape.text[shape.text.count - 1]) && isCovered(after))
     }
 
     /// Returns the forms that leave a part of the line visible.
@@ -157,12 +172,14 @@ extension ClusterPicture {
         guard layout.size != .dot else { return [.oneCell] }
 
         let steps = link.route.steps
-        let isLevel =
+        let isHorizontal =
             steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
-        let isShared = link.isMutual && isBusy
-        // The cells for the size, without its head. Beside a line, it is as small as the tiles are.
-        var room = isShared && layout.size.rows == 1 ? 2 : Int.max
-        if isLevel { room = (steps.count - 1) / (isShared ? 2 : 1) - 1 }
+        let isSharedByTwoBatches = link.isMutual && isBusy
+
+        // The cells for the size, without its head. On a horizontal line, the line's length limits
+        // them. Across any other line, the size is kept small if the nodes are.
+        var room = isSharedByTwoBatches && layout.size.rows == 1 ? 2 : Int.max
+        if isHorizontal { room = (steps.count - 1) / (isSharedByTwoBatches ? 2 : 1) - 1 }
         let digitCount = ClusterGlyphs.batchSize(batch.size).utf8.count
 
         var forms: [Form] = room >= digitCount + 2 ? [.bracketed] : []
@@ -171,11 +188,10 @@ extension ClusterPicture {
         return forms + [.oneCell]
     }
 
-    /// Returns the glyphs of a batch, and the cell of the first. Given a `heading`, it has a head
-    /// in `cell`; otherwise it is centred there.
-    private func shape(of batch: Batch, _ form: Form, at cell: Point, heading: Direction?) -> (
-        text: [Unicode.Scalar], start: Point
-    ) {
+    /// Returns the shape of a batch. Given a `heading`, it has an arrowhead in `cell`; otherwise it
+    /// is centred there.
+    private func shape(of batch: Batch, _ form: Form, at cell: Point, heading: Direction?) -> Shape
+    {
         let size: String =
             switch form {
             case .bracketed: ClusterGlyphs.batch(of: batch.size)
@@ -186,16 +202,17 @@ extension ClusterPicture {
         var offset = text.count / 2
 
         if let heading {
-            // The size follows its head. On a vertical line, it points away from the nearer edge.
-            let isBefore =
+            // The size trails its head. On a vertical line, it is to the right of the head, unless
+            // it would leave the picture there.
+            let isSizeOnLeft =
                 heading.isHorizontal
                 ? heading == .right : cell.column + text.count >= canvas.columns
-            offset = isBefore ? text.count : 0
+            offset = isSizeOnLeft ? text.count : 0
             text.insert(
                 batch.standsOut ? glyphs.largeArrow(heading) : glyphs.arrows[heading.rawValue],
                 at: offset)
         }
-        return (text, Point(column: cell.column - offset, row: cell.row))
+        return Shape(text: text, start: Point(column: cell.column - offset, row: cell.row))
     }
 
     /// Writes `text`, and returns true, if its cells are free and it touches no other message.

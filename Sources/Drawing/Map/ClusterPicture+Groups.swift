@@ -1,8 +1,8 @@
 import Engine
 import Text
 
-/// Groups of nodes, such as data centres: a frame around the nodes of each, and one line for all
-/// links between two.
+/// Groups of nodes, such as data centres: a frame around the nodes of each group, and one line for
+/// all links between two groups. `GroupLayout` has the places of the frames and lines.
 extension ClusterPicture {
     /// The state of the links between two groups.
     private enum Condition {
@@ -13,28 +13,37 @@ extension ClusterPicture {
         case cut
     }
 
+    /// Draws the frames and the lines between them.
     mutating func drawGroups(of layout: GroupLayout) {
         for group in layout.groups { canvas.drawFrame(group.frame, title: title(of: group)) }
-        for link in layout.links { draw(link, between: link.ends.map { layout.groups[$0] }) }
+        for link in layout.links {
+            let (one, other) = nodesAtEnds(of: link, in: layout)
+            draw(link, isCut: condition(between: one, and: other) == .cut)
+        }
     }
 
     /// Draws the fault symbols, which messages must not hide.
     mutating func drawMarks(of layout: GroupLayout) {
         for link in layout.links {
-            let groups = link.ends.map { layout.groups[$0].nodes }
+            let (one, other) = nodesAtEnds(of: link, in: layout)
             let middle = link.cells[link.cells.count / 2]
-            for fault in snapshot.faults where fault.affects(groups[0], groups[1]) {
+            for fault in snapshot.faults where fault.affects(one, other) {
                 if let sign = sign(of: fault) {
                     canvas[middle] = Cell(glyph: sign, style: .warning)
                 }
             }
-            if condition(of: snapshot.blockedLinks, between: groups) != .whole {
+            if condition(between: one, and: other) != .whole {
                 canvas[middle] = Cell(glyph: glyphs.cut, style: .cut)
             }
         }
     }
 
-    /// The name of a group and the number of its nodes that know the value in focus.
+    private func nodesAtEnds(of link: GroupLink, in layout: GroupLayout) -> (NodeSet, NodeSet) {
+        (layout.groups[link.ends[0]].nodes, layout.groups[link.ends[1]].nodes)
+    }
+
+    /// Returns the name of a group and the number of its nodes that have the value in focus, in the
+    /// longest form that fits.
     private func title(of group: GroupLayout.Group) -> String {
         let count = group.nodes.count
         let holders = pane.focus.map { $0.holders.intersection(group.nodes).count }
@@ -46,8 +55,8 @@ extension ClusterPicture {
             ?? group.name.shortened(to: group.frame.columns - 4)
     }
 
-    private mutating func draw(_ link: GroupLink, between groups: [GroupLayout.Group]) {
-        let isCut = condition(of: snapshot.blockedLinks, between: groups.map(\.nodes)) == .cut
+    /// Draws the line between two groups and its label. A cut line skips every second cell.
+    private mutating func draw(_ link: GroupLink, isCut: Bool) {
         for (position, cell) in link.cells.enumerated() where !isCut || position.isMultiple(of: 2) {
             canvas[cell] = Cell(glyph: link.glyph(at: position), style: isCut ? .cut : .link)
         }
@@ -58,16 +67,18 @@ extension ClusterPicture {
         }
     }
 
-    private func condition(of cut: BlockedLinks, between groups: [NodeSet]) -> Condition {
+    private func condition(between one: NodeSet, and other: NodeSet) -> Condition {
         var condition = Condition.whole
-        for (sources, destinations) in [(groups[0], groups[1]), (groups[1], groups[0])] {
+        for (sources, destinations) in [(one, other), (other, one)] {
+            // The number of destinations that none of the sources can reach.
             var unreachableCount = 0
-            for pair in cut.pairs {
-                let lost = pair.sources.intersection(sources).count
-                let unreachable = pair.destinations.intersection(destinations).count
-                guard lost > 0 && unreachable > 0 else { continue }
+            // Each pair blocks all links from its sources to its destinations.
+            for pair in snapshot.blockedLinks.pairs {
+                let blockedSources = pair.sources.intersection(sources).count
+                let blockedDestinations = pair.destinations.intersection(destinations).count
+                guard blockedSources > 0 && blockedDestinations > 0 else { continue }
                 condition = .partlyCut
-                if lost == sources.count { unreachableCount += unreachable }
+                if blockedSources == sources.count { unreachableCount += blockedDestinations }
             }
             if unreachableCount == destinations.count { return .cut }
         }
@@ -81,6 +92,7 @@ extension ClusterPicture {
     ) -> NodeSet {
         let sides = snapshot.sides
         guard sides.contains(where: { $0 > 0 }) else { return NodeSet() }
+
         if let groups = layout.groups?.groups {
             let isolatedNodes = groups.flatMap { group in
                 Dictionary(grouping: group.nodes) { sides[$0.index] }.values
@@ -88,40 +100,47 @@ extension ClusterPicture {
             }
             return NodeSet(isolatedNodes)
         }
-        guard !snapshot.showsLinks || snapshot.showsOneMesh || plan.omitsLinks else {
-            return NodeSet()
-        }
-        let counts = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
-        let largest = counts.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
+
+        let drawsAllLinks = snapshot.showsLinks && !snapshot.showsOneMesh && !plan.omitsLinks
+        if drawsAllLinks { return NodeSet() }
+
+        // Among parts of equal size, the one with the lowest number counts as the largest.
+        let sizes = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
+        let largest = sizes.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
         return NodeSet(sides.indices.filter { sides[$0] != largest }.map(NodeID.init))
     }
 
     /// Draws nodes without names, which share the area of their group.
     mutating func drawShares() {
-        // If nodes share a cell, a node that lacks the value takes priority.
-        let appearances = layout.positions.indices.map {
+        let nodes = layout.positions.indices.map {
             (index: $0, appearance: NodeAppearance(of: NodeID($0), in: self))
         }
-        for (index, appearance) in appearances.filter(\.appearance.isFilled)
-            + appearances.filter({ !$0.appearance.isFilled })
-        {
-            let middle = layout.positions[index]
-            let cell =
-                appearance.age.map { ArrivalMap.cell(age: $0, scale) }
-                ?? Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
-            canvas.fill(layout.area(of: index), with: appearance.isFilled ? cell : .blank)
-            if index == pane.arrivalMap?.origin.index && appearance.isFilled {
-                canvas[middle].glyph = glyphs.fullNode
-            } else if let sign = appearance.sign {
-                canvas[middle].glyph = sign
-                if !appearance.isFilled { canvas[middle].style = appearance.lineStyle }
-            } else if !appearance.isFilled {
-                canvas[middle] = Cell(glyph: "·", style: .frame)
-            }
-            if index == pane.selectedNode?.index {
-                canvas[middle] = Cell(glyph: "+", style: .selected)
-            }
+        // If nodes share a cell, a node that lacks the value takes priority, so it is drawn last.
+        for node in nodes where node.appearance.isFilled {
+            drawShare(of: node.index, node.appearance)
         }
+        for node in nodes where !node.appearance.isFilled {
+            drawShare(of: node.index, node.appearance)
+        }
+    }
+
+    /// Fills the cells of one node, and puts its sign, if any, into the middle one.
+    private mutating func drawShare(of index: Int, _ appearance: NodeAppearance) {
+        let fill =
+            appearance.age.map { ArrivalMap.cell(age: $0, scale) }
+            ?? Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
+        canvas.fill(layout.area(of: index), with: appearance.isFilled ? fill : .blank)
+
+        let middle = layout.positions[index]
+        if index == pane.arrivalMap?.origin.index && appearance.isFilled {
+            canvas[middle].glyph = glyphs.fullNode
+        } else if let sign = appearance.sign {
+            canvas[middle].glyph = sign
+            if !appearance.isFilled { canvas[middle].style = appearance.lineStyle }
+        } else if !appearance.isFilled {
+            canvas[middle] = Cell(glyph: "·", style: .frame)
+        }
+        if index == pane.selectedNode?.index { canvas[middle] = Cell(glyph: "+", style: .selected) }
     }
 }
 

@@ -1,8 +1,11 @@
 import Engine
 import Text
 
-/// The links that are labels. A message on such a link does not cross the picture: its head takes
-/// the place of the label's arrow, and appears again at the receiver.
+/// The links that are drawn as labels. For a link that gets no line, the `LinkPlan` can put a label
+/// at the sender instead: `→8` stands for a link to n8.
+///
+/// A message on such a link does not cross the picture. Its head takes the place of the label's
+/// arrow, and appears again at the receiver's "port", a free cell beside it. Here, n15 sends to n6:
 ///
 /// ```
 ///  n15 n16        ▶ n6
@@ -18,9 +21,12 @@ extension ClusterPicture {
             let isSelected =
                 label.source == pane.selectedNode
                 || label.destinations.contains { $0 == pane.selectedNode }
-            write(label, style: isTravelled ? .tree : isSelected ? .title : .faint)
+            let restingStyle: Style = isSelected ? .title : .faint
+            write(label, style: isTravelled ? .tree : restingStyle)
         }
         for line in plan.key { canvas.writeLine(line.text, in: line.area) }
+
+        // Where the followed value arrived over a link without a line, an arrow marks the port.
         for (index, source) in (pane.followed?.sources ?? []).enumerated() {
             guard let source, plan.isIndirect(from: source, to: NodeID(index)),
                 let port = port(of: NodeID(index))
@@ -46,11 +52,15 @@ extension ClusterPicture {
             if cell.glyph.properties.isAlphabetic { cell.glyph = arrows[heading.rawValue] }
             return cell
         }
+
         if let label = plan.label(from: message.source, to: message.destination),
             messageAt[label.markCell] < 0
         {
-            let (mark, isTravelled) = (head(.right), canvas[label.markCell].style == .tree)
-            if !isQuiet || !isTravelled { write(label, style: mark.style) }
+            let mark = head(.right)
+            let isOnFollowedPath = canvas[label.markCell].style == .tree
+            if !isQuiet || !isOnFollowedPath { write(label, style: mark.style) }
+
+            // Only a head that is itself an arrow replaces the label's arrow.
             let isArrow = Direction.all.contains {
                 [glyphs.head($0), glyphs.hollowHead($0), arrows[$0.rawValue]].contains(mark.glyph)
             }
@@ -70,21 +80,25 @@ extension ClusterPicture {
         put(head(port.heading), at: port.cell, for: index)
     }
 
-    /// Returns the cell at which labelled links arrive at a node, and the direction to the node;
-    /// nil if there is none. Between two close nodes, a mark would look like a link between them.
-    func port(of node: NodeID) -> (cell: Point, heading: Direction)? {
+    /// A cell beside a node, and the direction from there to the node.
+    typealias Port = (cell: Point, heading: Direction)
+
+    /// Returns the port at which links without a line arrive at a node; nil if there is none.
+    func port(of node: NodeID) -> Port? {
         let box = layout.area(of: node.index)
-        let isOpen = { (cell: Point) in canvas.bounds.contains(cell) && !isCovered(cell) }
-        let sides: [(cell: Point, heading: Direction)] = [
-            (Point(column: box.column - 1, row: box.middle.row), .right),
-            (Point(column: box.endColumn, row: box.middle.row), .left),
-        ].filter { !isCovered($0.cell.moved($0.heading.opposite)) }
-        let above: [(cell: Point, heading: Direction)] = [-1, 1, 0]
+        let left: Port = (Point(column: box.column - 1, row: box.middle.row), .right)
+        let right: Port = (Point(column: box.endColumn, row: box.middle.row), .left)
+        // Between two close nodes, a mark would look like a link between them.
+        let sides = [left, right].filter { !isCovered($0.cell.moved($0.heading.opposite)) }
+        let above: [Port] = [-1, 1, 0]
             .map { (Point(column: box.middle.column + $0, row: box.row - 1), .down) }
             .filter { box.columnRange.contains($0.cell.column) }
+
         // Beside a name that fills its tile, a mark would look like a part of it.
-        let ports = (box.columns > 3 ? sides + above : above + sides).filter { isOpen($0.cell) }
-        return ports.first { plan.router.strokes[$0.cell] == nil } ?? ports.first
+        let preferred = box.columns > 3 ? sides + above : above + sides
+        let open = preferred.filter { canvas.bounds.contains($0.cell) && !isCovered($0.cell) }
+        let offLines = open.first { plan.router.strokes[$0.cell] == nil }
+        return offLines ?? open.first
     }
 
     /// Replaces the arrows of impaired and cut links by the signs of their faults.
@@ -110,6 +124,8 @@ extension ClusterPicture {
                 canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)
             }
         }
+
+        // A link whose next message the user has ordered to be dropped looks cut too.
         for case .next(let source, let destination) in pane.drops.map(\.target) {
             guard let label = plan.label(from: source, to: destination) else { continue }
             canvas[label.markCell] = Cell(glyph: glyphs.cut, style: .cut)

@@ -1,8 +1,11 @@
 import Engine
 import Text
 
-/// The state of the links, drawn over the lines of the plan: traffic, the followed value's path,
-/// the selection and faults.
+/// The state of the links in this frame: traffic, the selection, faults, and the path over which
+/// the followed value (`ClusterPane.followed`) has spread.
+///
+/// The canvas already has the plain lines of the `LinkPlan`, so most of this only restyles them. A
+/// "mutual" link is one line for both directions.
 extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
@@ -12,6 +15,8 @@ extension ClusterPicture {
         pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
     }
 
+    /// Draws the states in order of importance. Each pass covers the earlier ones, also in cells
+    /// that several links share.
     mutating func drawLinks() {
         for (index, link) in plan.links.enumerated() {
             if traffic[index] >= Self.heavyTraffic {
@@ -20,7 +25,7 @@ extension ClusterPicture {
                 restyle(link, .label)
             }
         }
-        if plan.omitsLinks || pane.chosenLinks != nil && !layout.isGrouped { drawOmittedLinks() }
+        if plan.omitsLinks || (pane.chosenLinks != nil && !layout.isGrouped) { drawOmittedLinks() }
         for link in plan.links where isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
         }
@@ -47,13 +52,13 @@ extension ClusterPicture {
 
     private func isTravelled(_ link: LinkPlan.Link) -> Bool {
         isTravelled(from: link.source, to: link.destination)
-            || link.isMutual && isTravelled(from: link.destination, to: link.source)
+            || (link.isMutual && isTravelled(from: link.destination, to: link.source))
     }
 
     private func isCut(_ link: LinkPlan.Link, by cut: BlockedLinks) -> Bool {
         !cut.isEmpty
             && (cut.contains(from: link.source, to: link.destination)
-                || link.isMutual && cut.contains(from: link.destination, to: link.source))
+                || (link.isMutual && cut.contains(from: link.destination, to: link.source)))
     }
 
     /// True if the line between the sides of a cut crosses the link, so that it needs no mark.
@@ -80,17 +85,20 @@ extension ClusterPicture {
         for step in link.route.steps {
             let below = plan.router.strokes[step.cell]
             var glyph = below == step.stroke ? canvas[step.cell].glyph : step.stroke.glyph
+            // `own` and `other` have a bit for each side of the cell that their line leads to.
             if case .box(let own) = step.stroke, case .box(let other)? = below, own != other {
-                let isHidden = Direction.all.allSatisfy {
+                let runsAlong = own & other != 0
+                let wouldHideOther = Direction.all.allSatisfy {
                     other & $0.bit == 0 || isCovered(step.cell.moved($0))
                 }
-                if own & other != 0 || isHidden { glyph = LineWeight.light[Int(own | other)] }
+                if runsAlong || wouldHideOther { glyph = LineWeight.light[Int(own | other)] }
             }
             canvas[step.cell] = Cell(glyph: glyph, style: .addedLink)
         }
         if link.route.steps.count > 2 { canvas[link.route.middle].glyph = "+" }
     }
 
+    /// Draws a cut link, with a gap in every fourth cell. `drawFaultMarks` marks its middle later.
     private mutating func drawBroken(_ link: LinkPlan.Link) {
         guard !isAtWall(link) else { return }
         restyle(link, .cut)
@@ -100,14 +108,22 @@ extension ClusterPicture {
         }
     }
 
+    /// Returns the style of a line or an arrowhead that is drawn over the plan.
+    private func highlight(of link: LinkPlan.Link, isTravelled: Bool) -> Style {
+        if isTravelled { return .tree }
+        return isSelected(link) ? .title : .label
+    }
+
     /// Draws a link that has no line in the plan, below the other lines.
     private mutating func drawExtra(_ link: LinkPlan.Link) {
-        let style: Style = isTravelled(link) ? .tree : isSelected(link) ? .title : .label
+        let style = highlight(of: link, isTravelled: isTravelled(link))
         for step in link.route.steps
         where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
             var stroke = step.stroke
+            // Keep the dots that are already there. A braille glyph is U+2800 plus a bit per dot.
             let old = canvas[step.cell].glyph.value
-            if case .dots(let dots) = stroke, old >> 8 == 0x28 {
+            let isOldBraille = old >> 8 == 0x28
+            if case .dots(let dots) = stroke, isOldBraille {
                 stroke = .dots(dots | UInt8(old & 0xFF))
             }
             canvas[step.cell] = Cell(glyph: stroke.glyph, style: style)
@@ -121,23 +137,14 @@ extension ClusterPicture {
     /// Draws the links without a line that the selected node sends over, or the followed value
     /// took.
     private mutating func drawOmittedLinks() {
-        var arcs: [(source: NodeID, destination: NodeID)] = []
-        let omitsLinks = plan.omitsLinks || snapshot.showsOneMesh
-        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
-            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
-        }
-        for (index, source) in (pane.followed?.sources ?? []).enumerated() where omitsLinks {
-            guard let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) else {
-                continue
-            }
-            arcs.append((source, NodeID(index)))
-        }
-        // Arcs are too slow to find for hundreds of links in every frame.
+        let arcs = arcsOfInterest
+        // Curves are too slow to find for hundreds of links in every frame.
         let bulges = arcs.count <= 64 ? LinkPlan.bulges : []
-        for (source, destination) in arcs
-        where source != destination && plan.link(from: source, to: destination) == nil
-            && !plan.isIndirect(from: source, to: destination)
-        {
+        for (source, destination) in arcs where source != destination {
+            guard plan.link(from: source, to: destination) == nil,
+                !plan.isIndirect(from: source, to: destination)
+            else { continue }
+
             let route =
                 plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
                 ?? plan.direct(from: source.index, to: destination.index)
@@ -145,6 +152,25 @@ extension ClusterPicture {
             drawExtra(
                 .init(source: source, destination: destination, isMutual: false, route: route))
         }
+    }
+
+    /// The arcs from the selected node and, if the picture leaves links out, the links that the
+    /// followed value took. Some of them may already have a line.
+    private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
+        var arcs: [(source: NodeID, destination: NodeID)] = []
+        if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
+            arcs = (pane.chosenLinks ?? snapshot.drawnLinks[node.index]).map { (node, $0) }
+        }
+        guard plan.omitsLinks || snapshot.showsOneMesh, let followed = pane.followed else {
+            return arcs
+        }
+
+        for (index, source) in followed.sources.enumerated() {
+            if let source, snapshot.drawnLinks[source.index].contains(NodeID(index)) {
+                arcs.append((source, NodeID(index)))
+            }
+        }
+        return arcs
     }
 
     /// Draws an arrowhead at each end that receives or, if the plan has none, only where the
@@ -156,18 +182,21 @@ extension ClusterPicture {
             let destination = isForward ? link.destination : link.source
             let isTravelled = isTravelled(from: source, to: destination)
             guard plan.hasAllArrowheads || isTravelled else { continue }
+
             let end = steps[isForward ? steps.count - 1 : 0]
             var head = arrowhead(
                 at: end.cell, isForward ? end.forward : end.backward, to: destination)
+            // Both directions of a one-cell link share that cell. The followed value has priority.
             if steps.count == 1 && link.isMutual && !isTravelled {
                 if self.isTravelled(link) { continue }
                 head.glyph = end.forward.isHorizontal ? "↔" : "↕"
             }
-            let style: Style = isTravelled ? .tree : isSelected(link) ? .title : .label
+
             let isBroken =
-                isCut(link, by: snapshot.blockedLinks) && !isAtWall(link)
+                (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
                 || snapshot.isStalePeer(destination)
-            canvas[head.cell] = Cell(glyph: head.glyph, style: isBroken ? .cut : style)
+            let style = isBroken ? .cut : highlight(of: link, isTravelled: isTravelled)
+            canvas[head.cell] = Cell(glyph: head.glyph, style: style)
         }
     }
 
@@ -188,16 +217,18 @@ extension ClusterPicture {
     mutating func drawFaultMarks() {
         for fault in snapshot.faults {
             guard let sign = sign(of: fault), let impaired = fault.links else { continue }
-            for link in plan.links
-            where impaired.contains(from: link.source, to: link.destination)
-                || link.isMutual && impaired.contains(from: link.destination, to: link.source)
-            {
-                canvas[link.route.middle] = Cell(glyph: sign, style: .warning)
+            for link in plan.links {
+                let isImpaired =
+                    impaired.contains(from: link.source, to: link.destination)
+                    || (link.isMutual && impaired.contains(from: link.destination, to: link.source))
+                if isImpaired { canvas[link.route.middle] = Cell(glyph: sign, style: .warning) }
             }
         }
         for link in plan.links where !isAtWall(link) && isCut(link, by: snapshot.blockedLinks) {
             canvas[link.route.middle] = Cell(glyph: glyphs.cut, style: .cut)
         }
+
+        // If the user has ordered the next message on a link to be dropped, mark the receiving end.
         for case .next(let source, let destination) in pane.drops.map(\.target) {
             guard let index = plan.link(from: source, to: destination) else { continue }
             let link = plan.links[index]
@@ -226,16 +257,19 @@ extension ClusterPicture {
 
     /// Draws lines of equal length, and returns true, if a corner has room for them.
     private mutating func drawInFreeCorner(_ lines: [String]) -> Bool {
-        let right = canvas.columns - lines[0].count
+        let width = lines[0].count
+        let right = canvas.columns - width
         let bottom = canvas.rows - lines.count
         let corners = [(0, bottom), (0, 0), (right, bottom), (right, 0)]
+        // The text needs a blank cell on either side too.
         let free = corners.first { column, row in
-            (-1...lines[0].count).allSatisfy { across in
+            (-1...width).allSatisfy { across in
                 lines.indices.allSatisfy { canvas[column + across, row + $0] == .blank }
             }
         }
         guard let (column, row) = free, bottom > 0, right > 0 else { return false }
-        let corner = Rect(column: column, row: row, columns: lines[0].count, rows: lines.count)
+
+        let corner = Rect(column: column, row: row, columns: width, rows: lines.count)
         canvas.write(lines.map(StyledText.faint), in: corner)
         return true
     }

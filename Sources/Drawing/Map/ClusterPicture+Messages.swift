@@ -1,24 +1,29 @@
 import Engine
 
 /// The messages in flight. Each has a head, a tail and, if there is room, the number of its value.
-/// Only the value in focus is in colour. Batches have a form of their own.
+/// Only the value in focus, which the picture is about, is in colour. Batches have a form of their
+/// own. Functions name a message by its `index` in `messages`.
 ///
 /// ```
 /// ──·7▶───   the value in focus       ──·8•───   another value
 /// ──·◆────   anti-entropy             ━•━◦━━━━   a link under load
 /// ```
 extension ClusterPicture {
-    /// The place of a message on its way.
-    struct MessagePlace {
-        let head: Point
-        let heading: Direction
-        /// The cells behind the head, nearest first; nil where there is no room.
-        var tail: (Point?, Point?) = (nil, nil)
-    }
-
-    /// The importance of a message. If several share a cell, the most important one is shown.
+    /// The importance of a message, highest first. If several share a cell, the most important one
+    /// is shown.
     enum Rank: Int, CaseIterable {
-        case selected, bringingFocus, repair, carryingFocus, useful, redundant, lost
+        case selected
+        /// It has the value in focus, and something that its receiver lacks. Without a focus, this
+        /// is any useful message, unless the picture is busy.
+        case bringingFocus
+        case repair
+        /// It has the value in focus, but nothing that its receiver lacks.
+        case carryingFocus
+        /// It is useful, but not about the value in focus.
+        case useful
+        case redundant
+        /// Its receiver is down.
+        case lost
 
         var isProminent: Bool { rawValue <= Rank.carryingFocus.rawValue }
     }
@@ -30,6 +35,8 @@ extension ClusterPicture {
     /// room.
     var isBusy: Bool { loadedCount > Self.maxProminentMessages }
 
+    /// True for a mesh among nodes of one cell, where tails without lines would look like more
+    /// nodes.
     private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
 
     private var focusValue: ValueID? { pane.focus?.value }
@@ -50,15 +57,18 @@ extension ClusterPicture {
     /// Draws the messages, most important first, and then their tails into the cells left over.
     mutating func drawMessages() {
         guard !messages.isEmpty else { return }
-        let copied = copiedNumbers
+        let duplicated = duplicatedNumbers
         let ranks = messages.map(rank)
         let loaded = ranks.indices.filter { !isQuietBatch(messages[$0]) }
         let order = Rank.allCases.flatMap { rank in loaded.filter { ranks[$0] == rank } }
-        var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
 
-        for index in drawBatches(among: order, ranks: ranks) {
+        // 1. The batches, and the heads of the other messages.
+        let singles = drawBatches(among: order, ranks: ranks)
+        var tails: [(index: Int, place: MessagePlace, style: Style, rank: Rank)] = []
+        for index in singles {
             let message = messages[index]
             let rank = ranks[index]
+            // A quiet message gets no tail, and is left out where it would obscure a line.
             let isIdleExchange = rank == .redundant && message.content.valueCount > 1
             let isQuiet = (isBusy && !rank.isProminent) || isIdleExchange
             if plan.isIndirect(from: message.source, to: message.destination) {
@@ -69,15 +79,22 @@ extension ClusterPicture {
 
             guard let place = place(of: message, isProminent: rank.isProminent) else { continue }
             var look = look(of: message, rank, heading: place.heading)
-            if copied.contains(message.number) { look.glyph = glyphs.duplication }
-            guard isQuiet ? leavesLineVisible(place.head) : isVacant(place.head) else { continue }
+            if duplicated.contains(message.number) { look.glyph = glyphs.duplication }
+            let hasRoom = isQuiet ? leavesLineVisible(place.head) : isVacant(place.head)
+            guard hasRoom else { continue }
             put(look, at: place.head, for: index)
             if !isQuiet { tails.append((index, place, look.style, rank)) }
         }
 
-        for tail in tails where !(isBusy && sendsBatches) {
-            drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
+        // 2. The tails, which come after all heads so that they take no cell from one.
+        let isCrowdedWithBatches = isBusy && sendsBatches
+        if !isCrowdedWithBatches {
+            for tail in tails {
+                drawTail(of: tail.index, tail.rank, at: tail.place, style: tail.style)
+            }
         }
+
+        // 3. The empty batches, where there is still room.
         if loaded.count < messages.count { drawEmptyBatches() }
     }
 
@@ -86,18 +103,19 @@ extension ClusterPicture {
         of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
     ) {
         let isLeading = rank == .selected || rank == .bringingFocus
-        if isLeading || rank == .useful && !isBusy, !layout.showsNumbers, layout.size != .dot,
-            let value = singleValue(of: messages[index]),
-            drawNumber(value, of: index, at: place, style: style)
+        let deservesNumber = isLeading || (rank == .useful && !isBusy)
+        if deservesNumber, !layout.showsNumbers, layout.size != .dot,
+            let value = singleValue(of: messages[index])
         {
-            return
+            // The number comes with a tail of its own.
+            if drawNumber(value, of: index, at: place, style: style) { return }
         }
-        // Among nodes of one cell, tails without lines would look like more nodes.
-        guard let near = place.tail.0, isVacant(near), !omitsTails else { return }
-        let isLong = isLeading && place.tail.1 != nil
+
+        guard let near = place.nearTail, isVacant(near), !omitsTails else { return }
+        let isLong = isLeading && place.farTail != nil
         let glyph = isLong ? glyphs.thickTail : glyphs.tail
         put(Cell(glyph: glyph, style: style), at: near, for: index)
-        guard isLong, let far = place.tail.1, isVacant(far) else { return }
+        guard isLong, let far = place.farTail, isVacant(far) else { return }
         put(Cell(glyph: glyphs.tail, style: style), at: far, for: index)
     }
 
@@ -106,27 +124,40 @@ extension ClusterPicture {
     private mutating func drawNumber(
         _ value: ValueID, of index: Int, at place: MessagePlace, style: Style
     ) -> Bool {
-        guard let near = place.tail.0 else { return false }
+        guard let near = place.nearTail else { return false }
         let digits = "\(value.index)".unicodeScalars.map { Cell(glyph: $0, style: style) }
-        // The number lies along a horizontal line, and across any other line.
+
+        // On a horizontal line, the number extends away from the head: `·12▶` or `◀12·`. On any
+        // other line, it is centred across the line.
         let isAlong = near.row == place.head.row
-        let isLeft = near.column < place.head.column
-        let shift = !isAlong ? digits.count / 2 : isLeft ? digits.count - 1 : 0
-        let first = near.column - shift
-        let cells = digits.indices.map { Point(column: first + $0, row: near.row) }
-        let ends = [first - 1, first + digits.count].map { Point(column: $0, row: near.row) }
-        // Beside another number or a bare name, it would read as a part of that. A node with the
-        // value in focus is filled.
+        let isLeftOfHead = near.column < place.head.column
+        var firstColumn = near.column
+        if !isAlong {
+            firstColumn -= digits.count / 2
+        } else if isLeftOfHead {
+            firstColumn -= digits.count - 1
+        }
+        let cells = digits.indices.map { Point(column: firstColumn + $0, row: near.row) }
+        let before = Point(column: firstColumn - 1, row: near.row)
+        let after = Point(column: firstColumn + digits.count, row: near.row)
+
+        // Beside another number or a bare name, the number would read as a part of it. A node with
+        // the value in focus is filled, which sets its name apart.
         let areNamesBare =
             layout.size.columns <= 3 || (layout.size.rows < 2 && !(isAlong && value == focusValue))
-        let isApart = !ends.contains {
-            isCovered($0) ? areNamesBare : ("0"..."9").contains(canvas[$0].glyph)
+        func wouldMerge(with cell: Point) -> Bool {
+            isCovered(cell) ? areNamesBare : ("0"..."9").contains(canvas[cell].glyph)
         }
-        guard isApart, cells.allSatisfy(isVacant) else { return false }
+        guard !wouldMerge(with: before), !wouldMerge(with: after), cells.allSatisfy(isVacant) else {
+            return false
+        }
         for (digit, cell) in zip(digits, cells) { put(digit, at: cell, for: index) }
-        let end = isAlong && digits.count > 1 ? ends[isLeft ? 0 : 1] : place.tail.1
-        if let end, isVacant(end) {
-            put(Cell(glyph: glyphs.tail, style: style), at: end, for: index)
+
+        // Several digits along the line take the usual cell of the tail.
+        var tail = place.farTail
+        if isAlong && digits.count > 1 { tail = isLeftOfHead ? before : after }
+        if let tail, isVacant(tail) {
+            put(Cell(glyph: glyphs.tail, style: style), at: tail, for: index)
         }
         return true
     }
@@ -151,6 +182,8 @@ extension ClusterPicture {
         return index.map { messages[Int($0)] }
     }
 
+    /// Returns true if `cell` is in the picture, and holds no message, node, label, or heavy line
+    /// of a repair. It may hold the line of a link.
     func isVacant(_ cell: Point) -> Bool {
         messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
             && canvas[cell].style != .crossing
@@ -159,14 +192,19 @@ extension ClusterPicture {
     /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.
     func leavesLineVisible(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
-        if case .box(let sides)? = plan.router.strokes[cell], sides != 0b0101, sides != 0b1010 {
+        let horizontal = Direction.left.bit | Direction.right.bit
+        let vertical = Direction.up.bit | Direction.down.bit
+        if case .box(let sides)? = plan.router.strokes[cell], sides != horizontal, sides != vertical
+        {
             return false
         }
         return !glyphs.arrows.contains(canvas[cell].glyph)
     }
 
+    /// Draws `look`, and records that `cell` belongs to `messages[index]`.
     mutating func put(_ look: Cell, at cell: Point, for index: Int) {
-        (canvas[cell], messageAt[cell]) = (look, Int32(index))
+        canvas[cell] = look
+        messageAt[cell] = Int32(index)
     }
 
     private func rank(of message: InFlightMessage) -> Rank {
@@ -176,7 +214,8 @@ extension ClusterPicture {
         // Anti-entropy carries all values, and so is about none of them.
         if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
         guard let focus = focusValue else {
-            return message.role == .redundant ? .redundant : isBusy ? .useful : .bringingFocus
+            if message.role == .redundant { return .redundant }
+            return isBusy ? .useful : .bringingFocus
         }
         guard message.content.carries(focus) else {
             return message.role == .useful ? .useful : .redundant
@@ -208,82 +247,8 @@ extension ClusterPicture {
         return spreading.antiEntropy != nil && !spreading.rule.sendsNothing
     }
 
-    /// Returns the place of a message; nil if it is hidden or will be stopped by a cut.
-    func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
-        guard message.fate != .cut else { return nil }
-        let (source, destination) = (message.source, message.destination)
-        guard source != destination else {
-            // A message to the sender itself stays beside it.
-            guard source.index < layout.positions.count, !layout.isGrouped else { return nil }
-            let box = layout.area(of: source.index)
-            return MessagePlace(
-                head: Point(column: box.endColumn - 1, row: box.row - 1), heading: .down)
-        }
-        let mayCrowd = !isProminent && message.content.valueCount <= 1
-        return place(
-            from: source, to: destination, at: message.progress(at: snapshot.now),
-            mayCrowd: mayCrowd)
-    }
-
-    /// Returns the place at a fraction, 0...1, of the way between two nodes; nil if it is hidden.
-    ///
-    /// With `mayCrowd`, messages on a crowded link take every second cell and have no tail. The
-    /// line stays visible, and few cells change from frame to frame.
-    func place(
-        from source: NodeID, to destination: NodeID, at share: Double, mayCrowd: Bool = false
-    )
-        -> MessagePlace?
-    {
-        if let groups = layout.groups, max(source.index, destination.index) < layout.positions.count
-        {
-            guard let cells = groups.link(from: source, to: destination)?.cells else { return nil }
-            let isForward = groups.groupOfNode[source.index] < groups.groupOfNode[destination.index]
-            return Self.place(at: share, count: cells.count) {
-                cells[isForward ? $0 : cells.count - 1 - $0]
-            }
-        }
-        guard !plan.isIndirect(from: source, to: destination) else {
-            let label = plan.label(from: source, to: destination)
-            return label.map { MessagePlace(head: $0.markCell, heading: .right) }
-        }
-        guard let index = plan.link(from: source, to: destination) else {
-            guard let line = route(from: source, to: destination) else { return nil }
-            return Self.place(at: share, count: line.visible.count, heading: line.path.heading) {
-                line.path.cell(at: line.visible.lowerBound + $0)
-            }
-        }
-        let (steps, isForward) = (plan.links[index].route.steps, plan.links[index].source == source)
-        let position = Self.position(at: share, count: steps.count)
-        let stepIndex = isForward ? position : steps.count - 1 - position
-        let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
-        if mayCrowd && traffic[index] > max(2, steps.count / 3) {
-            let odd = (stepIndex | 1) < steps.count ? stepIndex | 1 : stepIndex - 1
-            return odd < 0 ? nil : MessagePlace(head: steps[odd].cell, heading: heading)
-        }
-        return Self.place(at: share, count: steps.count, heading: heading) {
-            steps[isForward ? $0 : steps.count - 1 - $0].cell
-        }
-    }
-
-    /// Returns the index of the head among `count` cells. The first cell is left to the tail.
-    static func position(at share: Double, count: Int) -> Int {
-        let first = count > 2 ? 1 : 0
-        return min(count - 1, first + Int(share * Double(count - first)))
-    }
-
-    private static func place(
-        at share: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
-    ) -> MessagePlace {
-        let index = position(at: share, count: count)
-        return MessagePlace(
-            head: cell(index),
-            heading: heading
-                ?? Direction(from: cell(max(0, index - 1)), to: cell(min(count - 1, max(1, index)))),
-            tail: (index > 0 ? cell(index - 1) : nil, index > 1 ? cell(index - 2) : nil))
-    }
-
     /// The numbers of messages with two copies in flight.
-    private var copiedNumbers: Set<Int> {
+    private var duplicatedNumbers: Set<Int> {
         guard snapshot.faults.contains(where: { if case .duplication = $0 { true } else { false } })
         else { return [] }
         var seen: Set<Int> = []

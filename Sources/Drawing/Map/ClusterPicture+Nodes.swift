@@ -2,7 +2,8 @@ import Engine
 import Text
 
 /// The nodes. Each is a tile with its name and, if there is room, its value set. A tile has the
-/// colour of the moment when the value in focus arrived, and is grey until then.
+/// colour of the moment when the value in focus arrived, and is grey until then. `NodeAppearance`
+/// chooses the colours and signs; the code here places them. An `index` is that of a node.
 ///
 /// ```
 /// █ n10 █   ░ n11 ░
@@ -19,13 +20,16 @@ extension ClusterPicture {
                 drawDot(of: index, appearance)
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
-                if !drawCollectedValues(at: index), appearance.isFilled, appearance.digit != nil {
+                // A tile gets one note at most, and its queue matters more than its arrival time.
+                let hasQueueNote = drawCollectedValues(at: index)
+                if !hasQueueNote, appearance.isFilled, appearance.digit != nil {
                     drawArrival(at: index)
                 }
             }
         }
     }
 
+    /// Draws a node that is a single cell.
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filled = appearance.digit ?? glyphs.fullNode
         let sign = appearance.sign ?? (appearance.isFilled ? filled : glyphs.emptyNode)
@@ -36,6 +40,8 @@ extension ClusterPicture {
             glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
     }
 
+    /// Draws a node's background, its name and `values` below it. A sign, such as that of an
+    /// outage, goes to the left of the name if it fits, and the followed value's hop to the right.
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
         let margin = layout.hasTileMargins ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
@@ -55,10 +61,14 @@ extension ClusterPicture {
         }
 
         if let sign = appearance.sign {
-            if start > area.column { canvas[start - 1, row] = Cell(glyph: " ", style: style) }
-            let cell =
-                start > area.column
-                ? Point(column: max(area.column, start - 2), row: row) : signCell(outside: area)
+            let cell: Point
+            if start > area.column {
+                // The tile has room for the sign, and perhaps for a space before the name.
+                canvas[start - 1, row] = Cell(glyph: " ", style: style)
+                cell = Point(column: max(area.column, start - 2), row: row)
+            } else {
+                cell = signCell(outside: area)
+            }
             canvas[cell] = Cell(
                 glyph: sign, style: area.contains(cell) ? style : appearance.lineStyle)
         }
@@ -82,15 +92,16 @@ extension ClusterPicture {
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
     }
 
-    /// Returns the cell for the sign of a node whose name fills its tile. Between two close tiles,
-    /// a sign could belong to either.
+    /// Returns the cell for the sign of a node whose name fills its tile.
     private func signCell(outside area: Rect) -> Point {
         let left = Point(column: area.column - 1, row: area.row)
         let right = Point(column: area.endColumn, row: area.row)
         let above = Point(column: area.middle.column, row: area.row - 1)
         if layout.hasTileMargins { return Point(column: area.endColumn - 1, row: above.row) }
 
-        let cells = isCovered(left.moved(.left)) ? [above, left, right] : [left, above, right]
+        // Between two close tiles, a sign could belong to either.
+        let hasCloseLeftNeighbor = isCovered(left.moved(.left))
+        let cells = hasCloseLeftNeighbor ? [above, left, right] : [left, above, right]
         return cells.first { canvas.bounds.contains($0) && !isCovered($0) } ?? left.moved(.right)
     }
 
@@ -131,15 +142,12 @@ extension ClusterPicture {
             return true
         }
 
-        let starts = [
-            Point(
-                column: max(tile.middle.column + 1, tile.endColumn - text.columns),
-                row: tile.row - 1),
-            Point(column: tile.endColumn + 1, row: tile.row),
-            Point(column: tile.middle.column + 1, row: tile.endRow),
-            Point(column: tile.middle.column - text.columns, row: tile.row - 1),
-        ]
-        return write(text, atFirstFreeOf: starts, style: style)
+        let aboveRight = Point(
+            column: max(tile.middle.column + 1, tile.endColumn - text.columns), row: tile.row - 1)
+        let right = Point(column: tile.endColumn + 1, row: tile.row)
+        let belowRight = Point(column: tile.middle.column + 1, row: tile.endRow)
+        let aboveLeft = Point(column: tile.middle.column - text.columns, row: tile.row - 1)
+        return write(text, atFirstFreeOf: [aboveRight, right, belowRight, aboveLeft], style: style)
     }
 
     /// Writes `text` at the first of `starts` where it hides nothing, and touches no tile or
@@ -150,9 +158,8 @@ extension ClusterPicture {
         let start = starts.first { start in
             (-1...width).allSatisfy { offset in
                 let cell = Point(column: start.column + offset, row: start.row)
-                guard (0..<width).contains(offset) else {
-                    return !isCovered(cell) && messageAt[cell] < 0
-                }
+                let isMargin = offset == -1 || offset == width
+                if isMargin { return !isCovered(cell) && messageAt[cell] < 0 }
                 return isVacant(cell) && canvas[cell] == .blank && wall?.cells[cell] == nil
             }
         }

@@ -1,8 +1,11 @@
 import Engine
 import Text
 
-/// The repairs of the value in focus. The message that brought it across a healed cut is the
-/// strongest mark of the picture.
+/// Repairs: messages, such as those of anti-entropy ("gossip"), that bring values to a node which
+/// has missed them.
+///
+/// A node that a repair has reached gets a `◆`. The "crossing", the message that brought the value
+/// in focus across a healed cut, is the strongest mark of the picture: a heavy line.
 ///
 /// ```
 ///       gossip          ◆
@@ -21,31 +24,45 @@ extension ClusterPicture {
 
     /// Marks the nodes that a repair has reached, and draws the message that crossed the cut.
     mutating func drawRepairs() {
-        let hasRoom = layout.size != .dot && !layout.isGrouped
-        for node in pane.arrivalMap?.repairedNodes ?? NodeSet()
-        where hasRoom && node != pane.crossing?.node {
-            guard pane.focus?.holders.contains(node) == true, let port = port(of: node) else {
-                continue
-            }
-            canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
-        }
+        let hasRoomForMarks = layout.size != .dot && !layout.isGrouped
+        if hasRoomForMarks { markRepairedNodes() }
         if !plan.input.isMoving { drawRepairLines() }
     }
 
-    /// Draws the message that crossed the cut, and the repairs that were too quick to be seen.
-    private mutating func drawRepairLines() {
+    private mutating func markRepairedNodes() {
+        guard let repaired = pane.arrivalMap?.repairedNodes, let holders = pane.focus?.holders
+        else {
+            return
+        }
+        for node in repaired where node != pane.crossing?.node && holders.contains(node) {
+            guard let port = port(of: node) else { continue }
+            canvas[port.cell] = Cell(glyph: glyphs.repair, style: .repair)
+        }
+    }
+
+    /// The arcs that get a heavy line, each with the words that may be written beside it: first the
+    /// crossing, then the repairs that were too quick to be seen.
+    private var heavyArcs: [(arc: LinkPlan.Arc, names: [String])] {
         var repairs: [(arc: LinkPlan.Arc, names: [String])] = []
         if let crossing = pane.crossing, let source = crossing.source {
             let names = crossing.isByAntiEntropy ? [pane.repairName] : []
             repairs.append((LinkPlan.Arc(from: source, to: crossing.node), names))
         }
-        for trail in pane.repairs where !layout.isGrouped {
+        guard !layout.isGrouped else { return repairs }
+
+        for trail in pane.repairs {
             let arc = LinkPlan.Arc(from: trail.source, to: trail.destination)
             if !repairs.contains(where: { $0.arc == arc }) {
                 repairs.append((arc, [pane.repairName]))
             }
         }
+        return repairs
+    }
 
+    /// Draws the `heavyArcs`. The first one without room for a line gets the words "from" and "to"
+    /// at its nodes instead.
+    private mutating func drawRepairLines() {
+        let repairs = heavyArcs
         var lines: [LinkPlan.Arc: LinkRoute] = [:]
         for (arc, _) in repairs {
             let source = NodeID(arc.source)
@@ -103,14 +120,19 @@ extension ClusterPicture {
         for name in names {
             let starts = steps.flatMap { step -> [Point] in
                 let cell = step.cell
-                guard step.forward.isHorizontal else {
-                    return [2, -1 - name.columns].map {
-                        Point(column: cell.column + $0, row: cell.row)
-                    }
+                if step.forward.isHorizontal {
+                    // Centred above the line, or below it.
+                    let column = cell.column - name.columns / 2
+                    return [
+                        Point(column: column, row: cell.row - 1),
+                        Point(column: column, row: cell.row + 1),
+                    ]
                 }
-                return [-1, 1].map {
-                    Point(column: cell.column - name.columns / 2, row: cell.row + $0)
-                }
+                // To the right of the line, or to its left, with a cell between them.
+                return [
+                    Point(column: cell.column + 2, row: cell.row),
+                    Point(column: cell.column - 1 - name.columns, row: cell.row),
+                ]
             }
             if write(name, atFirstFreeOf: starts, style: style) { return true }
         }
@@ -130,12 +152,13 @@ extension ClusterPicture {
             // Along a tile, a heavy line would seem to join that node.
             router.closenessCost = 8
             guard
-                let route = router.detour(from: arc.source, to: arc.destination, mayOverlap: false),
-                route.steps.count(where: { $0.forward != $0.backward.opposite })
-                    <= Self.maxCornerCount,
-                route.steps.count(where: { router.strokes[$0.cell] != nil }) <= Self.maxCrossedCells
+                let route = router.detour(from: arc.source, to: arc.destination, mayOverlap: false)
             else { return nil }
-            return route
+
+            let cornerCount = route.steps.count { $0.forward != $0.backward.opposite }
+            let crossedCount = route.steps.count { router.strokes[$0.cell] != nil }
+            let isClean = cornerCount <= Self.maxCornerCount && crossedCount <= Self.maxCrossedCells
+            return isClean ? route : nil
         }
     }
 
@@ -145,7 +168,8 @@ extension ClusterPicture {
         where !plan.isIndirect(from: repairPath.source, to: repairPath.destination) {
             let line = route(from: repairPath.source, to: repairPath.destination)
             guard let line else { continue }
-            for step in line.visible where step.isMultiple(of: line.visible.count > 30 ? 3 : 2) {
+            let dotSpacing = line.visible.count > 30 ? 3 : 2
+            for step in line.visible where step.isMultiple(of: dotSpacing) {
                 canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
             }
         }

@@ -9,7 +9,8 @@ import Text
 /// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
 /// ```
 extension ClusterPicture {
-    /// The curves of gossip between neighbours, which keep it apart from their link.
+    /// The amounts, in columns and best first, by which a curve of gossip between neighbours may
+    /// bulge to keep apart from their link.
     private static let bulgesBesideLink: [Double] = [4.5, -4.5, 6, -6, 3, -3]
 
     /// The largest number of lines outside the links. More would be a tangle, or would hide a
@@ -21,6 +22,14 @@ extension ClusterPicture {
 
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
     /// after the line of the cut is drawn.
+    ///
+    /// A trail takes the first of these forms that applies. Gossip (anti-entropy) skips the first
+    /// two, so that it is not taken for a message on a link.
+    ///
+    /// 1. The label of its link lights up.
+    /// 2. The line of its link becomes dashed, unless a message or an earlier trail is on it.
+    /// 3. It gets an extra line, up to `maxExtraLines`.
+    /// 4. Only its receiver is marked.
     mutating func drawTrails() -> [Point] {
         guard !pane.trails.isEmpty, !plan.input.isMoving else { return [] }
         guard !layout.isGrouped else {
@@ -43,8 +52,9 @@ extension ClusterPicture {
                 continue
             }
 
+            let isOnLink = link != nil && !isGossip
             var route: LinkRoute?
-            if let link, !isGossip {
+            if let link, isOnLink {
                 guard takenLinks.insert(link).inserted else { continue }
                 route = plan.links[link].route(from: trail.source)
             } else if extraLineCount < maxExtraLines, mayCrossPicture(trail) {
@@ -59,12 +69,12 @@ extension ClusterPicture {
             let isStopped = trail.result == .stopped
             if isStopped {
                 // A bright arrowhead beyond the cut would look like an arrival.
-                if link != nil, !isGossip, let end = route.steps.last {
+                if isOnLink, let end = route.steps.last {
                     canvas[end.cell].style = .link
                 }
                 route = route.prefix(through: stopIndex(on: route))
             }
-            draw(trail, along: route, isOnLink: link != nil && !isGossip)
+            draw(trail, along: route, isOnLink: isOnLink)
 
             guard isStopped else { continue }
             stops.append(route.steps[route.steps.count - 1].cell)
@@ -76,8 +86,8 @@ extension ClusterPicture {
         return stops
     }
 
-    /// False for a trail that would cross the heap without having met a fault. Messages in flight
-    /// do not cross it either.
+    /// Returns false for a trail in the heap topology, unless a cut has stopped it. A line outside
+    /// the heap's tree would cross the whole picture, which messages in flight do not do either.
     private func mayCrossPicture(_ trail: MessageTrail) -> Bool {
         trail.result == .stopped || !plan.input.isHeap
     }
@@ -85,11 +95,13 @@ extension ClusterPicture {
     /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
         let meshNode = snapshot.showsOneMesh ? pane.selectedNode : nil
-        let heavy = pane.repairs
+        let heavyTrails = pane.repairs
         return pane.trails.filter { trail in
-            let isInMesh = meshNode.map { $0 == trail.source || $0 == trail.destination } ?? true
+            if let meshNode, trail.source != meshNode, trail.destination != meshNode {
+                return false
+            }
             let hasLine = trail.result != .lost && trail.source != trail.destination
-            return isInMesh && hasLine && !heavy.contains(trail)
+            return hasLine && !heavyTrails.contains(trail)
         }
     }
 
@@ -162,6 +174,7 @@ extension ClusterPicture {
     /// Lights up the lines between the groups of a latency map.
     private mutating func drawTrailsBetweenGroups() {
         guard let groups = layout.groups else { return }
+        // The most important trail is drawn last, so that its style stays.
         for trail in shownTrails.reversed() where trail.result != .stopped {
             let cells = groups.link(from: trail.source, to: trail.destination)?.cells ?? []
             let style = style(of: trail)

@@ -1,8 +1,12 @@
 import Engine
 import Text
 
-/// The picture of the cluster. From bottom to top: links, labels, trails, repairs, messages and
-/// nodes.
+/// One frame of a cluster's map, with its nodes, links and messages. `ClusterPane` creates it, and
+/// takes the finished `canvas`.
+///
+/// The `layout` says where the nodes are, and the `plan` where the lines between them run. The
+/// initializer copies the plan's lines, and draws everything else over them, in the order of
+/// `drawLayers()`. Each kind of layer has an extension of its own.
 struct ClusterPicture {
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
@@ -24,7 +28,7 @@ struct ClusterPicture {
     let sendsBatches: Bool
     /// The number of `messages` that are not empty batches.
     let loadedCount: Int
-    /// Entry i is the number of messages on `plan.links[i]`, without batches.
+    /// Entry i is the number of messages on `plan.links[i]`; all zeros if the nodes send batches.
     private(set) var traffic: [Int]
     /// The index in `messages` of the message that is drawn in a cell; -1 for none.
     var messageAt: CellMap<Int32>
@@ -32,43 +36,66 @@ struct ClusterPicture {
     var crossingEnds = NodeSet()
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
-        (self.pane, self.layout, snapshot) = (pane, layout, pane.snapshot)
-        (glyphs, scale) = (ClusterGlyphs(pane.glyphs), pane.scale(in: layout))
+        self.pane = pane
+        self.layout = layout
+        snapshot = pane.snapshot
+        glyphs = ClusterGlyphs(pane.glyphs)
+        scale = pane.scale(in: layout)
         plan = pane.linkPlan(for: layout, columns: columns, rows: rows)
         wall = layout.isGrouped ? nil : Self.wall(in: pane.snapshot, plan)
         isolatedNodes =
             wall == nil ? Self.isolatedNodes(in: pane.snapshot, layout, plan) : NodeSet()
         filledNodes = pane.filledNodes
+
         canvas = plan.canvas
+        // The plan ends above the hop bar, but the canvas must have room for the bar too.
         if layout.hopBar != nil {
             canvas = Canvas(columns: columns, rows: rows)
             canvas.draw(plan.canvas, column: 0, row: 0)
         }
+
         sendsBatches = pane.snapshot.sendsBatches
         messages = Self.visibleMessages(in: pane)
         loadedCount = sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
         messageAt = CellMap(-1, columns: columns, rows: rows)
         traffic = Array(repeating: 0, count: plan.links.count)
-        for message in messages where message.fate != .cut && !sendsBatches {
+        if !sendsBatches { countTraffic() }
+
+        drawLayers()
+    }
+
+    private mutating func countTraffic() {
+        for message in messages where message.fate != .cut {
             if let link = plan.link(from: message.source, to: message.destination) {
                 traffic[link] += 1
             }
         }
+    }
+
+    /// Draws the layers from bottom to top. Where two share a cell, the later one is usually seen.
+    private mutating func drawLayers() {
+        // 1. Lines, and the labels that stand for links without a line.
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
         drawStubs()
         if !layout.isGrouped, pane.crossing == nil { drawRepairPaths() }
         drawLabels()
-        let stops = drawTrails()
+
+        // 2. Messages: those that have just arrived, those in flight, and those that were lost.
+        let stoppedTrailEnds = drawTrails()
         drawRepairs()
         drawMessages()
         drawLosses()
+
+        // 3. Faults, which messages must not hide.
         drawWall()
-        for cell in stops { canvas[cell] = Cell(glyph: glyphs.cut, style: .cut) }
+        for cell in stoppedTrailEnds { canvas[cell] = Cell(glyph: glyphs.cut, style: .cut) }
         drawFaultMarks()
         drawFaultsOnLabels()
         if let groups = layout.groups { drawMarks(of: groups) }
+
+        // 4. Nodes and services, and last a note that needs a corner which is still free.
         drawNodes()
         drawServices()
         drawNote()
@@ -99,12 +126,17 @@ struct ClusterPicture {
 
 // MARK: Services
 
-/// The services below the cluster, with lines from the nodes that have called them.
+/// The services that real nodes can call, such as a key-value store. They are boxes below the
+/// cluster, with lines from the nodes that have called them.
 extension ClusterPicture {
     /// Returns the middle cell of a node or a service; nil if it is not in the picture.
     private func middle(of node: NodeID) -> Point? {
         if node.index < layout.positions.count { return layout.positions[node.index] }
-        return zip(snapshot.services, layout.services).first { $0.0.service == node }?.1.middle
+        for (service, area) in zip(snapshot.services, layout.services) where service.service == node
+        {
+            return area.middle
+        }
+        return nil
     }
 
     private mutating func drawLinksToServices() {
@@ -113,11 +145,10 @@ extension ClusterPicture {
                 guard let start = middle(of: node), let end = middle(of: service.service) else {
                     continue
                 }
-                let ends = [start, end].map {
-                    Rect(column: $0.column, row: $0.row, columns: 1, rows: 1)
-                }
                 let line = LinkRoute(
-                    from: ends[0], to: ends[1], bulge: 0, hasDots: plan.router.hasDots)
+                    from: Rect(column: start.column, row: start.row, columns: 1, rows: 1),
+                    to: Rect(column: end.column, row: end.row, columns: 1, rows: 1),
+                    bulge: 0, hasDots: plan.router.hasDots)
                 for step in line?.steps ?? [] where canvas[step.cell] == .blank {
                     canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link)
                 }

@@ -1,5 +1,10 @@
 package import Engine
 
+/// Facts that the map and its captions derive from a snapshot: how far values can spread, and which
+/// links they take.
+///
+/// `sides` numbers the parts of a partition from 0, so `sides.contains(1)` means that there are at
+/// least two parts. A "protocol file" is a protocol that the user has written.
 extension ClusterSnapshot {
     /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
@@ -14,17 +19,22 @@ extension ClusterSnapshot {
     package var isPartitioned: Bool {
         guard sides.contains(1) else { return false }
         // An open link between sides has a blocked way back, which only a one-way cut causes.
+        return !faults.contains(where: leavesWayBackOpen)
+    }
+
+    /// Returns true if `fault` is a one-way cut between sides, against whose direction a message
+    /// can still pass.
+    private func leavesWayBackOpen(_ fault: Fault) -> Bool {
+        guard case .cut(let links) = fault, !links.isMutual else { return false }
+
         // All pairs of a large cut would take too long for a frame, so this takes a sample.
         let sampleSize = 200
-        return !faults.contains { fault in
-            guard case .cut(let links) = fault, !links.isMutual else { return false }
-            let sources = links.sources.nodes(nodeCount: sides.count).prefix(sampleSize)
-            let receivers = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
-            return receivers.contains { node in
-                sources.contains {
-                    sides[$0.index] != sides[node.index]
-                        && !blockedLinks.contains(from: node, to: $0)
-                }
+        let sources = links.sources.nodes(nodeCount: sides.count).prefix(sampleSize)
+        let receivers = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
+        return receivers.contains { receiver in
+            sources.contains { source in
+                sides[source.index] != sides[receiver.index]
+                    && !blockedLinks.contains(from: receiver, to: source)
             }
         }
     }
@@ -43,13 +53,14 @@ extension ClusterSnapshot {
         guard !blockedLinks.isEmpty, let other = sides.firstIndex(of: 1).map(NodeID.init),
             !sides.contains(2)
         else { return nil }
+        // Node 0 stands for side 0, and `other` for side 1.
         if !blockedLinks.contains(from: NodeID(0), to: other) { return (0, 1) }
         return blockedLinks.contains(from: other, to: NodeID(0)) ? nil : (1, 0)
     }
 
     /// Returns the live nodes that have a value or can still get it despite the current cuts.
     package func audience(of spread: ValueSpread) -> NodeSet {
-        let nodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
+        let liveNodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
         // A message that was under way at the cut may still arrive.
         let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
         let holders = spread.holders.union(receivers ?? NodeSet())
@@ -61,17 +72,22 @@ extension ClusterSnapshot {
         if leavesLinks || hasImplicitLinks || blockedLinks.isEmpty {
             var reached = Set(holders.map { sides[$0.index] })
             if let open = openDirection, reached.contains(open.from) { reached.insert(open.to) }
-            return NodeSet(nodes.filter { reached.contains(sides[$0.index]) })
+            return NodeSet(liveNodes.filter { reached.contains(sides[$0.index]) })
         }
+        return nodesReachable(from: holders)
+    }
 
-        var reached = holders
-        var next = Array(holders)
-        while let node = next.popLast() {
-            for neighbor in neighbors[node.index]
-            where !reached.contains(neighbor) && !blockedLinks.contains(from: node, to: neighbor) {
-                guard nodeStates[neighbor.index] != .down else { continue }
+    /// Returns `start` and the live nodes that it reaches over links that are not blocked.
+    private func nodesReachable(from start: NodeSet) -> NodeSet {
+        var reached = start
+        var pending = Array(start)
+        while let node = pending.popLast() {
+            for neighbor in neighbors[node.index] where !reached.contains(neighbor) {
+                guard !blockedLinks.contains(from: node, to: neighbor),
+                    nodeStates[neighbor.index] != .down
+                else { continue }
                 reached.insert(neighbor)
-                next.append(neighbor)
+                pending.append(neighbor)
             }
         }
         return reached
