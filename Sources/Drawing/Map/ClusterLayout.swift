@@ -195,7 +195,8 @@ package struct ClusterLayout: Hashable, Sendable {
             row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
     }
 
-    /// True if the areas of nodes overlap, and are large enough to leave a margin around each tile.
+    /// True if the nodes are in groups, and are so tall that each tile leaves a margin inside its
+    /// area: the top row, and a column on either side.
     var hasTileMargins: Bool { isGrouped && size.rows > 2 }
 
     // MARK: Animation
