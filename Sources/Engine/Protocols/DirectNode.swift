@@ -1,6 +1,10 @@
 /// A node that sends its clients' values directly to all other nodes, and detects losses by
 /// comparing version vectors with random peers.
 ///
+/// A version vector summarizes the broadcasts that a node has seen. A node sends its vector with
+/// `compare`, and the peer replies with `tell`: the values that the vector lacks, and its own
+/// vector if it lacks values itself.
+///
 /// Without batching, a value costs n-1 messages and one hop, which is the minimum. A comparison
 /// costs one message per node and interval if nothing is missing. Each node's traffic is
 /// proportional to the load from its own clients.
@@ -11,10 +15,14 @@ struct DirectNode: DisseminationStrategy {
     private let id: NodeID
     private let nodeCount: Int
     private var log = OriginLog()
+    /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
-    /// The version vectors at the last two exchanges. Values that were known then are no longer in
-    /// flight.
+    /// The version vectors at the last two exchanges, the older first. Values that were known then
+    /// are no longer in flight, so comparisons use these vectors rather than the current one.
     private var previousVectors = [VersionVector(), VersionVector()]
+
+    private var vectorTwoExchangesAgo: VersionVector { previousVectors[0] }
+    private var vectorAtLastExchange: VersionVector { previousVectors[1] }
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -47,8 +55,8 @@ struct DirectNode: DisseminationStrategy {
     }
 
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
-        for peer in peers { host.send(repair: .compare(previousVectors[1]), to: peer) }
-        previousVectors = [previousVectors[1], log.vector]
+        for peer in peers { host.send(repair: .compare(vectorAtLastExchange), to: peer) }
+        previousVectors = [vectorAtLastExchange, log.vector]
         return true
     }
 
@@ -58,13 +66,17 @@ struct DirectNode: DisseminationStrategy {
     ) {
         switch VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount) {
         case .compare(let vector):
-            let entries = log.entries(of: previousVectors[0], missingFrom: vector)
-            answer(entries, log.request(for: vector), to: source, on: &host)
+            let entries = log.entries(of: vectorTwoExchangesAgo, missingFrom: vector)
+            answer(entries, request: log.request(for: vector), to: source, on: &host)
+
         case .tell(let entries, let request):
             for entry in entries where log.insert(entry) {
                 _ = host.learn(entry.value, from: source)
             }
-            if let request { answer(log.entries(missingFrom: request), nil, to: source, on: &host) }
+            if let request {
+                answer(log.entries(missingFrom: request), request: nil, to: source, on: &host)
+            }
+
         case nil:
             // The message is from another program, so this node becomes the origin of its values.
             learnAndTake(values, from: source, on: &host)
@@ -73,7 +85,7 @@ struct DirectNode: DisseminationStrategy {
 
     /// Sends `entries` and the request for missing values, unless both are empty.
     private func answer(
-        _ entries: [SequencedValue], _ request: VersionVector?, to source: NodeID,
+        _ entries: [SequencedValue], request: VersionVector?, to source: NodeID,
         on host: inout some NodeHost
     ) {
         if entries.isEmpty && request == nil { return }

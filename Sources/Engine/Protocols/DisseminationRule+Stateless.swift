@@ -1,12 +1,15 @@
-/// The rules that need no strategy, because a node only passes new values on.
+/// The rules under which a node only passes new values on. They have no messages or state of their
+/// own, and so need no `DisseminationStrategy`. `tuning` lists the values that a search for good
+/// settings tries.
 extension DisseminationRule {
-    /// The article's rule, which `Flood` carries out.
+    /// Flooding: a node sends a new value to its neighbours, as `Flood` describes.
     package static let flood = DisseminationRule(
         receivers: .neighbors,
         traits: ProtocolTraits(
             name: "flood", routing: .given, wording: .init(summary: "to all neighbours")))
 
-    /// Returns the simplest form of rumour mongering.
+    /// Returns the simplest form of rumour mongering: a node sends a new value once, to `fanout`
+    /// random nodes.
     package static func infectAndDie(fanout: Int = 5) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "infect-and-die", routing: .random,
@@ -17,7 +20,7 @@ extension DisseminationRule {
         return DisseminationRule(fanout: fanout, receivers: .random, traits: traits)
     }
 
-    /// Values spread by anti-entropy alone.
+    /// No forwarding: values spread only by anti-entropy, the periodic exchanges with random peers.
     package static let gossipOnly = DisseminationRule(
         traits: ProtocolTraits(
             name: "none", routing: .random,

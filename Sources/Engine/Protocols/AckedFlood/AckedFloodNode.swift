@@ -3,10 +3,14 @@
 /// It is the usual solution of the broadcast challenge. It survives partitions and loss without
 /// anti-entropy, for twice the messages of a flood. A node that crashes does not get back the
 /// values that it had acknowledged.
+///
+/// Each neighbour has an `Outbox`. With batches, overdue values ride along in the next batch.
+/// Without batches (`.eager`), each value is a message of its own, and a timer sends the retries.
 struct AckedFloodNode: DisseminationStrategy {
     fileprivate enum Verb {
         /// Carries new values. In a batch, values to retry ride along.
         static let forward = MessageVerb("forward", .dissemination)
+        /// Carries only values that were sent before.
         static let retry = MessageVerb("retry", .repair)
         /// Names the values of one message.
         static let ack = MessageVerb("ack", .control)
@@ -18,7 +22,9 @@ struct AckedFloodNode: DisseminationStrategy {
     private var batching: Batching
     /// An outbox for each node that has ever been a neighbour.
     private var outboxes: [Outbox] = []
+    /// The index of each peer's outbox in `outboxes`.
     private var outboxIndices: [NodeID: Int] = [:]
+    /// True if a value was taken since the outboxes were last sent.
     private var hasFreshValues = false
     private var isTimerSet = false
 
@@ -67,6 +73,7 @@ struct AckedFloodNode: DisseminationStrategy {
         hasFreshValues = true
     }
 
+    /// Returns the index of the outbox of `peer`, which is created if necessary.
     private mutating func outboxIndex(of peer: NodeID) -> Int {
         if let index = outboxIndices[peer] { return index }
         outboxIndices[peer] = outboxes.count
@@ -93,16 +100,20 @@ struct AckedFloodNode: DisseminationStrategy {
         if hasFreshValues || isBatch { sendValues(withRetries: isBatch, on: &host) }
     }
 
-    /// Only nodes without batches need the timer. The others retry in their next batch.
+    /// Sends the overdue values again, unless the node has batches, and so retries in its next one.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         isTimerSet = false
         if batching == .eager { sendValues(withRetries: true, on: &host) }
     }
 
+    /// Sends each outbox's fresh values and, if `withRetries` is true, its overdue values.
     private mutating func sendValues(withRetries: Bool, on host: inout some NodeHost) {
         let now = host.now
+        // The indices of the outboxes whose peers get a batch even if it is empty.
         let alwaysServed = batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
-        // The timers of a real node fire a little late, by varying amounts.
+
+        // A value is overdue if it was sent at `retryLimit` or before. The timers of a real node
+        // fire a little late, by varying amounts, so a value that is nearly overdue counts too.
         let slack = batching.interval.map { min($0 / 10, host.headStart) } ?? .zero
         let retryLimit = now + slack - retryInterval
 
@@ -113,8 +124,9 @@ struct AckedFloodNode: DisseminationStrategy {
             guard !values.isEmpty || alwaysServed.contains(index) else { continue }
 
             outboxes[index].recordSending(of: values, at: now)
-            for batch in batching == .eager ? values.map({ [$0] }) : [values] {
-                // Fresh values come last.
+            let batches = batching == .eager ? values.map { [$0] } : [values]
+            for batch in batches {
+                // Fresh values come last, so the last value shows whether the batch has any.
                 let hasOnlyRetries = batch.last.map { !fresh.contains($0) } ?? false
                 let verb = hasOnlyRetries ? Verb.retry : Verb.forward
                 host.send(Message.Content(verb, payload: .batch(batch)), to: outboxes[index].peer)
@@ -122,9 +134,12 @@ struct AckedFloodNode: DisseminationStrategy {
         }
         hasFreshValues = false
 
-        guard batching == .eager, !isTimerSet,
-            let oldest = outboxes.compactMap(\.oldestSending).min()
-        else { return }
+        if batching == .eager, !isTimerSet { setRetryTimer(on: &host) }
+    }
+
+    /// Sets the timer for the oldest unacknowledged value, if there is one.
+    private mutating func setRetryTimer(on host: inout some NodeHost) {
+        guard let oldest = outboxes.compactMap(\.oldestSending).min() else { return }
         host.set(Self.retryTimer, at: oldest + retryInterval)
         isTimerSet = true
     }
@@ -134,6 +149,7 @@ extension DisseminationRule {
     /// The time after which an unacknowledged value is sent again.
     package static let retryInterval = SettingKey("retry-interval", default: TimeSpan.seconds(1))
 
+    /// The rule of `AckedFloodNode`.
     package static let ackedFlood = DisseminationRule(
         settings: [retryInterval.setting()],
         traits: ProtocolTraits(

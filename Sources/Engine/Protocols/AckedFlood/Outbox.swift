@@ -1,4 +1,7 @@
 /// The values that one neighbour of an `AckedFloodNode` has not acknowledged.
+///
+/// A value is `fresh` until it is sent, and then waits in `queue`. It leaves the queue when it is
+/// acknowledged, or when it is overdue; sending it again puts it at the back.
 struct Outbox: Sendable {
     let peer: NodeID
     /// The values that were never sent.
@@ -6,6 +9,7 @@ struct Outbox: Sendable {
     /// The sent values with the times of their latest sending, oldest first. An acknowledged value
     /// stays until it reaches the front, so that an acknowledgement needs no search.
     private var queue: ArraySlice<(value: ValueID, sentAt: Instant)> = []
+    /// The values that the peer has acknowledged since they were last sent.
     private var acknowledged = ValueSet()
 
     init(peer: NodeID) { self.peer = peer }
@@ -13,7 +17,7 @@ struct Outbox: Sendable {
     /// The sent values that await an acknowledgement, oldest first. O(queue).
     var unacknowledged: [ValueID] { queue.map(\.value).filter { !acknowledged.contains($0) } }
 
-    /// The time at which the first of those values was sent; nil if there is none.
+    /// The time at which the oldest unacknowledged value was sent; nil if there is none.
     var oldestSending: Instant? { queue.first?.sentAt }
 
     var estimatedBytes: Int { 64 + 16 * queue.capacity + acknowledged.bufferBytes }
@@ -44,6 +48,7 @@ struct Outbox: Sendable {
         return values
     }
 
+    /// Removes acknowledged values from the front, so that the first value is unacknowledged.
     private mutating func dropAcknowledged() {
         while let first = queue.first, acknowledged.contains(first.value) { queue.removeFirst() }
     }

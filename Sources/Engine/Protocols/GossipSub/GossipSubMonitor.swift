@@ -1,16 +1,19 @@
-/// The observer of GossipSub, which measures the mesh and marks the silent nodes.
+/// The observer of GossipSub. It measures the mesh, the peers to which a node pushes values, and
+/// marks the silent nodes, which pass no values on, with `s` on the map.
 struct GossipSubMonitor: ProtocolMonitor {
     static let meshDegree = ProtocolMetric(
         "mesh-degree", .number, "GossipSub: the mean number of peers in a live node's mesh.")
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         var silent = Marking.Group(mark: NodeMark("s", shade: 3, "silent"))
-        var (nodeCount, peerCount) = (0, 0)
+        var nodeCount = 0
+        var peerCount = 0
         for (id, node) in cluster.liveNodes(running: GossipSubNode.self) {
             nodeCount += 1
             peerCount += node.mesh.peers.count
             if node.isSilent { silent.nodes.insert(id) }
         }
+
         let mean = nodeCount == 0 ? nil : Double(peerCount) / Double(nodeCount)
         return ProtocolState(
             metrics: [Self.meshDegree: mean],

@@ -4,13 +4,19 @@
 /// about recent values to some of the others (IHAVE), which request those that they lack (IWANT).
 /// On receiving a large value, it asks its mesh not to send further copies (IDONTWANT).
 ///
+///     take ──▶ `validations` ──▶ forward ──▶ `cache`, which feeds IHAVE and answers IWANT
+///
+/// A client's value skips the validation. The cache and the refusals age in heartbeats.
+///
 /// Vyzovitis et al., "GossipSub: Attack-Resilient Message Propagation in the Filecoin and ETH2.0
 /// Networks", 2020. Where the specification leaves a choice, it follows go-libp2p-pubsub 0.13.1.
 struct GossipSubNode: DisseminationStrategy {
     /// The verbs of messages. A value that is pushed to the mesh has none.
     enum Verb {
+        /// Asks the receiver to add the sender to its mesh.
         static let graft = MessageVerb("GRAFT", .control)
-        /// Its number is the back-off in milliseconds.
+        /// Ends a link of the mesh. Its number is the back-off in milliseconds: the time for which
+        /// the link may not be grafted again.
         static let prune = MessageVerb("PRUNE", .control)
         static let ihave = MessageVerb("IHAVE", .control)
         static let iwant = MessageVerb("IWANT", .control)
@@ -41,6 +47,7 @@ struct GossipSubNode: DisseminationStrategy {
     private static let refusalLifetime = 3
 
     // The state that most events read comes first, so that it shares a few cache lines.
+    /// The schedule of the heartbeats; nil before the start.
     private var ticker: Ticker?
     private var heartbeatCount = 0
     /// The message cache: the latest forwarded values with their heartbeats, oldest first.
@@ -63,11 +70,12 @@ struct GossipSubNode: DisseminationStrategy {
         mesh = Mesh(of: id)
     }
 
+    /// True if the node forwards only the values of its own clients.
     var isSilent: Bool { parameters.isSilent(id) }
 
     var unsent: [ValueID] { validations.map(\.value) }
 
-    var maySendLater: Bool { !validations.isEmpty || cache.last.map(isGossiped) == true }
+    var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
@@ -115,11 +123,16 @@ struct GossipSubNode: DisseminationStrategy {
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         guard let source else { return forward(value, from: nil, on: &host) }
+
+        // Refuse further copies of a large value at once, without waiting for its validation.
         if let threshold = parameters.idontwantThreshold, host.valueSize >= threshold {
             let refusal = Message.Content(Verb.idontwant, naming: [value])
             for peer in mesh.peers { host.send(refusal, to: peer) }
         }
+
         if parameters.validationTime == .zero { return forward(value, from: source, on: &host) }
+
+        // The timer is set for the oldest validation only.
         let end = host.now + parameters.validationTime
         if validations.isEmpty { host.set(Self.validationTimer, at: end) }
         validations.append(Validation(value: value, source: source, end: end))
@@ -131,17 +144,21 @@ struct GossipSubNode: DisseminationStrategy {
     ) {
         if source != nil && isSilent { return }
         cache.append((value, heartbeatCount))
+
         // A value may come before the first heartbeat, or just after a change of the topology.
         if mesh.isOutdated(on: &host) { maintainMesh(on: &host) }
         var receivers = mesh.peers
         receivers.removeAll { $0 == source || hasRefused(value, $0) }
         random.shuffle(&receivers)
+
+        // Flood publishing: the origin also sends to other neighbours, up to its budget of bytes.
         if source == nil, parameters.floodPublishBytes > 0 {
             var others = mesh.outsiders()
             random.shuffle(&others)
             let copyCount = parameters.floodPublishBytes / max(1, host.valueSize)
             receivers += others.prefix(max(0, copyCount - receivers.count))
         }
+
         for peer in receivers { host.send(.disseminating(value), to: peer) }
     }
 
@@ -156,32 +173,40 @@ struct GossipSubNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         learnAndTake(values, from: source, on: &host)
+
         let named = controlMessage.named
         switch controlMessage.verb {
         case Verb.idontwant.name:
-            // For a value that the node has forwarded, it comes too late.
-            for value in named
-            where !host.holds(value) || validations.contains(where: { $0.value == value }) {
+            for value in named {
+                // For a value that the node has forwarded, the refusal comes too late.
+                let isInTime = !host.holds(value) || validations.contains { $0.value == value }
+                guard isInTime else { continue }
                 refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
             }
+
         case Verb.ihave.name:
             var wanted: [ValueID] = []
             for value in named where !host.holds(value) { wanted.append(value) }
             if !wanted.isEmpty {
                 host.send(Message.Content(Verb.iwant, naming: wanted), to: source)
             }
+
         case Verb.iwant.name:
             let found = cache.map(\.value).filter { named.contains($0) && !hasRefused($0, source) }
             if !found.isEmpty {
                 host.send(Message.Content(Verb.reply, payload: .batch(found)), to: source)
             }
+
         case Verb.graft.name:
+            // The mesh ignores a GRAFT of a peer that it lists as lost, so update that list first.
             if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
+
         case Verb.prune.name:
             let milliseconds = Int32(clamping: controlMessage.numbers.first ?? 0)
             mesh.handlePrune(
                 from: source, backoffEnd: host.now + .milliseconds(Int64(milliseconds)))
+
         default: break
         }
     }
@@ -190,25 +215,38 @@ struct GossipSubNode: DisseminationStrategy {
 
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         if timer == Self.heartbeatTimer { return heartbeat(on: &host) }
-        guard timer == Self.validationTimer else { return }
+        if timer == Self.validationTimer { forwardValidatedValues(on: &host) }
+    }
+
+    /// Forwards the values whose validation has ended, and sets the timer for the next.
+    private mutating func forwardValidatedValues(on host: inout some NodeHost) {
         while let next = validations.first, next.end <= host.now {
             validations.removeFirst()
             forward(next.value, from: next.source, on: &host)
         }
-        guard let next = validations.first else { return validations = [] }
-        host.set(Self.validationTimer, at: next.end)
+
+        if let next = validations.first {
+            host.set(Self.validationTimer, at: next.end)
+        } else {
+            // Free the storage of the empty array.
+            validations = []
+        }
     }
 
+    /// Repairs the mesh, gossips about recent values, and drops old values and refusals.
     private mutating func heartbeat(on host: inout some NodeHost) {
         maintainMesh(on: &host)
-        if cache.last.map(isGossiped) == true {
+
+        if hasGossip {
             let outsiders = mesh.outsiders()
             let count = gossipDegree(among: outsiders.count)
             gossip(to: random.peers(count: count, of: id, among: outsiders[...]), on: &host)
         }
+
         heartbeatCount += 1
         Self.expire(&cache, upTo: heartbeatCount - parameters.cacheLength) { $0.heartbeat }
         Self.expire(&refusals, upTo: heartbeatCount - Self.refusalLifetime) { $0.heartbeat }
+
         ticker?.advance(past: host.now, random: &random)
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
     }
@@ -223,6 +261,7 @@ struct GossipSubNode: DisseminationStrategy {
         entries = entries.filter { time($0) > heartbeat }
     }
 
+    /// Adapts the mesh to changed connections, and brings its size within the bounds.
     private mutating func maintainMesh(on host: inout some NodeHost) {
         if mesh.isOutdated(on: &host) {
             // Peers that return to the mesh have missed the pushes, and would miss the gossip. They
@@ -241,14 +280,25 @@ struct GossipSubNode: DisseminationStrategy {
         max(parameters.lazyDegree, Int(parameters.gossipFactor * Double(outsiderCount)))
     }
 
+    /// Returns true if an entry of the cache is recent enough to be announced.
     private func isGossiped(_ entry: (value: ValueID, heartbeat: Int)) -> Bool {
         entry.heartbeat > heartbeatCount - parameters.gossipLength
     }
 
+    /// True if there is a value to announce. The newest entry of the cache decides that.
+    private var hasGossip: Bool {
+        guard let newest = cache.last else { return false }
+        return isGossiped(newest)
+    }
+
     private var gossipedValues: [ValueID] { cache.filter(isGossiped).map(\.value) }
 
+    /// Announces the recent values to `peers` (IHAVE).
     private func gossip(to peers: [NodeID], on host: inout some NodeHost) {
-        guard !peers.isEmpty, case let values = gossipedValues, !values.isEmpty else { return }
+        guard !peers.isEmpty else { return }
+        let values = gossipedValues
+        guard !values.isEmpty else { return }
+
         let announcement = Message.Content(Verb.ihave, naming: values)
         for peer in peers { host.send(announcement, to: peer) }
     }

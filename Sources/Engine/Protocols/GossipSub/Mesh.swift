@@ -1,6 +1,11 @@
 /// The peers to which a GossipSub node pushes values, and the rules by which they come and go.
 ///
-/// Both ends of a link must agree on it, so GRAFT and PRUNE travel on a reliable stream.
+/// To graft a peer is to add it, and to prune it is to remove it. A pruned peer gets a back-off: a
+/// time for which it may not be grafted again. Both ends of a link must agree on it, so the
+/// messages GRAFT and PRUNE travel on a reliable stream.
+///
+/// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `isOutdated`, and then
+/// `maintain`, which aims for D peers (`GossipSubParameters.degree`).
 struct Mesh: Sendable {
     private(set) var peers: [NodeID] = []
     /// True if the mesh is known to be within its bounds, as it is at nearly every heartbeat.
@@ -15,7 +20,7 @@ struct Mesh: Sendable {
     private var backoffs: [(peer: NodeID, end: Instant)] = []
     /// The neighbours and previous mesh peers to which the node has no connection.
     private var disconnected: [NodeID] = []
-    /// Those of them that were in the mesh.
+    /// The disconnected nodes that were in the mesh, and will be grafted when they are back.
     private(set) var lostPeers: [NodeID] = []
     private let id: NodeID
 
@@ -40,7 +45,8 @@ struct Mesh: Sendable {
         return found
     }
 
-    /// Returns true if this node dialled `peer`. Each link has a direction on which its ends agree.
+    /// Returns true if this node counts as having dialled `peer`. The two IDs decide that, so that
+    /// both ends agree: the lower ID dials if their sum is even, and the higher ID if it is odd.
     private func isOutbound(_ peer: NodeID) -> Bool {
         (id < peer) == ((id.index + peer.index).isMultiple(of: 2))
     }
@@ -63,18 +69,27 @@ struct Mesh: Sendable {
         if connectionVersion == nil { neighbors = host.neighbors }
         let previousVersion = connectionVersion ?? 0
         connectionVersion = host.connectionVersion
-        if case let current = host.neighbors, current != neighbors {
+
+        // 1. After a change of the topology, give up the peers that are no longer neighbours.
+        let current = host.neighbors
+        if current != neighbors {
             neighbors = current
             lostPeers.removeAll { !current.contains($0) }
             for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
         }
-        // A peer that is back already may have missed pushes, or lost its mesh.
+
+        // 2. Count a peer as lost even if its connection is open again, because it may have missed
+        // pushes, or lost its mesh. Step 4 then grafts it anew.
         for peer in peers where host.hasLostConnection(to: peer, since: previousVersion) {
             remove(peer)
             lostPeers.append(peer)
         }
+
+        // 3. Find out which of all these nodes are disconnected now.
         let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
+
+        // 4. Take the disconnected peers out of the mesh, and graft the lost peers that are back.
         let returned = lostPeers.filter { !disconnected.contains($0) }
         lostPeers = (lostPeers + peers).filter(disconnected.contains)
         for peer in lostPeers { remove(peer) }
@@ -91,33 +106,46 @@ struct Mesh: Sendable {
     ) {
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
         if isSettled { return }
+
         if peers.count < parameters.lowDegree {
             graft(parameters.degree - peers.count, outboundOnly: false, &random, on: &host)
         }
         if peers.count >= parameters.highDegree, peers.count > parameters.degree {
-            var order = peers
-            random.shuffle(&order)
-            let kept = Array(order.filter(isOutbound).prefix(parameters.outboundDegree))
-            for peer in order.filter({ !kept.contains($0) })
-                .dropFirst(parameters.degree - kept.count)
-            {
-                prune(peer, for: parameters.pruneBackoff, on: &host)
-            }
+            pruneSurplus(parameters, &random, on: &host)
         }
-        let shortage = parameters.outboundDegree - peers.count(where: isOutbound)
-        if shortage > 0, peers.count >= parameters.lowDegree {
-            graft(shortage, outboundOnly: true, &random, on: &host)
+
+        // A mesh that is large enough may still have too few outbound peers.
+        let outboundShortage = parameters.outboundDegree - peers.count(where: isOutbound)
+        if outboundShortage > 0, peers.count >= parameters.lowDegree {
+            graft(outboundShortage, outboundOnly: true, &random, on: &host)
         }
+
         isSettled =
-            shortage <= 0 && peers.count >= parameters.lowDegree
+            outboundShortage <= 0 && peers.count >= parameters.lowDegree
             && peers.count < parameters.highDegree
     }
 
+    /// Prunes random peers until D remain, but spares up to `outboundDegree` outbound peers.
+    private mutating func pruneSurplus(
+        _ parameters: GossipSubParameters, _ random: inout RandomStream,
+        on host: inout some NodeHost
+    ) {
+        var shuffled = peers
+        random.shuffle(&shuffled)
+
+        let spared = Array(shuffled.filter(isOutbound).prefix(parameters.outboundDegree))
+        let others = shuffled.filter { !spared.contains($0) }
+        for peer in others.dropFirst(parameters.degree - spared.count) {
+            prune(peer, for: parameters.pruneBackoff, on: &host)
+        }
+    }
+
+    /// Grafts up to `count` random neighbours that are connected, and not in a back-off.
     private mutating func graft(
         _ count: Int, outboundOnly: Bool, _ random: inout RandomStream, on host: inout some NodeHost
     ) {
         var candidates = outsiders()
-        candidates.removeAll { isBackedOff($0) || outboundOnly && !isOutbound($0) }
+        candidates.removeAll { isBackedOff($0) || (outboundOnly && !isOutbound($0)) }
         for peer in random.peers(count: count, of: id, among: candidates[...]) {
             graft(peer, on: &host)
         }
@@ -150,15 +178,18 @@ struct Mesh: Sendable {
 
     // MARK: Requests of peers
 
-    /// Accepts a GRAFT. It is refused during a back-off, and from an inbound peer at D_high.
+    /// Accepts a GRAFT. It is refused with a PRUNE during the peer's back-off, and if the mesh is
+    /// full and the peer is not outbound.
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
         guard peer != id, !peers.contains(peer), !lostPeers.contains(peer),
             host.isConnected(to: peer)
         else { return }
+
         if nextExpiry <= host.now { expireBackoffs(at: host.now) }
-        if isBackedOff(peer) || peers.count >= parameters.highDegree && !isOutbound(peer) {
+        let isFull = peers.count >= parameters.highDegree
+        if isBackedOff(peer) || (isFull && !isOutbound(peer)) {
             prune(peer, for: parameters.pruneBackoff, on: &host)
         } else {
             add(peer)

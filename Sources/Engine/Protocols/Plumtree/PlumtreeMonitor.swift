@@ -1,27 +1,40 @@
 import Text
 
-/// The observer of Plumtree, whose result is the number of redundant copies that its trees leave.
+/// The observer of Plumtree, whose headline on the dashboard is the number of redundant copies.
+///
+/// A perfect tree brings one copy of a value to each node but its origin. Any further copy is
+/// redundant. The headline is about the latest value that has reached all live nodes or, under
+/// load, about the mean of several values.
 struct PlumtreeMonitor: ProtocolMonitor {
     func state(of cluster: MonitoredCluster) -> ProtocolState {
+        ProtocolState(headline: headline(about: cluster))
+    }
+
+    private func headline(about cluster: MonitoredCluster) -> ProtocolState.Headline {
         let liveCount = cluster.liveCount
-        let values = cluster.latestValues { $0.holderCount >= liveCount }
-        let counts = values.compactMap { spread in
-            cluster.copyCount(spread.value).map { max(0, $0 - (spread.holderCount - 1)) }
+        let finished = cluster.latestValues { $0.holderCount >= liveCount }
+        let redundantCounts = finished.compactMap { spread -> Int? in
+            guard let copyCount = cluster.copyCount(spread.value) else { return nil }
+            let usefulCount = spread.holderCount - 1
+            return max(0, copyCount - usefulCount)
         }
-        guard let latest = values.first, !counts.isEmpty else {
+        guard let latest = finished.first, !redundantCounts.isEmpty else {
             let note = "No value has reached all nodes yet."
-            return ProtocolState(headline: .init("redundant copies", notes: [note]))
+            return ProtocolState.Headline("redundant copies", notes: [note])
         }
-        let total = counts.reduce(0, +)
+
+        let total = redundantCounts.reduce(0, +)
         let note =
             total == 0
             ? "The tree brings each node one copy." : "Each origin's first value prunes its tree."
-        guard counts.count == 1 else {
-            let mean = (Double(total) / Double(counts.count)).fixed(total == 0 ? 0 : 1)
+
+        if redundantCounts.count > 1 {
+            let mean = (Double(total) / Double(redundantCounts.count)).fixed(total == 0 ? 0 : 1)
             var headline = ProtocolState.Headline("redundant copies per value", mean, notes: [note])
             headline.captions = ["\(mean) redundant copies per value"]
-            return ProtocolState(headline: headline)
+            return headline
         }
+
         var headline = ProtocolState.Headline(
             "redundant copies of value \(latest.value)", total.grouped, notes: [note])
         let copies = total.grouped("redundant copy", plural: "redundant copies")
@@ -30,6 +43,6 @@ struct PlumtreeMonitor: ProtocolMonitor {
             "Value \(latest.value) reached all nodes, with \(copies).",
             "Value \(latest.value): \(copies).", copies,
         ]
-        return ProtocolState(headline: headline)
+        return headline
     }
 }

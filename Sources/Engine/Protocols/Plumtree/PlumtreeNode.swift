@@ -3,7 +3,7 @@
 /// Values are pushed eagerly along their origin's tree. The other links are lazy: they carry only
 /// announcements (`IHave`), from which a node notices that the tree is broken and grafts a link
 /// onto it. A tree starts as a flood, and a node that receives a duplicate prunes the link that
-/// brought it.
+/// brought it. A tree is identified by its root, which is the origin of its values.
 ///
 /// A value costs n-1 messages, plus an announcement each way on every lazy link. Links must be
 /// bidirectional. Lost announcements are not retried, so cuts also need anti-entropy. A single
@@ -25,9 +25,16 @@ struct PlumtreeNode: DisseminationStrategy {
     private var latestSenders: [NodeID: NodeID] = [:]
     /// The root of the latest value that the node has forwarded.
     private var latestRoot: NodeID?
+    /// The values that the next `flush` forwards.
     private var pending: [PendingValue] = []
-    /// The pending announcements, earliest deadline first.
+    /// The received announcements of values that the node lacked, earliest deadline first.
     private var announcements: [IHave] = []
+
+    /// A value with the root of its tree.
+    private struct RootedValue {
+        let value: ValueID
+        let root: NodeID
+    }
 
     /// A value that waits to be forwarded.
     private struct PendingValue: Hashable, Sendable {
@@ -91,25 +98,45 @@ struct PlumtreeNode: DisseminationStrategy {
             ], links: neighbors.filter { !lazy.contains($0) })
     }
 
+    // MARK: Forwarding
+
+    /// Queues a value that has come without a tree. This node becomes its root.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         pending.append(PendingValue(value: value, root: id, source: nil))
     }
 
+    /// Sends each neighbour one message with the pending values that did not come from it. A value
+    /// is carried if the link is in its tree, and is otherwise only announced.
     mutating func flush(on host: inout some NodeHost) {
         for neighbor in host.neighbors {
-            let pending = pending.filter { $0.source != neighbor }
-            if pending.isEmpty { continue }
-            let isEager = pending.map { lazyPeers[$0.root]?.contains(neighbor) != true }
-            let eager = zip(pending, isEager).filter(\.1).map(\.0)
-            let lazy = zip(pending, isEager).filter { !$0.1 }.map(\.0)
-            send(
-                Verb.push, eager.isEmpty ? .repair : .dissemination,
-                eager.map { ($0.value, $0.root) }, naming: lazy.map { ($0.value, $0.root) },
-                to: neighbor, on: &host)
+            var eager: [RootedValue] = []
+            var lazy: [RootedValue] = []
+            for item in pending where item.source != neighbor {
+                let rooted = RootedValue(value: item.value, root: item.root)
+                let isLazy = lazyPeers[item.root]?.contains(neighbor) ?? false
+                if isLazy { lazy.append(rooted) } else { eager.append(rooted) }
+            }
+            if eager.isEmpty && lazy.isEmpty { continue }
+
+            let kind: Message.Kind = eager.isEmpty ? .repair : .dissemination
+            send(Verb.push, kind, carrying: eager, naming: lazy, to: neighbor, on: &host)
         }
+
         latestRoot = pending.last?.root ?? latestRoot
         pending.removeAll(keepingCapacity: true)
     }
+
+    /// Sends values and announcements, each with the root of its tree.
+    private func send(
+        _ verb: String, _ kind: Message.Kind, carrying carried: [RootedValue] = [],
+        naming named: [RootedValue] = [], to destination: NodeID, on host: inout some NodeHost
+    ) {
+        let controlMessage = ControlMessage(
+            verb, naming: named.map(\.value), numbers: (carried + named).map(\.root.index))
+        host.send(controlMessage, kind, carrying: carried.map(\.value), to: destination)
+    }
+
+    // MARK: Receiving
 
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
@@ -121,98 +148,108 @@ struct PlumtreeNode: DisseminationStrategy {
         else { return learnAndTake(values, from: source, on: &host) }
 
         let roots = controlMessage.numbers.map { NodeID($0) }
-        let named = zip(controlMessage.named, roots.dropFirst(values.count))
+        let namedWithRoots = zip(controlMessage.named, roots.dropFirst(values.count))
         switch controlMessage.verb {
         case Verb.push:
-            take(Array(zip(values, roots)), from: source, on: &host)
-            note(Array(named), from: source, on: &host)
+            receivePushed(zip(values, roots).map(RootedValue.init), from: source, on: &host)
+            receiveAnnounced(namedWithRoots.map(RootedValue.init), from: source, on: &host)
         case Verb.prune:
             for root in roots { lazyPeers[root, default: NodeSet()].insert(source) }
         case Verb.graft:
-            let found = named.filter { host.holds($0.0) }
-            for (_, root) in named { lazyPeers[root]?.remove(source) }
-            if !found.isEmpty { send(Verb.push, .repair, found, to: source, on: &host) }
+            receiveGraft(for: namedWithRoots.map(RootedValue.init), from: source, on: &host)
         default: learnAndTake(values, from: source, on: &host)
         }
     }
 
-    /// Handles eagerly pushed values, and prunes a link from the tree of each duplicate.
-    private mutating func take(
-        _ values: [(ValueID, NodeID)], from source: NodeID, on host: inout some NodeHost
+    /// Queues the pushed values that are new, and prunes a link from the tree of each duplicate.
+    private mutating func receivePushed(
+        _ pushed: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
-        var redundant: [NodeID: [NodeID]] = [:]
-        var neighbors: [NodeID] = []
-        for (value, root) in values {
-            if host.learn(value, from: source) {
+        // The array fixes the order of the messages, because a dictionary has no stable order.
+        var rootsToPrune: [NodeID: [NodeID]] = [:]
+        var neighborsToPrune: [NodeID] = []
+        for item in pushed {
+            let root = item.root
+            if host.learn(item.value, from: source) {
                 parents[root] = parents[root] ?? source
                 latestSenders[root] = source
-                pending.append(PendingValue(value: value, root: root, source: source))
+                pending.append(PendingValue(value: item.value, root: root, source: source))
                 continue
             }
-            let neighbor = parents[root] == source ? latestSenders[root] ?? source : source
-            if neighbor == parents[root] || redundant[neighbor]?.contains(root) == true {
-                continue
-            }
-            if redundant[neighbor] == nil { neighbors.append(neighbor) }
-            redundant[neighbor, default: []].append(root)
+
+            // The parent must stay. If the duplicate is the parent's, prune the neighbour that
+            // delivered the latest new value instead.
+            let neighbor = parents[root] == source ? (latestSenders[root] ?? source) : source
+            if neighbor == parents[root] { continue }
+
+            let isListed = rootsToPrune[neighbor]?.contains(root) ?? false
+            if isListed { continue }
+            if rootsToPrune[neighbor] == nil { neighborsToPrune.append(neighbor) }
+            rootsToPrune[neighbor, default: []].append(root)
         }
-        for neighbor in neighbors {
+
+        for neighbor in neighborsToPrune {
             let controlMessage = ControlMessage(
-                Verb.prune, numbers: redundant[neighbor]?.map(\.index) ?? [])
+                Verb.prune, numbers: rootsToPrune[neighbor]?.map(\.index) ?? [])
             host.send(controlMessage, .repair, to: neighbor)
         }
     }
 
-    private mutating func note(
-        _ values: [(ValueID, NodeID)], from source: NodeID, on host: inout some NodeHost
+    /// Starts a time-out for each announced value that the node lacks.
+    private mutating func receiveAnnounced(
+        _ announced: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
         let isTimerSet = !announcements.isEmpty
-        for (value, root) in values where !host.holds(value) {
+        for item in announced where !host.holds(item.value) {
+            let deadline = host.now + graftTimeout
             announcements.append(
-                IHave(
-                    value: value, root: root, holder: source, deadline: host.now + graftTimeout))
+                IHave(value: item.value, root: item.root, holder: source, deadline: deadline))
         }
         if !isTimerSet { host.set(firstStrategyTimer, at: announcements.first?.deadline) }
     }
+
+    /// Puts the link to `source` back into the trees of the `wanted` values, and sends the values.
+    private mutating func receiveGraft(
+        for wanted: [RootedValue], from source: NodeID, on host: inout some NodeHost
+    ) {
+        let held = wanted.filter { host.holds($0.value) }
+        for item in wanted { lazyPeers[item.root]?.remove(source) }
+        if !held.isEmpty { send(Verb.push, .repair, carrying: held, to: source, on: &host) }
+    }
+
+    // MARK: Grafting
 
     /// Grafts a link for each announced value that is overdue. One holder is asked at a time; the
     /// next is asked after another time-out.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         let due = announcements.prefix { $0.deadline <= host.now }
         announcements.removeFirst(due.count)
-        var asked = ValueSet()
-        var wanted: [NodeID: [(ValueID, NodeID)]] = [:]
+
+        // The array fixes the order of the messages, because a dictionary has no stable order.
+        var wanted: [NodeID: [RootedValue]] = [:]
         var holders: [NodeID] = []
+        var requested = ValueSet()
         for announcement in due where !host.holds(announcement.value) {
-            let (value, root, holder) = (
-                announcement.value, announcement.root, announcement.holder
-            )
-            guard asked.insert(value) else {
+            let value = announcement.value
+            let root = announcement.root
+            let holder = announcement.holder
+
+            let isFirstHolder = requested.insert(value)
+            if isFirstHolder {
+                if wanted[holder] == nil { holders.append(holder) }
+                wanted[holder, default: []].append(RootedValue(value: value, root: root))
+                parents[root] = holder
+            } else {
+                let deadline = host.now + graftTimeout
                 announcements.append(
-                    IHave(
-                        value: value, root: root, holder: holder, deadline: host.now + graftTimeout)
-                )
-                continue
+                    IHave(value: value, root: root, holder: holder, deadline: deadline))
             }
-            if wanted[holder] == nil { holders.append(holder) }
-            wanted[holder, default: []].append((value, root))
-            parents[root] = holder
         }
+
         for holder in holders {
-            send(Verb.graft, .repair, [], naming: wanted[holder] ?? [], to: holder, on: &host)
+            send(Verb.graft, .repair, naming: wanted[holder] ?? [], to: holder, on: &host)
         }
         host.set(firstStrategyTimer, at: announcements.first?.deadline)
-    }
-
-    /// Sends values and announcements, each with the root of its tree.
-    private func send(
-        _ verb: String, _ kind: Message.Kind, _ values: [(ValueID, NodeID)],
-        naming named: [(ValueID, NodeID)] = [], to destination: NodeID,
-        on host: inout some NodeHost
-    ) {
-        let controlMessage = ControlMessage(
-            verb, naming: named.map(\.0), numbers: (values + named).map(\.1.index))
-        host.send(controlMessage, kind, carrying: values.map(\.0), to: destination)
     }
 }
 

@@ -1,6 +1,10 @@
 import Text
 
-/// The observer of rumours, which tells the infective, removed and susceptible nodes apart.
+/// The observer of rumour mongering (`RumorNode`), which describes each rumour for the dashboard.
+///
+/// A node is susceptible until it hears a rumour, infective while it spreads the rumour, and
+/// removed once it has stopped. The residue is the share of the nodes that a finished rumour has
+/// missed. Captions come in several versions, the longest first, and the first that fits is shown.
 struct RumorMonitor: ProtocolMonitor {
     private static let infective = NodeMark("!", shade: 1, "infective")
     private static let removed = NodeMark("✓", shade: -3, "removed")
@@ -10,27 +14,31 @@ struct RumorMonitor: ProtocolMonitor {
         for (node, state) in zip(cluster.nodes, cluster.nodeStates) where state != .down {
             for value in node.unsent { spreaders[value, default: NodeSet()].insert(node.id) }
         }
+
         let liveCount = cluster.liveCount
         let markings = cluster.recentValues.map { spread in
             let infective = spreaders[spread.value]?.intersection(spread.holders) ?? NodeSet()
-            let others = infective.complement(nodeCount: cluster.nodes.count)
+            let notInfective = infective.complement(nodeCount: cluster.nodes.count)
+            let removed = spread.holders.intersection(notInfective)
             return Marking(
                 value: spread.value,
                 groups: [
                     Marking.Group(mark: Self.infective, nodes: infective),
-                    Marking.Group(mark: Self.removed, nodes: spread.holders.intersection(others)),
+                    Marking.Group(mark: Self.removed, nodes: removed),
                 ], unmarked: "susceptible",
                 caption: caption(about: spread, infective.count, of: liveCount, in: cluster))
         }
-        let finished = cluster.latestValues { [spreaders] in
-            $0.holderCount >= liveCount
-                || (spreaders[$0.value] == nil && !cluster.isOnItsWay($0.value))
+
+        // A rumour is finished once it has reached all live nodes, or has died out.
+        let finished = cluster.latestValues { [spreaders] spread in
+            if spread.holderCount >= liveCount { return true }
+            return spreaders[spread.value] == nil && !cluster.isOnItsWay(spread.value)
         }
         return ProtocolState(
             headline: headline(about: finished, of: liveCount, in: cluster), markings: markings)
     }
 
-    /// Returns the residue of the `finished` rumours: the share of the nodes that they missed.
+    /// Returns the residue of the `finished` rumours: of one rumour, or the mean of several.
     private func headline(
         about finished: [ValueSpread], of liveCount: Int, in cluster: MonitoredCluster
     ) -> ProtocolState.Headline {
@@ -38,45 +46,54 @@ struct RumorMonitor: ProtocolMonitor {
             let note = "The share of the nodes that a rumour has missed when it dies out."
             return ProtocolState.Headline("residue", notes: [note])
         }
+
         let missing = finished.reduce(0) { $0 + max(0, liveCount - $1.holderCount) }
-        let share = ProtocolState.Headline.percent(
+        let residue = ProtocolState.Headline.percent(
             Double(missing) / Double(liveCount * finished.count))
-        let fate = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
-        guard finished.count == 1 else {
+        let verb = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
+
+        if finished.count > 1 {
             var headline = ProtocolState.Headline(
-                "residue of the last \(finished.count) rumours", share, "%",
-                notes: ["of the \(cluster.nodeNoun)s \(fate) a rumour"])
+                "residue of the last \(finished.count) rumours", residue, "%",
+                notes: ["of the \(cluster.nodeNoun)s \(verb) a rumour"])
             headline.captions = [
-                "residue: \(share) % of the \(cluster.nodeNoun)s \(fate) a rumour",
-                "mean residue \(share) %",
+                "residue: \(residue) % of the \(cluster.nodeNoun)s \(verb) a rumour",
+                "mean residue \(residue) %",
             ]
             return headline
         }
+
         let count = "\(missing.grouped) of \(liveCount.grouped)"
-        let note = missing == 0 ? "all \(cluster.nodeNoun)s heard it" : "\(count) \(fate) it"
+        let note = missing == 0 ? "all \(cluster.nodeNoun)s heard it" : "\(count) \(verb) it"
+        let ending = missing == 0 ? "" : " has died out"
         var headline = ProtocolState.Headline(
-            "residue of rumour \(latest.value)", share, "%", notes: [note])
-        let end = missing == 0 ? "" : " has died out"
+            "residue of rumour \(latest.value)", residue, "%", notes: [note])
         headline.value = latest.value
         headline.captions = [
-            "rumour \(latest.value)\(end): residue \(share) %, \(note)",
-            "residue \(share) %: \(note)", "residue \(share) %",
+            "rumour \(latest.value)\(ending): residue \(residue) %, \(note)",
+            "residue \(residue) %: \(note)", "residue \(residue) %",
         ]
         return headline
     }
 
+    /// Returns the map's caption for a rumour, which is still spreading, has reached all nodes, or
+    /// has died out early.
     private func caption(
         about spread: ValueSpread, _ infectiveCount: Int, of liveCount: Int,
         in cluster: MonitoredCluster
     ) -> Marking.Caption {
         guard liveCount > 0 else { return .noNode }
-        let (rumor, missing) = ("rumour \(spread.value)", liveCount - spread.holderCount)
-        guard infectiveCount == 0, !cluster.isOnItsWay(spread.value) else {
+        let rumor = "rumour \(spread.value)"
+        let missing = liveCount - spread.holderCount
+
+        let isSpreading = infectiveCount > 0 || cluster.isOnItsWay(spread.value)
+        if isSpreading {
             let counts =
                 "\(infectiveCount) infective, \(spread.holderCount - infectiveCount) removed"
             let all = "\(counts), \(missing) susceptible"
             return Marking.Caption(versions: ["\(rumor): \(all)", all, counts])
         }
+
         guard missing > 0 else {
             return Marking.Caption(
                 versions: [
@@ -85,16 +102,19 @@ struct RumorMonitor: ProtocolMonitor {
                 ],
                 tone: .success)
         }
+
         let counts = "\(spread.holderCount.grouped) removed, \(missing.grouped) susceptible"
         return Marking.Caption(
             versions: ["\(rumor) has died out: \(counts)", "died out: \(counts)", "died out"],
             tone: .warning)
     }
 
+    /// Returns a report with the mean number of pushes per live node and value.
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
-        let count = cluster.broadcastCount * cluster.liveCount
-        guard count > 0 else { return ProtocolReport() }
-        let pushes = Double(cluster.disseminationCount) / Double(count)
+        let nodeValuePairs = cluster.broadcastCount * cluster.liveCount
+        guard nodeValuePairs > 0 else { return ProtocolReport() }
+
+        let pushes = Double(cluster.disseminationCount) / Double(nodeValuePairs)
         let text = "\(pushes.fixed(2)) per \(cluster.nodeNoun) and value, without feedback"
         return ProtocolReport(lines: [ProtocolField("pushes", .text(text))])
     }

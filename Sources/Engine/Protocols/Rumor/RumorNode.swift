@@ -21,6 +21,7 @@ struct RumorNode: DisseminationStrategy {
     }
 
     private var rounds: RoundSchedule
+    /// The limit k of a rumour's counter.
     private var counterLimit: Int
     private var hot: [HotRumor] = []
     /// The values learned in the current round. They are new to every peer that pushes them in it.
@@ -61,6 +62,7 @@ struct RumorNode: DisseminationStrategy {
         isTimerSet = true
     }
 
+    /// Begins a round, and pushes all hot rumours to one peer. A node without a peer drops them.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
         fresh.removeAll()
@@ -77,16 +79,24 @@ struct RumorNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
+        // Compute the feedback first, because afterwards the node holds all the values.
         let known = values.map { host.holds($0) && !fresh.contains($0) ? 1 : 0 }
         learnAndTake(values, from: source, on: &host)
+
         if controlMessage.verb == Verb.rumor.name {
             host.send(Message.Content(Verb.feedback, naming: values, numbers: known), to: source)
         } else if controlMessage.verb == Verb.feedback.name {
-            for (value, wasKnown) in zip(controlMessage.named, controlMessage.numbers) {
-                guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
-                hot[index].counter = wasKnown == 0 ? 0 : hot[index].counter + 1
-                if hot[index].counter >= counterLimit { hot.remove(at: index) }
-            }
+            count(feedback: controlMessage)
+        }
+    }
+
+    /// Raises the counter of each rumour that the peer knew, and resets the others. A rumour whose
+    /// counter reaches the limit is no longer spread.
+    private mutating func count(feedback: ControlMessage) {
+        for (value, wasKnown) in zip(feedback.named, feedback.numbers) {
+            guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
+            hot[index].counter = wasKnown == 0 ? 0 : hot[index].counter + 1
+            if hot[index].counter >= counterLimit { hot.remove(at: index) }
         }
     }
 }

@@ -1,0 +1,75 @@
+/// The rule `--protocol gossipsub`: its traits, and the messages about unsuitable settings.
+///
+/// A node pushes values to its mesh, which is about D of its neighbours, and keeps that number
+/// between D_low and D_high. `GossipSubParameters` explains each setting.
+extension DisseminationRule {
+    /// Returns the rule of `GossipSubNode`, with the defaults of go-libp2p-pubsub 0.13.
+    package static func gossipSub() -> DisseminationRule {
+        let traits = ProtocolTraits(
+            name: "gossipsub", routing: .given, strategyType: { _ in GossipSubNode.self },
+            sending: .init(
+                hasMesh: true, decidesWhenToSend: true,
+                validationTime: { $0.value(GossipSubKeys.validation) },
+                silentNodes: { rule, nodeCount in
+                    let nodes = (0..<nodeCount).map(NodeID.init)
+                    return NodeSet(nodes.filter(GossipSubParameters(rule).isSilent))
+                }),
+            recovery: .init(partialRepair: {
+                GossipSubParameters($0).gossips
+                    ? Repair(name: "IHAVE and IWANT", scope: .recentValues) : nil
+            }),
+            messages: .init(verbs: GossipSubNode.Verb.all, announcement: GossipSubNode.Verb.ihave),
+            tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),
+            reporting: .init(metrics: [GossipSubMonitor.meshDegree], monitor: GossipSubMonitor()),
+            wording: .init(
+                summary: "to a mesh of D neighbours, and announced to others",
+                omission: "did not have it in its mesh, and sent it no IHAVE",
+                settingsPhrase: { " with D = \($0.value(GossipSubKeys.d))" },
+                contradiction: contradiction(in:), adjustment: adjustment(in:),
+                limitOfModel: limitOfModel(valueSize:)))
+        return DisseminationRule(settings: GossipSubKeys.defaults, traits: traits)
+    }
+
+    /// GossipSub's D. A new D also sets D_low and D_high, by a rule that gives both the library's
+    /// bounds for 6 and Ethereum's for 8.
+    package var meshDegree: Int? {
+        get { self[GossipSubKeys.d] }
+        set {
+            guard let degree = newValue, degree != meshDegree else { return }
+            self[GossipSubKeys.d] = degree
+            self[GossipSubKeys.dLow] = (3 * degree + 3) / 4
+            self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(12, (3 * degree + 1) / 2)
+        }
+    }
+
+    /// Returns a note if nodes run with a lower `--d-out` than the user has chosen.
+    @Sendable private static func adjustment(in rule: DisseminationRule) -> String? {
+        let used = GossipSubParameters(rule).outboundDegree
+        guard let given = rule[GossipSubKeys.dOut], given != used,
+            given != GossipSubKeys.dOut.standard
+        else { return nil }
+        return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
+    }
+
+    /// Returns a caution if values are too large for the simulation to be realistic.
+    @Sendable private static func limitOfModel(valueSize: Int) -> String? {
+        guard valueSize >= 200_000 else { return nil }
+        return "with values of 200 kB or more, our model of an uplink is too optimistic: in a "
+            + "study of nim-libp2p over TCP, duplicates rose with the size, and the last node took "
+            + "up to six times as long. See docs/reference/gossipsub.md"
+    }
+
+    /// Returns an error message for the first setting that exceeds its upper bound.
+    @Sendable private static func contradiction(in rule: DisseminationRule) -> String? {
+        typealias Keys = GossipSubKeys
+        let orderedPairs = [
+            (Keys.dLow, Keys.d), (Keys.d, Keys.dHigh), (Keys.mcacheGossip, Keys.mcacheLen),
+        ]
+        for (lower, upper) in orderedPairs {
+            if let low = rule[lower], let high = rule[upper], low > high {
+                return "'--\(lower.name) \(low)' must not be more than '--\(upper.name) \(high)'."
+            }
+        }
+        return nil
+    }
+}
