@@ -1,9 +1,14 @@
-/// The links that the nodes of a protocol file use.
+/// The links that the nodes of a protocol file use. The user's Python code chooses a node's links
+/// by setting `self.links`.
 extension FileMonitor {
-    /// A node that is down keeps its links, so that its crash does not change their form.
+    /// Returns each node's chosen links; nil if no node has set any.
+    ///
+    /// A node that is down keeps its links, so that its crash does not change the topology that
+    /// they form.
     func links(in cluster: MonitoredCluster) -> [[NodeID]]? {
         let chosen = cluster.nodes.map { $0.strategy(as: FileNode.self)?.links }
-        return chosen.contains { $0 != nil } ? chosen.map { $0 ?? [] } : nil
+        guard chosen.contains(where: { $0 != nil }) else { return nil }
+        return chosen.map { $0 ?? [] }
     }
 }
 
@@ -25,7 +30,8 @@ extension SimulatedCluster {
         // A mesh or a tree within the given topology is best seen in its layout.
         let isWithinTopology =
             !current.broadcastProtocol.fileIgnoresTopology
-            && zip(chosen, neighbors).allSatisfy { $0.allSatisfy($1.contains) }
+            && zip(chosen, neighbors).allSatisfy { links, given in links.allSatisfy(given.contains)
+            }
         guard !isWithinTopology else { return nil }
 
         let linked = chosen.undirected

@@ -1,21 +1,25 @@
 import Text
 
-/// A protocol file on the dashboard. In a run without values, its numbers and marks take their
-/// place.
+/// A protocol file on the dashboard: the map, the headline and the charts.
+///
+/// In the user's Python code, a node can record named numbers, and choose a mark: its character on
+/// the map. If clients broadcast values, the dashboard is about those, and the file adds only its
+/// marks, its links and one chart. In a run without values, the numbers and marks take their place.
 extension FileMonitor {
     /// The shades of the marks, in the order in which they first appear.
     private static let shades = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let census = NodeCensus(cluster)
-        var state = ProtocolState(metrics: census.metrics, hasValues: cluster.hasValues)
         let symbols = symbols(with: census)
-        var marking = Marking(
-            groups: shaded(census.marks, among: symbols).map {
-                Marking.Group(mark: NodeMark($0.symbol, shade: $0.shade, $0.count.grouped("node")))
-            }, hasColors: !cluster.hasValues)
-        let shown = cluster.hasValues ? nil : census.summaries.first { $0.count > 0 }
-        if shown != nil { marking.numbers = Array(repeating: nil, count: cluster.nodes.count) }
+        // The number that the map and the headline show.
+        let featured = cluster.hasValues ? nil : census.summaries.first { $0.count > 0 }
+
+        var state = ProtocolState(metrics: census.metrics, hasValues: cluster.hasValues)
+        var marking = emptyMarking(for: census, symbols, hasColors: !cluster.hasValues)
+        if featured != nil { marking.numbers = Array(repeating: nil, count: cluster.nodes.count) }
+
+        // Enter the links, the featured number and the mark of each live node.
         for (id, node) in cluster.liveNodes(running: FileNode.self) {
             if let chosen = node.links {
                 if state.links == nil {
@@ -23,24 +27,42 @@ extension FileMonitor {
                 }
                 state.links?[id.index] = chosen
             }
-            if let shown {
-                marking.numbers[id.index] = node.records.first { $0.name == shown.name }?.number
+            if let featured {
+                marking.numbers[id.index] = node.records.first { $0.name == featured.name }?.number
             }
             if let place = marking.groups.firstIndex(where: { $0.mark.symbol == node.mark }) {
                 marking.groups[place].nodes.insert(id)
             }
         }
+
         if cluster.hasValues {
             state.charts = census.summaries.prefix(1).map { rangeChart(of: $0, in: census) }
             state.markings = marking.groups.isEmpty ? [] : [marking]
             return state
         }
-        if let shown, symbols.isEmpty { shade(&marking, by: shown) }
-        let headline = headline(about: census, shown)
+
+        // Marks decide the colours if there are any, and otherwise the featured number does.
+        if let featured, symbols.isEmpty { shade(&marking, by: featured) }
+        let headline = headline(about: census, featured)
         marking.caption = Marking.Caption(versions: headline.captions)
-        (state.headline, state.markings) = (headline, [marking])
+
+        state.headline = headline
+        state.markings = [marking]
         state.charts = charts(of: census, symbols, nodeCount: cluster.nodes.count)
         return state
+    }
+
+    // MARK: Map and headline
+
+    /// Returns a marking with a group for each mark of `census`. The groups have no nodes yet.
+    private func emptyMarking(
+        for census: NodeCensus, _ symbols: [Unicode.Scalar], hasColors: Bool
+    ) -> Marking {
+        let groups = shaded(census.marks, among: symbols).map { part in
+            Marking.Group(
+                mark: NodeMark(part.symbol, shade: part.shade, part.count.grouped("node")))
+        }
+        return Marking(groups: groups, hasColors: hasColors)
     }
 
     /// Returns all marks so far, in the order in which they first appeared.
@@ -52,6 +74,7 @@ extension FileMonitor {
         return symbols
     }
 
+    /// Returns `parts` with the shade (colour) that each mark has by its place in `symbols`.
     private func shaded(_ parts: [ProtocolChart.Part], among symbols: [Unicode.Scalar])
         -> [ProtocolChart.Part]
     {
@@ -66,25 +89,29 @@ extension FileMonitor {
         let ranges = history.compactMap { $0[summary.name]?.range }
         let low = ranges.reduce(summary.range.lowerBound) { min($0, $1.lowerBound) }
         let high = ranges.reduce(summary.range.upperBound) { max($0, $1.upperBound) }
+
         marking.groups = Marking.scaleGroups
-        for case (let index, let number?) in marking.numbers.enumerated() {
+        for (index, number) in marking.numbers.enumerated() {
+            guard let number else { continue }
             let position = high > low ? (number - low) / (high - low) : 0.5
-            marking.groups[Int((position * Double(marking.groups.count - 1)).rounded())].nodes
-                .insert(NodeID(index))
+            let step = Int((position * Double(marking.groups.count - 1)).rounded())
+            marking.groups[step].nodes.insert(NodeID(index))
         }
+
         marking.scale = Marking.Scale(
             low: "\(summary.name) \(low.significant())", middle: ((low + high) / 2).significant(),
             high: high.significant())
     }
 
+    /// Returns the mean of the featured number, or else the count of the most frequent mark, or
+    /// else the number of messages in flight.
     private func headline(about census: NodeCensus, _ summary: NodeCensus.Summary?)
         -> ProtocolState.Headline
     {
         var headline: ProtocolState.Headline
         if let summary {
-            let (mean, variance) = (
-                summary.mean.significant(), "variance \(summary.variance.significant())"
-            )
+            let mean = summary.mean.significant()
+            let variance = "variance \(summary.variance.significant())"
             headline = .init(
                 "mean \(summary.name) of \(summary.count.grouped("node"))", mean, notes: [variance])
             headline.captions = ["\(summary.name): mean \(mean), \(variance)", "mean \(mean)"]
@@ -102,7 +129,8 @@ extension FileMonitor {
 
     // MARK: Charts
 
-    /// Returns at least three charts, the most important first.
+    /// Returns at least three charts, the most important first. If the file has no numbers or no
+    /// marks, an empty chart at the end says how to fill it.
     private func charts(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> [ProtocolChart]
     {
@@ -115,13 +143,18 @@ extension FileMonitor {
         let hint = ProtocolChart(
             name: "numbers", subtitle: "over time", axis: .linear, target: 0, samples: [],
             notes: [.init(label: "self.record(name, x) fills this chart")])
-        var charts = Array(ranges.prefix(1)) + (symbols.isEmpty ? [] : [marks])
+
+        var charts = Array(ranges.prefix(1))
+        if !symbols.isEmpty { charts.append(marks) }
         charts += ranges.dropFirst()
-        charts += census.summaries.prefix(1).map(varianceChart)
-        return charts + [traffic] + (ranges.isEmpty ? [hint] : [])
-            + (symbols.isEmpty ? [marks] : [])
+        if let first = census.summaries.first { charts.append(varianceChart(of: first)) }
+        charts.append(traffic)
+        if ranges.isEmpty { charts.append(hint) }
+        if symbols.isEmpty { charts.append(marks) }
+        return charts
     }
 
+    /// Returns a chart of the mean and the range of a recorded number over time.
     private func rangeChart(of summary: NodeCensus.Summary, in census: NodeCensus) -> ProtocolChart
     {
         let absence = census.missesStop ? "on_stop needs --time-limit" : "no node has recorded it"
@@ -141,20 +174,24 @@ extension FileMonitor {
             notes: summary.count == 0 ? [.init(label: absence)] : notes)
     }
 
+    /// Returns a chart of the variance of a recorded number, as a share of its peak so far.
     private func varianceChart(of summary: NodeCensus.Summary) -> ProtocolChart {
         let peak = history.reduce(summary.variance) { max($0, $1[summary.name]?.variance ?? 0) }
+        let shares = samples { census in
+            guard let past = census[summary.name] else { return nil }
+            return 0...(peak > 0 ? past.variance / peak : 0)
+        }
+        let notes: [ProtocolChart.Note] = [
+            .init(label: "now", value: summary.variance.significant()),
+            .init(label: "peak", value: peak.significant()),
+        ]
         return ProtocolChart(
             name: "variance", subtitle: "of \(summary.name), against its peak",
-            axis: .logarithmicShare, target: 0.001,
-            samples: samples { $0[summary.name].map { 0...(peak > 0 ? $0.variance / peak : 0) } },
-            notes: summary.count == 0
-                ? []
-                : [
-                    .init(label: "now", value: summary.variance.significant()),
-                    .init(label: "peak", value: peak.significant()),
-                ])
+            axis: .logarithmicShare, target: 0.001, samples: shares,
+            notes: summary.count == 0 ? [] : notes)
     }
 
+    /// Returns a chart of the number of nodes with each mark over time.
     private func marksChart(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> ProtocolChart
     {
@@ -172,6 +209,7 @@ extension FileMonitor {
             notes: symbols.isEmpty ? [.init(label: "self.mark fills this chart")] : notes)
     }
 
+    /// Returns a chart's sample for each census of the history.
     private func samples(_ range: (NodeCensus) -> ClosedRange<Double>?) -> [ProtocolChart.Sample] {
         history.map { ProtocolChart.Sample(instant: $0.instant, range: range($0)) }
     }

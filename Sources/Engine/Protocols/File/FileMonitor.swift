@@ -1,12 +1,16 @@
 import Text
 
 /// The observer of a protocol file, which collects the numbers, marks and links of its nodes.
+///
+/// A protocol file is the user's Python code, in which a node can record named numbers, and choose
+/// a mark (its character on the map) and its links. Each sample of the monitor is a `NodeCensus`.
 struct FileMonitor: ProtocolMonitor {
     /// The number of samples at which every second one is dropped.
     private static let historyLength = 240
 
     /// Samples of the whole run, at equal distances. Only the dashboard and traces keep them.
     private(set) var history: [NodeCensus] = []
+    /// The time between two samples. It doubles whenever the history is thinned out.
     private var interval = TimeSpan.milliseconds(100)
     private(set) var nextSample = Instant.zero
 
@@ -29,21 +33,31 @@ struct FileMonitor: ProtocolMonitor {
 
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
         let census = NodeCensus(cluster)
-        var lines = census.summaries.flatMap { summary -> [ProtocolField] in
-            guard summary.count > 0 else {
-                return [
-                    ProtocolField(summary.name, .text("no \(cluster.nodeNoun) has recorded it"))
-                ]
-            }
-            let nodes =
-                "recorded by \(summary.count.grouped) of \(cluster.liveCount.grouped(cluster.nodeNoun))"
-            let text =
-                "mean \(summary.mean.significant(6))  variance \(summary.variance.significant())  "
-                + "min \(summary.range.lowerBound.significant(6))  max \(summary.range.upperBound.significant(6))"
-            return [ProtocolField(summary.name, .text(text)), ProtocolField("", .text(nodes))]
-        }
+        var lines = census.summaries.flatMap { self.lines(about: $0, in: cluster) }
         if !census.marks.isEmpty { lines.append(ProtocolField("marks", .text(census.marksText))) }
         return ProtocolReport(metrics: census.metrics, lines: lines)
+    }
+
+    /// Returns the report's lines about one recorded number: its statistics, and how many nodes
+    /// have it.
+    private func lines(about summary: NodeCensus.Summary, in cluster: MonitoredCluster)
+        -> [ProtocolField]
+    {
+        guard summary.count > 0 else {
+            return [ProtocolField(summary.name, .text("no \(cluster.nodeNoun) has recorded it"))]
+        }
+
+        let statistics = [
+            "mean \(summary.mean.significant(6))",
+            "variance \(summary.variance.significant())",
+            "min \(summary.range.lowerBound.significant(6))",
+            "max \(summary.range.upperBound.significant(6))",
+        ]
+        let liveNodes = cluster.liveCount.grouped(cluster.nodeNoun)
+        return [
+            ProtocolField(summary.name, .text(statistics.joined(separator: "  "))),
+            ProtocolField("", .text("recorded by \(summary.count.grouped) of \(liveNodes)")),
+        ]
     }
 }
 

@@ -1,24 +1,36 @@
 import HeapModule
 import Text
 
-/// A node of a `ProtocolFile`. It keeps the state and the timers, and has the file's runner handle
-/// each event.
+/// A node of a `ProtocolFile`: a protocol that the user has written in Python.
+///
+/// The file's code runs in a `ProtocolRunner`, but this node keeps its state and its timers. Every
+/// input takes the same path through `handle`:
+///
+///     start, value, message, timer, stop ──▶ NodeEvent ──▶ runner ──▶ NodeEffects ──▶ host
+///
+/// An error in the file, or effects beyond the `RunawayLimits`, stop the host.
 struct FileNode: DisseminationStrategy {
     private let path: String
     private let runner: any ProtocolRunner
+    /// The file's handlers, and the properties of its verbs (the names of its messages).
     private let declarations: ProtocolFile.Declarations
+    /// Everything that the runner gets with an event, including the node's stored fields.
     private var context: NodeContext
     private var random: RandomStream
     /// The pending timers, which share one timer of the host.
     private var timers = Heap<Ranked<NodeEffects.Timer>>()
+    /// The number of timers ever set, which orders timers with equal deadlines.
     private var timerCount = 0
+    /// True from `start` until `stop`.
     private var isRunning = false
     private var limits = RunawayLimits()
     /// The host's `connectionVersion` for which `context.disconnected` holds; nil for none.
     private var connectionVersion: Int?
+    /// The character that the file has chosen for this node on the map (`self.mark`).
     private(set) var mark: Unicode.Scalar?
+    /// The peers that the file has chosen for this node (`self.links`); nil if it has set none.
     private(set) var links: [NodeID]?
-    /// The numbers that the node has recorded.
+    /// The numbers that the node has recorded (`self.record`), sorted by name.
     private(set) var records: [(name: String, number: Double)] = []
 
     init(
@@ -28,10 +40,12 @@ struct FileNode: DisseminationStrategy {
         guard let file = broadcastProtocol.traits.file else {
             preconditionFailure("\(broadcastProtocol.rule.name) is not a protocol file")
         }
-        (path, runner) = (file.path, file.runner)
+        path = file.path
+        runner = file.runner
         declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
         context.hasLegacyCopying = file.hasLegacyCopying
+
         // Drawing from a copy leaves the node's anti-entropy as it is under a built-in rule.
         var copy = random
         self.random = RandomStream(state: copy.next())
@@ -47,18 +61,22 @@ struct FileNode: DisseminationStrategy {
     }
 
     var estimatedBytes: Int {
-        300 + context.state.checkpoint.count + context.state.history.count + 100
-            * (timers.count + records.count) + (links?.bufferBytes ?? 0)
-            + context.disconnected.bufferBytes
+        let stateBytes = context.state.checkpoint.count + context.state.history.count
+        let peerBytes = (links?.bufferBytes ?? 0) + context.disconnected.bufferBytes
+        return 300 + stateBytes + 100 * (timers.count + records.count) + peerBytes
     }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         var fields = runner.fields(of: context)
+
+        // Show the field `links` as nodes rather than text. A Python dictionary, whose text has a
+        // colon, stays as it is, or its values would be lost.
         if let links, let place = fields.firstIndex(where: { $0.name == "links" }),
             case .text(let text) = fields[place].value, !text.contains(":")
         {
             fields[place] = ProtocolField("links", .nodes(links))
         }
+
         fields += records.map {
             ProtocolField("recorded \($0.name)", .text($0.number.significant()))
         }
@@ -98,7 +116,8 @@ struct FileNode: DisseminationStrategy {
         }
     }
 
-    /// Returns the event that a message causes; nil if no handler runs.
+    /// Returns the event that a message causes; nil if no handler runs. A message whose verb has no
+    /// handler only delivers its `new` values.
     private func event(
         _ control: ControlMessage?, carrying values: [ValueID], new: [ValueID], from source: NodeID
     ) -> NodeEvent? {
@@ -114,7 +133,7 @@ struct FileNode: DisseminationStrategy {
             timers.removeMin()
             handle(.timer(next.entry), on: &host)
         }
-        arm(on: &host)
+        setHostTimer(on: &host)
     }
 
     private func hasHandler(_ verb: String) -> Bool {
@@ -126,40 +145,52 @@ struct FileNode: DisseminationStrategy {
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
         var disconnected = NodeSet()
-        for peer in context.disconnected + (links ?? []) + host.neighbors
-        where !host.isConnected(to: peer) {
+        let knownPeers = context.disconnected + (links ?? []) + host.neighbors
+        for peer in knownPeers where !host.isConnected(to: peer) {
             disconnected.insert(peer)
         }
         context.disconnected = Array(disconnected)
     }
 
-    private func arm(on host: inout some NodeHost) {
+    /// Sets the host's timer to the earliest pending timer, or cancels it if there is none.
+    private func setHostTimer(on host: inout some NodeHost) {
         host.set(firstStrategyTimer, at: timers.min.map { Instant(microseconds: $0.time) })
     }
 
+    /// Has the runner handle `event`, and performs the effects. A failure stops the host.
     private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
         if host.isStopped { return }
-        (context.now, context.seed) = (host.now, random.next())
-        (context.neighbors, context.heldWords) = (host.neighbors, host.values.words)
+
+        // 1. Bring the context up to date. It refers to the host's arrays only during the event.
+        context.now = host.now
+        context.seed = random.next()
+        context.neighbors = host.neighbors
+        context.heldWords = host.values.words
         context.hasNewConnections = connectionVersion != host.connectionVersion
         if context.hasNewConnections { updateConnections(on: &host) }
-        defer { (context.neighbors, context.heldWords) = ([], []) }
+        defer {
+            context.neighbors = []
+            context.heldWords = []
+        }
+
+        // 2. A host that looks ahead only collects events, for the runner to compute in advance.
         if host.isLookingAhead {
             host.expect(ExpectedEvent(event: event, node: context))
             context.state.heldWords = context.heldWords
             return
         }
+
+        // 3. Run the file's handler. Its effects are performed only if they stay within the limits.
         do throws(ProtocolFailure) {
             let effects = try runner.handle(event, at: &context)
-            remember(effects)
+            storeAppearanceAndRecords(of: effects)
             if let problem = limits.problem(
                 after: event, with: effects, at: context, pendingTimerCount: timers.count,
                 linkCount: links?.count ?? 0, recordCount: records.count)
             {
                 var failure = ProtocolFailure(problem, in: path)
-                (failure.fields, failure.printed) = (
-                    runner.fields(of: context), effects.printed
-                )
+                failure.fields = runner.fields(of: context)
+                failure.printed = effects.printed
                 throw failure
             }
             perform(effects, of: event, on: &host)
@@ -173,8 +204,13 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Forecasts
 
+    /// Tells the runner of this node's next event, so that it can compute the result in advance.
+    ///
+    /// This builds the event and the context that `handle` would, but from copies, so the node does
+    /// not change. A wrong forecast only costs time.
     func expect(_ forecast: NodeForecast) {
         guard forecast.connectionVersion == connectionVersion else { return }
+
         var held = forecast.held
         var next = context
         let expected: NodeEvent?
@@ -199,11 +235,16 @@ struct FileNode: DisseminationStrategy {
 
     // MARK: Effects
 
-    private mutating func remember(_ effects: NodeEffects) {
+    /// Keeps the mark, the links and the recorded numbers that a handler has changed.
+    private mutating func storeAppearanceAndRecords(of effects: NodeEffects) {
         if let appearance = effects.appearance {
+            // With other links, the next event must look for closed connections again.
             if links != appearance.links { connectionVersion = nil }
-            (mark, links) = appearance
+            mark = appearance.mark
+            links = appearance.links
         }
+
+        // A number replaces any record of its name, and nil only removes the record.
         for (name, number) in effects.records {
             let place = records.firstIndex { $0.name >= name } ?? records.count
             if place < records.count, records[place].name == name { records.remove(at: place) }
@@ -211,16 +252,17 @@ struct FileNode: DisseminationStrategy {
         }
     }
 
+    /// Logs the printed lines and, unless the run is over, sends the messages and sets the timers.
     private mutating func perform(
         _ effects: NodeEffects, of event: NodeEvent, on host: inout some NodeHost
     ) {
         log(effects.printed, on: &host)
         if case .stop = event { return }
-        // A relay is faster, and has the digest of the built-in flood.
-        if case .values(let new, let source) = event, new.count == 1,
-            effects.sends.allSatisfy({ $0.values == new && !isDeclared($0.controlMessage.verb) }),
-            effects.sends.lazy.map({ $0.destination }).elementsEqual(
-                host.neighbors.lazy.filter { $0 != source })
+
+        // The host's relay is faster than single sends, and gives the run the same digest (the hash
+        // of its events) as the built-in flood.
+        if case .values(let new, let source) = event,
+            isFlood(effects.sends, of: new, from: source, on: &host)
         {
             host.relay(new[0], excluding: source)
         } else {
@@ -232,15 +274,32 @@ struct FileNode: DisseminationStrategy {
                 }
             }
         }
-        let earliest = timers.min?.time
+
+        let earliestBefore = timers.min?.time
         for timer in effects.timers {
             let deadline = (host.now + timer.delay).microseconds
             timers.insert(Ranked(entry: timer, time: deadline, rank: timerCount))
             timerCount += 1
         }
-        if timers.min?.time != earliest { arm(on: &host) }
+        if timers.min?.time != earliestBefore { setHostTimer(on: &host) }
     }
 
+    /// Returns true if `sends` do exactly what a flood does: they carry the one `new` value, as
+    /// plain messages, to all neighbours but `source`, in order.
+    @inline(__always)
+    private func isFlood(
+        _ sends: [NodeEffects.Send], of new: [ValueID], from source: NodeID?,
+        on host: inout some NodeHost
+    ) -> Bool {
+        guard new.count == 1,
+            sends.allSatisfy({ $0.values == new && !isDeclared($0.controlMessage.verb) })
+        else { return false }
+
+        let floodReceivers = host.neighbors.lazy.filter { $0 != source }
+        return sends.lazy.map { $0.destination }.elementsEqual(floodReceivers)
+    }
+
+    /// Returns true if the file gives `verb` a meaning: a handler, reliable delivery, or repair.
     private func isDeclared(_ verb: String) -> Bool {
         hasHandler(verb) || declarations.reliableVerbs.contains(verb)
             || declarations.repairVerbs.contains(verb)
@@ -250,8 +309,8 @@ struct FileNode: DisseminationStrategy {
         declarations.reliableVerbs.contains(send.controlMessage.verb)
     }
 
-    /// Returns a message. A push without a handler needs no verb, and equals that of a built-in
-    /// flood.
+    /// Returns the message for `send`. A verb that neither has a handler nor marks a repair is left
+    /// out, so that the message equals that of a built-in flood.
     private func content(of send: NodeEffects.Send) -> Message.Content {
         var control = send.controlMessage
         let isRepair = declarations.repairVerbs.contains(control.verb)
@@ -261,6 +320,7 @@ struct FileNode: DisseminationStrategy {
                 kind: .dissemination, payload: isSingle ? .one(send.values[0]) : .batch(send.values)
             )
         }
+
         control.isFromFile = true
         let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
         return Message.Content(kind, carrying: send.values, control)
@@ -271,6 +331,7 @@ struct FileNode: DisseminationStrategy {
     }
 }
 
+/// The upkeep of `valueLimit`, which exceeds the number of each value that the node has heard of.
 extension NodeContext {
     fileprivate mutating func hear(of value: ValueID) {
         valueLimit = max(valueLimit, value.index + 1)
@@ -279,31 +340,5 @@ extension NodeContext {
     fileprivate mutating func hear(of values: [ValueID], _ control: ControlMessage?) {
         for value in values { hear(of: value) }
         for value in control?.named ?? [] { hear(of: value) }
-    }
-}
-
-extension DisseminationRule {
-    /// Creates the rule that `file` defines. It starts without anti-entropy.
-    package init(_ file: ProtocolFile) {
-        let validationSeconds = min(max(0, file.number("validation") ?? 0), 1e9)
-        let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
-        let hasRepairs = file.declarations?.repairVerbs.isEmpty == false
-        let repair = hasRepairs ? Repair(name: "requests", scope: .recentValues) : nil
-
-        let wording = ProtocolTraits.Wording(
-            summary: file.declarations?.summary ?? "",
-            settingsPhrase: { _ in
-                let name = file.declarations?.className ?? ""
-                return (name.isEmpty ? "" : " (class \(name))")
-                    + (file.settings.isEmpty
-                        ? "" : " with " + file.assignments.joined(separator: " "))
-            })
-        let traits = ProtocolTraits(
-            name: file.name, routing: .given, strategyType: { _ in FileNode.self }, file: file,
-            sending: .init(decidesWhenToSend: true, validationTime: { _ in validationTime }),
-            recovery: .init(partialRepair: { _ in repair }),
-            tuning: .init(adoptDefaults: { $0.antiEntropy = nil }),
-            reporting: .init(monitor: FileMonitor()), wording: wording)
-        self.init(traits: traits)
     }
 }

@@ -1,5 +1,9 @@
 /// The numbers that the live nodes of a protocol file have recorded, and their marks, at one
 /// instant.
+///
+/// In the user's Python code, a node records a named number with `self.record(name, x)`, and sets
+/// its mark, a character on the map, with `self.mark`. `FileMonitor` makes charts and reports from
+/// these censuses.
 struct NodeCensus: Sendable {
     /// The statistics of one recorded number over the nodes that have it.
     struct Summary: Sendable {
@@ -7,6 +11,7 @@ struct NodeCensus: Sendable {
         private(set) var count = 0
         private(set) var mean = 0.0
         private(set) var range = 0.0...0.0
+        /// The sum of the squared distances from the mean.
         private var squares = 0.0
 
         init(_ name: String) { self.name = name }
@@ -25,7 +30,8 @@ struct NodeCensus: Sendable {
             squares += distance * (number - mean)
         }
 
-        /// The values of `ProtocolMetric.statistics`.
+        /// The count, mean, variance, minimum and maximum, as `ProtocolMetric.statistics` lists
+        /// them. All but the count are nil if no node has the number.
         var values: [Double?] {
             [Double(count)]
                 + [mean, variance, range.lowerBound, range.upperBound].map { count > 0 ? $0 : nil }
@@ -37,37 +43,49 @@ struct NodeCensus: Sendable {
     private(set) var summaries: [Summary]
     /// The number of nodes with each mark, by character.
     private(set) var marks: [ProtocolChart.Part] = []
+    /// The number of messages in flight.
     let inFlightCount: Int
     /// True if the nodes have an `on_stop`, and the run has no end.
     let missesStop: Bool
 
     init(_ cluster: MonitoredCluster) {
-        (instant, inFlightCount) = (cluster.now, cluster.inFlightCount)
+        instant = cluster.now
+        inFlightCount = cluster.inFlightCount
         let declarations = cluster.broadcastProtocol.traits.file?.declarations
         missesStop = declarations?.stops == true && !cluster.hasTimeLimit
-        summaries = (declarations?.records ?? []).map(
-            Summary.init)
-        for (id, node) in cluster.liveNodes(running: FileNode.self)
-        where !cluster.lateRestarts.contains(id) {
-            for (name, number) in node.records {
-                let place = summaries.firstIndex { $0.name >= name } ?? summaries.count
-                if place == summaries.count || summaries[place].name != name {
-                    summaries.insert(Summary(name), at: place)
-                }
-                summaries[place].add(number)
-            }
-            guard let symbol = node.mark else { continue }
-            let place = marks.firstIndex { $0.symbol >= symbol } ?? marks.count
-            if place == marks.count || marks[place].symbol != symbol {
-                marks.insert(ProtocolChart.Part(symbol: symbol), at: place)
-            }
-            marks[place].count += 1
+        summaries = (declarations?.records ?? []).map(Summary.init)
+
+        for (id, node) in cluster.liveNodes(running: FileNode.self) {
+            // Leave out a node that was down until the final reads of the run.
+            if cluster.lateRestarts.contains(id) { continue }
+
+            for (name, number) in node.records { add(number, named: name) }
+            if let symbol = node.mark { count(mark: symbol) }
         }
+    }
+
+    /// Adds a node's number to the summary of its name, which is inserted in order if it is new.
+    private mutating func add(_ number: Double, named name: String) {
+        let place = summaries.firstIndex { $0.name >= name } ?? summaries.count
+        if place == summaries.count || summaries[place].name != name {
+            summaries.insert(Summary(name), at: place)
+        }
+        summaries[place].add(number)
+    }
+
+    /// Counts a node for its mark, which is inserted in order if it is new.
+    private mutating func count(mark symbol: Unicode.Scalar) {
+        let place = marks.firstIndex { $0.symbol >= symbol } ?? marks.count
+        if place == marks.count || marks[place].symbol != symbol {
+            marks.insert(ProtocolChart.Part(symbol: symbol), at: place)
+        }
+        marks[place].count += 1
     }
 
     /// The statistics of the number called `name`; nil if no node has it.
     subscript(name: String) -> Summary? { summaries.first { $0.name == name && $0.count > 0 } }
 
+    /// The statistics of each recorded number, and then the count of each mark.
     var metrics: ProtocolMetricValues {
         let recorded = summaries.flatMap { zip(ProtocolMetric.statistics(of: $0.name), $0.values) }
         return ProtocolMetricValues(

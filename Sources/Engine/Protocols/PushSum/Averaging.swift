@@ -1,4 +1,8 @@
-/// The estimates and the mass of a push-sum cluster at one instant.
+/// The estimates and the mass of a push-sum cluster at one instant, as `PushSumMonitor` sees them.
+///
+/// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
+/// a weight, and estimates sum / weight. Messages only move mass around, so the sums should add up
+/// to the total of the inputs, and the weights to the number of nodes. The shortfall is `lost`.
 struct Averaging {
     /// The range of the estimates.
     struct Sample: Hashable, Sendable {
@@ -46,48 +50,64 @@ struct Averaging {
 
     /// Adds up the mass of the nodes of `cluster` and of `messages`. O(nodes + messages).
     init(_ cluster: MonitoredCluster, messages: [Message]) {
-        var (held, total) = (PushSumMass(sum: 0, weight: 0), 0.0)
-        var (downTotal, downCount) = (0.0, 0)
-        var (lowest, highest) = (Double.infinity, -Double.infinity)
+        // 1. Add up the inputs of all nodes, and the mass of the live nodes.
+        var held = PushSumMass(sum: 0, weight: 0)
+        var inputTotal = 0.0
+        var downInputTotal = 0.0
+        var downCount = 0
+        var lowest = Double.infinity
+        var highest = -Double.infinity
         estimates = Array(repeating: nil, count: cluster.nodes.count)
         for index in cluster.nodes.indices {
-            // A node that was stopped during the switch to push-sum has not adopted it yet.
+            // A node that was stopped during the switch to push-sum has not adopted it yet. It
+            // counts with its initial mass, but not for the range of the estimates.
             let node = cluster.nodes[index].strategy(as: PushSumNode.self)
             let mass = node?.mass ?? PushSumMass(sum: Double(index + 1), weight: 1)
-            total += node?.input ?? mass.sum
+            let input = node?.input ?? mass.sum
+            inputTotal += input
             guard cluster.nodeStates[index] != .down else {
-                downTotal += node?.input ?? mass.sum
+                downInputTotal += input
                 downCount += 1
                 continue
             }
+
             held.add(mass)
             estimates[index] = mass.estimate
-            guard node != nil else { continue }
-            (lowest, highest) = (min(lowest, mass.estimate), max(highest, mass.estimate))
-        }
-        if cluster.countsDownNodes { downCount = 0 }
-        for message in messages
-        where downCount == 0 || cluster.nodeStates[message.destination.index] != .down {
-            if let share = message.content.controlMessage.flatMap(PushSumShare.init)?.mass {
-                held.add(share)
+            if node != nil {
+                lowest = min(lowest, mass.estimate)
+                highest = max(highest, mass.estimate)
             }
         }
+        if cluster.countsDownNodes { downCount = 0 }
+
+        // 2. Add the mass in flight, unless it goes to a node that the true mean leaves out.
+        for message in messages {
+            if downCount > 0, cluster.nodeStates[message.destination.index] == .down { continue }
+            if let share = message.content.controlMessage.flatMap(PushSumShare.init) {
+                held.add(share.mass)
+            }
+        }
+
+        // 3. Derive the results.
         let count = Double(cluster.nodes.count)
         self.downCount = downCount
-        meanOfAll = total / count
-        let areAlike = downCount == 0 || downCount == cluster.nodes.count
-        mean = areAlike ? meanOfAll : (total - downTotal) / (count - Double(downCount))
+        meanOfAll = inputTotal / count
+        let usesAllInputs = downCount == 0 || downCount == cluster.nodes.count
+        mean =
+            usesAllInputs ? meanOfAll : (inputTotal - downInputTotal) / (count - Double(downCount))
+        let hasEstimates = lowest <= highest
         latest =
-            lowest <= highest
+            hasEstimates
             ? Sample(instant: cluster.now, estimates: lowest...highest, mean: mean) : nil
-        lost = PushSumMass(sum: total - held.sum, weight: count - held.weight)
+        lost = PushSumMass(sum: inputTotal - held.sum, weight: count - held.weight)
         limit = held.weight > 0 ? held.estimate : nil
     }
 }
 
 extension Averaging {
-    /// Returns true if the estimates in `part` of `cluster` will hardly change again: the nodes
-    /// that can still divide their mass agree, or all of those are dormant.
+    /// Returns true if the estimates in `part` of `cluster` will hardly change again. Only nodes
+    /// with enough weight to send count. They must either agree, or all be dormant: restarted, and
+    /// idle until a message arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
         let active = part.filter {
             cluster.nodes[$0.index].strategy(as: PushSumNode.self)?.mass.isDivisible == true

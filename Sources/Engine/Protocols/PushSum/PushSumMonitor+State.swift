@@ -1,11 +1,15 @@
 import Text
 
 /// Push-sum on the dashboard: each node's estimate, and the course of all estimates.
+///
+/// The nodes estimate the mean of their inputs, and `Averaging` compares them with the true mean.
+/// Captions come in several versions, the longest first, and the first that fits is shown.
 extension PushSumMonitor {
     /// The relative errors between the steps of the scale, on either side of the true mean.
     private static let bounds = [Averaging.tolerance, 0.01, 0.1, 0.3]
 
-    /// Returns the shade of an estimate: negative below `mean`, and 0 within 0.1 % of it.
+    /// Returns the shade (colour) of an estimate on the map, from -4 for more than 30 % below
+    /// `mean` to 4 for as much above it. It is 0 within 0.1 % of the mean.
     static func shade(of estimate: Double, mean: Double) -> Int {
         let distance = bounds.count { abs(estimate - mean) > $0 * mean }
         return estimate < mean ? -distance : distance
@@ -28,16 +32,20 @@ extension PushSumMonitor {
         guard let latest = averaging.latest else {
             return ProtocolState.Headline("largest error", notes: ["No node is running."])
         }
-        let error = ProtocolState.Headline.percent(latest.error)
-        let end = (latest.isRight ? convergedAfter : nil).map {
-            "within 0.1 % after \($0.of("round"))"
+
+        var note = "of an estimate of the mean"
+        if latest.isRight, let convergedAfter {
+            note = "within 0.1 % after \(convergedAfter.of("round"))"
         }
+        let error = ProtocolState.Headline.percent(latest.error)
         var headline = ProtocolState.Headline(
-            "largest error in round \(round)", error, "%",
-            notes: [end ?? "of an estimate of the mean"])
-        // Any other caption has the result already.
+            "largest error in round \(round)", error, "%", notes: [note])
+
+        // A headline's captions replace the map's caption on a small screen. A caption of success
+        // or warning already states the result, so it stays.
         guard caption?.tone == .neutral else { return headline }
-        let (start, mean) = ("round \(round): ", "true mean \(averaging.mean.fixed(2))")
+        let start = "round \(round): "
+        let mean = "true mean \(averaging.mean.fixed(2))"
         headline.captions = [
             "\(start)largest error \(error) %, \(mean)", "\(start)error \(error) %, \(mean)",
             "\(start)error \(error) %",
@@ -45,9 +53,11 @@ extension PushSumMonitor {
         return headline
     }
 
+    /// Returns the live nodes, grouped by the shades of their estimates.
     private func marking(of averaging: Averaging) -> Marking {
         var groups = Marking.scaleGroups
-        for case (let index, let estimate?) in averaging.estimates.enumerated() {
+        for (index, estimate) in averaging.estimates.enumerated() {
+            guard let estimate else { continue }
             let step = Self.shade(of: estimate, mean: averaging.mean) - NodeMark.shades.lowerBound
             groups[step].nodes.insert(NodeID(index))
         }
@@ -56,9 +66,12 @@ extension PushSumMonitor {
             scale: Marking.Scale(low: "30 % too low", middle: "within 0.1 %", high: "too high"))
     }
 
+    /// Returns the map's caption for the first case that applies.
     private func caption(about averaging: Averaging, in round: Int) -> Marking.Caption {
         guard let latest = averaging.latest else { return .noNode }
         let mean = averaging.mean.fixed(2)
+
+        // 1. The estimates have converged.
         if latest.isRight {
             let rounds = convergedAfter.map { " after \($0.of("round"))" } ?? ""
             let text = "within 0.1 % of \(mean)"
@@ -66,6 +79,8 @@ extension PushSumMonitor {
                 versions: ["all estimates are \(text)\(rounds)", text + rounds, text],
                 tone: .success)
         }
+
+        // 2. Some nodes are down, and the others agree on a wrong value.
         if averaging.downCount > 0, latest.isSettled {
             let result = latest.middle.fixed(2)
             let versions = [
@@ -74,7 +89,9 @@ extension PushSumMonitor {
             ]
             return Marking.Caption(versions: versions, tone: .warning)
         }
-        // Shares for nodes that are down keep being lost, so the limit is not known yet.
+
+        // 3. Lost or added mass has moved the limit of the estimates. While nodes are down, the
+        // messages to them keep losing mass, so the limit is not known yet.
         if averaging.downCount == 0, averaging.isMassChanged, let limit = averaging.limit,
             abs(limit - averaging.mean) > Averaging.tolerance * averaging.mean
         {
@@ -86,6 +103,8 @@ extension PushSumMonitor {
             ]
             return Marking.Caption(versions: versions, tone: .warning)
         }
+
+        // 4. There is no result yet, so give the range of the estimates.
         let range = latest.rangeText
         return Marking.Caption(versions: [
             "round \(round): estimates \(range), true mean \(mean)",
@@ -97,6 +116,7 @@ extension PushSumMonitor {
 
     private static let noNode = [ProtocolChart.Note(label: "no node is running")]
 
+    /// Returns a chart of the range of the estimates in each round.
     private func estimatesChart(of averaging: Averaging) -> ProtocolChart {
         let mean = ProtocolChart.Note(label: "true mean", value: averaging.mean.fixed(2))
         return ProtocolChart(
@@ -105,6 +125,7 @@ extension PushSumMonitor {
             notes: averaging.latest.map { [mean, .init(value: $0.rangeText)] } ?? Self.noNode)
     }
 
+    /// Returns a chart of the largest error in each round, with a note on lost mass.
     private func errorChart(of averaging: Averaging) -> ProtocolChart {
         let lost = averaging.lost.weight
         let change = "weight \(abs(lost).fixed(2)) \(lost >= 0 ? "lost" : "added")"

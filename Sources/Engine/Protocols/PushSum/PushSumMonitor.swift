@@ -1,6 +1,10 @@
 import Text
 
 /// The observer of push-sum, which knows the true mean and judges the estimates by it.
+///
+/// In push-sum (`PushSumNode`), each node estimates the mean of all inputs from its mass: a sum and
+/// a weight. Lost or duplicated mass shifts the value on which the estimates settle. The monitor
+/// takes its numbers from an `Averaging`, decides when a run is over, and writes the report.
 struct PushSumMonitor: ProtocolMonitor {
     static let goal = ProtocolGoal(
         subject: "the estimates", condition: "every estimate is within 0.1 %")
@@ -23,24 +27,36 @@ struct PushSumMonitor: ProtocolMonitor {
     /// The latest rounds, oldest first. Only the dashboard keeps them.
     private(set) var history: [Averaging.Sample] = []
 
-    mutating func restart(at now: Instant) { (since, convergedAfter) = (now, nil) }
+    mutating func restart(at now: Instant) {
+        since = now
+        convergedAfter = nil
+    }
 
+    /// Returns the reason to end the run, by the first rule that applies; nil to go on.
+    ///
+    /// 1. All estimates are right: `converged`.
+    /// 2. They agree on a wrong value: `shifted`.
+    /// 3. After lasting faults, each connected part of the cluster has settled: `unreachable` if
+    ///    there are several parts, and otherwise `shifted`.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
         let averaging = Averaging(cluster, messages: [])
         guard let sample = averaging.latest else { return nil }
+
         if cluster.isWatched {
             if history.count == Self.historyLength { history.removeFirst() }
             history.append(sample)
         }
-        guard sample.isRight else {
-            if sample.isSettled { return .shifted }
-            guard let parts = cluster.finalParts(),
-                parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
-            else { return nil }
-            return parts.count > 1 ? .unreachable : .shifted
+
+        if sample.isRight {
+            convergedAfter = convergedAfter ?? roundCount(in: cluster)
+            return .converged
         }
-        convergedAfter = convergedAfter ?? roundCount(in: cluster)
-        return .converged
+        if sample.isSettled { return .shifted }
+
+        guard let parts = cluster.finalParts(),
+            parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
+        else { return nil }
+        return parts.count > 1 ? .unreachable : .shifted
     }
 
     /// Returns the number of rounds that have begun since push-sum started or an input changed.
@@ -71,11 +87,13 @@ struct PushSumMonitor: ProtocolMonitor {
                 isChanging: latest?.isSettled == false))
     }
 
+    /// Returns the result in one clause, such as `estimates are up to … off`.
     private func verdict(
         on latest: Averaging.Sample, of averaging: Averaging, partCount: Int
     ) -> String {
         let mean = averaging.downCount > 0 ? "the live nodes' mean" : "the true mean"
         if latest.isRight { return "\(Self.goal.condition) of \(mean)" }
+
         let error = latest.error.percentText
         if partCount > 1 {
             return "the live nodes are split into \(partCount.grouped) parts, and their estimates "
@@ -88,6 +106,7 @@ struct PushSumMonitor: ProtocolMonitor {
             + "mean, \(averaging.mean.fixed(2))"
     }
 
+    /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
     private func lines(about averaging: Averaging, isSplit: Bool) -> [ProtocolField] {
         var mean = averaging.mean.fixed(4)
         if averaging.downCount > 0, averaging.latest != nil {
@@ -107,19 +126,27 @@ struct PushSumMonitor: ProtocolMonitor {
         ]
     }
 
+    /// Returns how much mass was lost or added, and the result to which that leads.
     private func massText(of averaging: Averaging, isSplit: Bool) -> String {
         guard averaging.isMassChanged else { return "conserved: nothing was lost or duplicated" }
-        let (lost, mean) = (averaging.lost, averaging.mean)
-        let change = lost.weight >= 0 ? "lost" : "added by duplicates or restarts"
-        let sum = lost.weight >= 0 ? lost.sum : -lost.sum
-        // Each part has a result of its own.
-        let shift = (isSplit ? nil : averaging.limit).map {
-            ", which shifts the result to \($0.fixed(4)) (\((abs($0 - mean) / mean).percentText) off)"
+
+        let lost = averaging.lost
+        let isLoss = lost.weight >= 0
+        let change = isLoss ? "lost" : "added by duplicates or restarts"
+        let sum = isLoss ? lost.sum : -lost.sum
+        var text =
+            "weight \(abs(lost.weight).fixed(3)) of \(averaging.estimates.count) and sum "
+            + "\(sum.fixed(3)) \(change)"
+
+        // A split cluster has no single result, because each part has a result of its own.
+        if !isSplit, let limit = averaging.limit {
+            let error = abs(limit - averaging.mean) / averaging.mean
+            text += ", which shifts the result to \(limit.fixed(4)) (\(error.percentText) off)"
         }
-        return "weight \(abs(lost.weight).fixed(3)) of \(averaging.estimates.count) and sum "
-            + "\(sum.fixed(3)) \(change)\(shift ?? "")"
+        return text
     }
 
+    /// Returns the members of the JSON report.
     private func members(about averaging: Averaging) -> [ProtocolField] {
         let latest = averaging.latest
         let lost = averaging.isMassChanged ? averaging.lost : PushSumMass(sum: 0, weight: 0)

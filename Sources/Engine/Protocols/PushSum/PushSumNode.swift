@@ -23,11 +23,12 @@ struct PushSumNode: DisseminationStrategy {
         mass = PushSumMass(sum: input, weight: 1)
     }
 
-    /// False once lost shares have drained the weight.
+    /// True while the node has enough weight to send half. Lost messages can drain the weight.
     var maySendLater: Bool { PushSumShare(halfOf: mass) != nil }
 
     mutating func start(on host: inout some NodeHost) { rounds.setTimer(on: &host) }
 
+    /// Does nothing, because each round's message carries all of the node's values anyway.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {}
 
     mutating func change(
@@ -53,6 +54,7 @@ struct PushSumNode: DisseminationStrategy {
         return NodeReport(fields: numbers.map { ProtocolField($0, .number($1)) })
     }
 
+    /// Begins a round: sends half of the mass to a random peer.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
 

@@ -1,4 +1,4 @@
-/// The only message of push-sum: half of its sender's mass.
+/// The only message of push-sum: half of its sender's mass, which is a sum and a weight.
 ///
 /// The wire has only whole numbers, so the sum and the weight are fixed-point numbers with `scale`
 /// binary places. The scale gives the weight 31 bits.
@@ -13,6 +13,7 @@ struct PushSumShare: Hashable, Sendable {
 
     /// Creates a share with half of `mass`; nil if the weight is too small to divide.
     init?(halfOf mass: PushSumMass) {
+        // The factor 2^(scale - 1) both halves a number and converts it to fixed point.
         let factor = Double(sign: .plus, exponent: mass.scale - 1, significand: 1)
         guard mass.isDivisible, let sum = Int(exactly: (mass.sum * factor).rounded()),
             let weight = Int(exactly: (mass.weight * factor).rounded())
