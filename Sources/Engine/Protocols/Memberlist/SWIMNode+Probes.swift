@@ -23,8 +23,8 @@ extension SWIMNode {
 
     /// Probes the next member in the order, skipping this node and the dead.
     mutating func beginProbe(on host: inout some NodeHost) {
-        // The search covers the rest of this round and a whole new round, so it ends even if all
-        // other members are dead.
+        // The bound ends the search if all other members are dead. It allows for the rest of this
+        // round and a whole new round.
         for _ in 0...2 * nodeCount {
             if nextProbeIndex >= nodeCount { beginRound(at: host.now) }
             let node = order[nextProbeIndex]
@@ -76,7 +76,7 @@ extension SWIMNode {
         let request = SWIMMessage.pingRequest(sequenceNumber: silent.number, target: silent.node)
         for helper in helpers { send(request, to: helper, on: &host) }
 
-        // The TCP fallback adds nothing if every packet already uses TCP, as in dskit.
+        // The TCP fallback adds nothing if every packet already uses TCP, as in Mimir and Loki.
         if gossip.isLegacy || !host.opensConnections { probe?.stream.start(at: host.now) }
         tryStreams(on: &host)
     }
@@ -89,8 +89,8 @@ extension SWIMNode {
 
         take(makeUpdate(.suspect, of: ended.node, ended.entry.incarnation), on: &host)
 
-        // A nack shows that this node can still receive, so only missing nacks count against its
-        // health.
+        // A helper sends a nack if the target does not answer it either. That shows that this node
+        // can still receive, so only missing nacks count against its health.
         let penalty = ended.helpers.isEmpty ? 1 : ended.helpers.count - ended.nackCount
         finishProbe(healthChange: penalty, on: &host)
     }
@@ -114,5 +114,4 @@ extension SWIMNode {
     mutating func sendNack(_ request: PingRequest, on host: inout some NodeHost) {
         send(.nack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
     }
-
 }

@@ -31,8 +31,8 @@ extension SWIMNode {
     /// Begins a push/pull with a random dead node, as Serf does: with the probability dead / alive,
     /// so that the cluster tries each dead node about once in an interval.
     ///
-    /// This is the slowest variant of rejoining. Alertmanager tries all dead peers, and dskit all
-    /// its seed nodes, so they send more than we simulate.
+    /// This is the slowest variant of rejoining. Alertmanager tries all dead peers, and dskit (the
+    /// library of Mimir and Loki) all its seed nodes, so they send more than we simulate.
     mutating func beginRejoin(on host: inout some NodeHost) {
         let dead = list.changed.filter { $0.entry.status == .dead }
         guard !isStalled, !gossip.isLegacy, !dead.isEmpty else { return }
