@@ -3,25 +3,36 @@ import Engine
 import Formats
 import Text
 
-/// Applying commands to the clusters.
+/// Applying commands, such as a new topology or a partition, to the running clusters.
+///
+/// Two preparations may come before the user's commands:
+///
+/// * *Deferred anti-entropy* is switched on, if the commands make it necessary.
+/// * The cluster is *drained*: the values in flight arrive, as `DrainedClusters` explains.
+///
+/// A command at a past moment makes a *fork*: it replaces the rest of the run.
 extension DashboardModel {
-    /// Applies `commands`, and picks a value that shows their effect. Returns the `notice` of their
-    /// action, with what else has happened. `drained` saves draining the clusters a second time.
-    mutating func apply(_ commands: [LiveCommand], notice: Notice, drained: DrainedClusters? = nil)
+    /// Applies the `requested` commands, and picks a value that shows their effect. Returns the
+    /// `notice` of their action, with what else has happened. `drained` saves draining the clusters
+    /// a second time.
+    mutating func apply(_ requested: [LiveCommand], notice: Notice, drained: DrainedClusters? = nil)
         -> Notice
     {
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
-        let requested = commands
-        var commands = commands
+        var commands = requested
+        // This copy is discarded as soon as a command changes the clusters from which it was made.
         var drained = drained
         var isFork = false
+
+        // 1. If the user has rewound into an earlier drain, let the clients continue. The fork
+        // would otherwise lose the commands that did so.
         for command in clusters.first.history.pendingResumption {
             if clusters.apply(command) { isFork = true }
             drained = nil
         }
 
-        // 1. Prepare the cluster: give it anti-entropy, and let the values in flight arrive.
+        // 2. Prepare the cluster: give it anti-entropy, and let the values in flight arrive.
         let present = clusters.first.scenario
         let wanted = present.applying(requested)
         let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
@@ -37,19 +48,22 @@ extension DashboardModel {
             commands = result.resuming(wanted.workload, after: commands)
         }
 
-        // 2. Apply the commands, and broadcast a value that shows their effect. They are now in the
+        // 3. Apply the commands, and broadcast a value that shows their effect. They are now in the
         // history, where `ChangeDetector` finds them for the next frame.
         let previous = clusters.first.snapshot(columns: state.columns)
-        for command in commands where clusters.apply(command) { isFork = true }
+        for command in commands {
+            let replacesRest = clusters.apply(command)
+            isFork = isFork || replacesRest
+        }
         var notice = notice
         notice.add(demonstrate(requested, after: previous))
 
-        // 3. Say what else has happened.
+        // 4. Say what else has happened.
         if let pace = wanted.workload.pace, pace != present.workload.pace {
             notice.add(SteadyLoad.clause(announcing: pace))
         }
         if let repair {
-            // A second line would cover the row of views.
+            // The long form must fit into one line, because a second would cover the row of views.
             let isTight = notice.text.columns + repair.clause.columns + 3 > state.columns
             notice.add(isTight ? DeferredAntiEntropy.fact : repair.clause)
         }
@@ -87,13 +101,15 @@ extension DashboardModel {
     private func needsDrain(before difference: ScenarioDifference) -> Bool {
         let cluster = state.run.cluster
         guard cluster.isSingleSimulation else { return false }
+
         // A paused picture stays where it is for a link that is only added.
         if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
             return state.run.clock.playback != .paused || !difference.onlyAddsLinks
         }
 
-        // Batches lose nothing, but a value that met both intervals would be typical of neither. In
-        // a stream, such values are soon outnumbered, and a gap would empty the map.
+        // A new batch interval loses nothing, but a value that met both intervals would be typical
+        // of neither. A stream of values is not drained: such values are soon outnumbered there,
+        // and a gap would empty the map.
         return difference.changesBatches && !clusters.first.scenario.workload.isStream
             && !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
     }
@@ -113,12 +129,16 @@ extension DashboardModel {
     private mutating func start(_ repair: DeferredAntiEntropy, for commands: inout [LiveCommand])
         -> Bool
     {
-        let command = LiveCommand.change(.broadcastProtocol(repair.scenario.broadcastProtocol))
+        let protocolWithRepair = LiveCommand.change(
+            .broadcastProtocol(repair.scenario.broadcastProtocol))
         let present = clusters.first.scenario
-        guard present.applying(commands).broadcastProtocol != present.broadcastProtocol else {
-            return clusters.apply(command)
+        let changesProtocol =
+            present.applying(commands).broadcastProtocol != present.broadcastProtocol
+        guard changesProtocol else { return clusters.apply(protocolWithRepair) }
+
+        commands = commands.map { command in
+            if case .change(.broadcastProtocol) = command { protocolWithRepair } else { command }
         }
-        commands = commands.map { if case .change(.broadcastProtocol) = $0 { command } else { $0 } }
         return false
     }
 }
@@ -127,7 +147,9 @@ extension ScenarioDifference {
     /// True if the new topology has all links of the previous topology. O(links).
     fileprivate var onlyAddsLinks: Bool {
         let lists = scenarios.map { $0.overlay.neighbors(nodeCount: $0.nodeCount) }
-        return zip(lists.baseline, lists.changed).allSatisfy { $0.allSatisfy($1.contains) }
+        return zip(lists.baseline, lists.changed).allSatisfy { oldNeighbors, newNeighbors in
+            oldNeighbors.allSatisfy(newNeighbors.contains)
+        }
     }
 }
 

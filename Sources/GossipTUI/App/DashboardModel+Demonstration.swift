@@ -2,7 +2,10 @@ import Drawing
 import Engine
 import Formats
 
-/// Broadcasting a value that shows the effect of a command.
+/// Broadcasting a value that shows the effect of a command: its *demonstration*.
+///
+/// A new topology or a cut is only visible when a value spreads through it. So after a command, the
+/// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
 ///
 /// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
 /// `ChangeDetector` finds its value in the history.
@@ -13,6 +16,8 @@ extension DashboardModel {
     mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
     {
         guard demonstratesCommands(in: previous) else { return nil }
+
+        // The user's own broadcast needs no second value.
         if commands.last?.isBroadcast == true {
             turnToDemonstration()
             return nil
@@ -52,7 +57,8 @@ extension DashboardModel {
         return nil
     }
 
-    /// Returns true if the picture of the cluster in `snapshot` shows the effect of commands.
+    /// Returns true if commands get a demonstration in the cluster of `snapshot`. That needs a mode
+    /// that wants it, a speed that the eye can follow, and a running simulation that has values.
     func demonstratesCommands(in snapshot: ClusterSnapshot) -> Bool {
         state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
             && snapshot.answers == nil && snapshot.protocolState.hasValues && !clusters.isOver
@@ -83,7 +89,7 @@ extension DashboardModel {
 
     /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
     private mutating func startValue(at node: NodeID?, in snapshot: ClusterSnapshot) {
-        if takesValues(in: snapshot), let origin = node.flatMap(snapshot.running) {
+        if takesValues(in: snapshot), let origin = node.flatMap(snapshot.runningNode(preferring:)) {
             _ = clusters.apply(.broadcast(at: origin))
         }
         turnToDemonstration()
@@ -100,63 +106,14 @@ extension DashboardModel {
 extension Clusters {
     /// Runs until a client's value begins at `origin`, for 2 s at most.
     fileprivate mutating func skipToValue(from origin: NodeID) {
-        let count = first.snapshot(columns: 0).valueCount
-        for _ in 0..<200 {
-            advance(to: now + .milliseconds(10))
-            let values = first.history.run.spreads(of: count..<Int.max)
-            if values.contains(where: { $0.origin == origin }) { return }
-        }
-    }
-}
+        let step = TimeSpan.milliseconds(10)
+        let maxStepCount = 200
+        let firstNewIndex = first.snapshot(columns: 0).valueCount
 
-extension ClusterSnapshot {
-    /// Returns `node` if it is running, or else the first running node; nil if no node is running.
-    fileprivate func running(_ node: NodeID) -> NodeID? {
-        nodeStates[node.index] == .running
-            ? node : nodeStates.firstIndex(of: .running).map(NodeID.init)
-    }
-
-    /// Returns the running node whose distance to the farthest node an edit of links has changed
-    /// most, preferably an end of such a link; nil if no link was edited since `previous`.
-    fileprivate func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
-        guard overlay.base == previous.overlay.base, overlay.edits != previous.overlay.edits,
-            neighbors.count == previous.neighbors.count, !ignoresLinks
-        else { return nil }
-        // In a large graph, a search from every node would take too long.
-        let hops: [[Int]] = [scenario, previous.scenario].map {
-            $0.nodeCount <= 400 ? FloodProfile($0).eccentricities : []
+        for _ in 0..<maxStepCount {
+            advance(to: now + step)
+            let newValues = first.history.run.spreads(of: firstNewIndex..<Int.max)
+            if newValues.contains(where: { $0.origin == origin }) { return }
         }
-        let changes: [Int] = zip(hops[0], hops[1]).map { abs($0 - $1) }
-        let rank = { (index: Int) -> (Int, Int) in
-            let isEnd = self.neighbors[index] != previous.neighbors[index]
-            return (index < changes.count ? changes[index] : 0, isEnd ? 1 : 0)
-        }
-        let running = neighbors.indices.filter { nodeStates[$0] == .running }
-        return running.max { rank($0) < rank($1) }.map { NodeID($0) }
-    }
-
-    /// The running node next to the partition whose flood reaches most of its largest side; failing
-    /// that, any running node. Nil if no node is running.
-    fileprivate var nodeBesideCut: NodeID? {
-        let sizes = Dictionary(grouping: sides.indices, by: { sides[$0] }).mapValues(\.count)
-        let largest = sizes.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
-        var ends = NodeSet()
-        for (source, receivers) in zip(neighbors.indices.lazy.map(NodeID.init), neighbors) {
-            for receiver in receivers where blockedLinks.contains(from: source, to: receiver) {
-                ends.insert(source)
-                ends.insert(receiver)
-            }
-        }
-        let nodes = ends.map(\.index).filter { sides[$0] == largest && nodeStates[$0] == .running }
-
-        // With one-way links, a node may reach few others even on its own side.
-        var search = BreadthFirstSearch(openNeighbors)
-        let candidates = (nodes[(nodes.count / 2)...] + nodes[..<(nodes.count / 2)]).prefix(25).map(
-            NodeID.init)
-        let reaches: [Int] = candidates.map { origin in
-            _ = search.run(from: origin)
-            return search.reachedCount
-        }
-        return zip(candidates, reaches).max { $0.1 < $1.1 }?.0 ?? running(NodeID(0))
     }
 }

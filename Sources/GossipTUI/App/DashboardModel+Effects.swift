@@ -6,6 +6,11 @@ import Lessons
 import Search
 
 /// Performing actions and their effects, and the stack of previous runs.
+///
+///     Key -> Action -> DashboardState.perform -> Effect -> execute
+///
+/// The state carries out the part of an action that concerns only the screen. It returns the rest
+/// as an `Effect`, because that needs the clusters or files, which only the model has.
 extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
@@ -14,6 +19,8 @@ extension DashboardModel {
     mutating func press(_ key: Key) {
         guard let action = state.action(for: key) else { return }
         perform(action)
+
+        // Some keys end the intro, and then also have their usual meaning.
         if action == .run(.play), let next = state.action(for: key), IntroMode.passesOn(next) {
             press(key)
         }
@@ -23,17 +30,13 @@ extension DashboardModel {
     mutating func perform(_ action: Action) {
         let previous = state.run
         let wasCombination = state.isCombination
-        // A key ends a pause for reading, unless it only shows or exports the same moment.
-        switch action {
-        case .view, .display, .output: break
-        case .quit, .close, .point, .help, .menu, .input, .selection, .message, .time, .cluster,
-            .run, .lesson, .puzzle, .pareto:
-            pacing.readingEnd = nil
-        }
+        endPauseForReading(at: action)
 
+        // 1. Change the screen's state.
         let result = state.perform(action, at: clock.now)
         guard var effect = result.effect else { return pacing.plan(for: state) }
 
+        // 2. Commands whose effect the present run cannot show start a new run instead.
         var notice = result.response
         var drained: DrainedClusters?
         if case .commands(let commands) = effect,
@@ -43,20 +46,34 @@ extension DashboardModel {
             announce(notice)
         }
 
-        if !playPuzzle(effect, from: previous) {
-            // While the user tries combinations, only the original cluster is kept on the stack.
+        // 3. Perform the effect. A puzzle gets it first, and may take it as a move.
+        let runsCombination = action == .pareto(.run)
+        let isTakenByPuzzle = playPuzzle(effect, from: previous)
+        if !isTakenByPuzzle {
+            // While the user tries one combination of settings from the Pareto search after
+            // another, only the user's original cluster is kept on the stack.
             let isUndoable =
-                action == .pareto(.run) ? !wasCombination : effect.canBeUndone(in: previous.cluster)
+                runsCombination ? !wasCombination : effect.canBeUndone(in: previous.cluster)
             if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
             announce(execute(effect, from: previous, notice: notice, drained: drained))
         }
 
-        // The next key may depend on this change.
+        // 4. Update the state at once, because the next key may depend on this change.
         if !hasQuit { updateState() }
         // A combination may add a verdict, so only now is it known whether its map still fits.
-        if action == .pareto(.run) { state.revealCluster() }
+        if runsCombination { state.revealCluster() }
         // A large cluster may have taken longer than the notice lasts.
         state.notice.restartTimer(at: clock.now)
+    }
+
+    /// Ends an automatic pause, unless `action` only shows or exports the same moment.
+    private mutating func endPauseForReading(at action: Action) {
+        switch action {
+        case .view, .display, .output: break
+        case .quit, .close, .point, .help, .menu, .input, .selection, .message, .time, .cluster,
+            .run, .lesson, .puzzle, .pareto:
+            pacing.readingEnd = nil
+        }
     }
 
     /// Performs `effect`; `previous` is the run before its action. Returns the notice that
@@ -66,6 +83,7 @@ extension DashboardModel {
     ) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
+
         case .seek(let instant): return seek(to: instant)
         case .step(let unit): return head(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit):
@@ -74,10 +92,12 @@ extension DashboardModel {
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
+
         case .commands(let commands): return apply(commands, notice: notice, drained: drained)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
+
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
         case .start(let scenes): clusters = Clusters(scenes)
@@ -96,6 +116,7 @@ extension DashboardModel {
             guard let next else { return popRun() }
             popRun()
             perform(.run(next))
+
         case .export(let path): return export(to: path)
         case .saveTopology(let path): return saveTopology(to: path)
         case .share(let command): return share(command)
@@ -103,6 +124,7 @@ extension DashboardModel {
         return nil
     }
 
+    /// Shows another moment. Returns a notice if the history no longer reaches back that far.
     private mutating func seek(to instant: Instant) -> Notice? {
         clusters.seek(to: instant)
         let beginning = clusters.first.history.beginning.instant
@@ -128,6 +150,7 @@ extension DashboardModel {
             state.input.popup = .closed
             return Notice("back to your cluster")
         }
+
         if state.run.mode.traits.isUserRun {
             var notice = Notice("there is no previous run")
             if state.context.refusal(of: .run(.reset)) == nil {
@@ -144,69 +167,5 @@ extension DashboardModel {
     /// Returns to the user's own run from a lesson or the minimal run.
     mutating func returnToUserRun() {
         while !state.run.mode.traits.isUserRun, !runStack.isEmpty { popRun() }
-    }
-
-    // MARK: Shrinking
-
-    /// Starts or stops the shrinker to match the state, and shows the minimal run once it is found.
-    mutating func pollShrinker() {
-        guard case .playground(let playground) = state.run.mode, playground.shrinking.isSearching
-        else {
-            shrinker = nil
-            return
-        }
-
-        let search = shrinker ?? BackgroundShrinker(clusters.first)
-        shrinker = search
-        switch search.outcome {
-        case nil:
-            state.run.mode = .playground(PlaygroundMode(shrinking: .searching(search.progress)))
-        case .nothing(let reason)?:
-            shrinker = nil
-            state.run.mode = .playground(PlaygroundMode())
-            announce(.long(reason))
-        case .found(let cluster, let run)?:
-            // Do not interrupt the user in a menu or on the command line.
-            guard !state.input.popup.isOpen else { return }
-            shrinker = nil
-            minimalRun = cluster
-            state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
-            perform(.run(.shrink))
-        }
-    }
-
-    // MARK: Sharing and exporting
-
-    /// Shows and copies `given`, or the command that repeats the run if it is nil.
-    mutating func share(_ given: String?) -> Notice {
-        if given == nil { clusters.reachRoundTime(of: state) }
-        do {
-            let command =
-                try given.map { SharedCommand($0) }
-                ?? clusters.first.command(in: state.preferences.challenge)
-            copiedText = command.text
-            return .long([command.text, command.remark].compactMap(\.self).joined(separator: " "))
-        } catch {
-            return .long("the run is too long for a line, and \(error)")
-        }
-    }
-
-    /// Writes the file at `path`, or files of all kinds if it is nil.
-    private mutating func export(to path: String?) -> Notice {
-        let screen = render(state)
-        replayBuffer.recordLast(screen, in: state.shownTheme)
-        let run = clusters.first
-        var table = MetricsTable(run.stretches)
-        let names = state.run.mode.behavior.clusterNames
-        if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
-        let exports = Exports(
-            screen: screen, session: run.session(in: state.preferences.challenge),
-            report: run.report, table: table,
-            curves: CurveTable(clusters.all.map(\.history.live.recordedCurves), names: names),
-            contender: names.first, store: run.store, theme: state.shownTheme,
-            cast: replayBuffer.cast, ownFiles: exportedFiles)
-        let receipt = path.map(exports.write) ?? exports.writeAll()
-        exportedFiles.formUnion(receipt.versions)
-        return Notice(receipt.notice)
     }
 }

@@ -6,6 +6,9 @@ import Search
 import Text
 
 /// The message that is printed on exit, and its screenshot.
+///
+/// The program calls `stop()` first, for the results of real nodes and the minimal failing run.
+/// `exitMessage(after:)` then has the command that repeats a simulated run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
     /// lines with the verdict, the advice, the folder and the command for the minimal run.
@@ -13,20 +16,27 @@ extension DashboardModel {
         shrinker?.stop()
         returnToUserRun()
         clusters.first.nodes?.stop()
-        var minimal: [String] = []
+
+        var minimalRunLines: [String] = []
         if case .playground(let playground) = state.run.mode,
             case .found(let run) = playground.shrinking
         {
-            minimal = ["# The minimal failing run:", run.command]
+            minimalRunLines = ["# The minimal failing run:", run.command]
         }
-        guard clusters.first.canBeRebuilt, let store = clusters.first.store else { return minimal }
+        guard clusters.first.canBeRebuilt, let folder = clusters.first.store else {
+            return minimalRunLines
+        }
+
+        // The verdict and the screenshot are about the end of the run.
         _ = clusters.first.refresh(isFollowing: true)
         clusters.seek(to: .distantFuture)
         updateState()
-        try saveScreenshot(with: clusters.first.command().text, at: "\(store)/screen.svg")
-        return state.outcomes.map { "\($0.word)  \($0.reason)" }
-            + [state.run.cluster.realNodes?.advice].compactMap(\.self)
-            + ["The results are in \(store), with a screenshot in screen.svg"] + minimal
+        try saveScreenshot(with: clusters.first.command().text, at: "\(folder)/screen.svg")
+
+        var lines = state.outcomes.map { "\($0.word)  \($0.reason)" }
+        if let advice = state.run.cluster.realNodes?.advice { lines.append(advice) }
+        lines.append("The results are in \(folder), with a screenshot in screen.svg")
+        return lines + minimalRunLines
     }
 
     /// Returns the command that reproduces a simulated run and, as a shell comment, the path of its
@@ -37,32 +47,42 @@ extension DashboardModel {
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
         for key in keys where !hasQuit { press(key) }
         returnToUserRun()
-        let heading =
-            solutions.isEmpty
-            ? [] : ["# Your best \(solutions.count == 1 ? "solution" : "solutions"):"]
-        return try runMessage().map(\.onOneLine) + heading + solutions.map(\.command)
+
+        let runLines = try runMessage().map(\.onOneLine)
+        guard !solutions.isEmpty else { return runLines }
+
+        let heading = "# Your best \(solutions.count == 1 ? "solution" : "solutions"):"
+        return runLines + [heading] + solutions.map(\.command)
     }
 
+    /// Returns the lines about the user's simulated run, and saves its screenshot. Empty if there
+    /// is no such run, or no command for it is worth printing.
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
         guard state.run.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else {
             return []
         }
-        let isChanged = run.hasUserCommands
-        guard isChanged || run.session.scenario != firstScenario else { return [] }
+        let hasUserCommands = run.hasUserCommands
+        guard hasUserCommands || run.session.scenario != firstScenario else { return [] }
+
         clusters.reachRoundTime(of: state)
         updateState()
-        // A run without user commands is not worth a session file.
+
         let challenge = state.preferences.challenge
-        guard
-            let command = isChanged
-                ? try clusters.first.command(in: challenge)
-                : clusters.first.shortCommand(in: challenge).map({ SharedCommand($0) })
-        else { return [] }
-        let remark = state.run.mode.behavior.clusterNames.first.map {
+        let command: SharedCommand
+        if hasUserCommands {
+            command = try clusters.first.command(in: challenge)
+        } else {
+            // A run without user commands is not worth a session file.
+            guard let text = clusters.first.shortCommand(in: challenge) else { return [] }
+            command = SharedCommand(text)
+        }
+
+        let raceRemark = state.run.mode.behavior.clusterNames.first.map {
             "# That is \($0) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
-        let lines = [command.text, command.remark, remark].compactMap(\.self)
+        let lines = [command.text, command.remark, raceRemark].compactMap(\.self)
+
         guard let folder = UserFolder.state.path() else { return lines }
         do {
             try Folder.create(folder)
@@ -73,6 +93,7 @@ extension DashboardModel {
         return lines + ["# Screenshot: \(folder)/last.svg"]
     }
 
+    /// Saves the screen as an SVG file, without a notice or a popup, and with its `command`.
     private func saveScreenshot(with command: String, at path: String) throws(SystemFailure) {
         var last = state
         last.notice.clear()

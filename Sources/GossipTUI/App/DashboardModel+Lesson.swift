@@ -3,6 +3,10 @@ import Files
 import Lessons
 
 /// Opening chapters, reloading a lesson's file, and remembering progress.
+///
+/// A chapter is simulated twice. `run` first simulates it to its end, because its text quotes the
+/// results. `show` then starts its clusters again for the screen. The first simulation may be slow,
+/// so it goes through `compute`, which lets the user leave meanwhile.
 extension DashboardModel {
     /// Starts with a lesson, which advances automatically if `playsItself` is true. A puzzle begins
     /// with `attempt` if it is given. If `isDeferred` is true, the chapter is run in the first
@@ -14,14 +18,16 @@ extension DashboardModel {
         state.preferences.lessonSpeed = speed
         state.preferences.opensChaptersWithSpread = state.run.views.showsSpread
         if playsItself {
-            // A talk is nobody's progress.
+            // A lesson that plays itself, as in a talk, neither uses nor saves the user's progress.
             autoplay = Autoplay()
             progressPath = nil
             state.preferences.catalog = LessonCatalog()
         }
+
         let step = state.preferences.catalog.step(in: lesson, chapter: index)
         guard !isDeferred else {
-            (isOpeningDeferred, firstAttempt) = (true, attempt)
+            isOpeningDeferred = true
+            firstAttempt = attempt
             return state.show(ChapterState(step))
         }
         open(step, attempt: attempt)
@@ -41,9 +47,11 @@ extension DashboardModel {
             try run(&shown, from: attempt)
         } catch {
             shown.isInterrupted = error is Interruption.Abandoned
-            shown.mistake = Self.words(for: error, in: shown.lesson.name)
+            shown.mistake = Self.errorText(for: error, in: shown.lesson.name)
         }
         begin(shown)
+
+        // The user has solved this puzzle before, but that solution no longer counts.
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
         if record.best != nil, let attempts = shown.attempts, attempts.best == nil {
             let change =
@@ -67,16 +75,21 @@ extension DashboardModel {
     private mutating func run(_ shown: inout ChapterState, from attempt: Attempt?) throws {
         // This makes the chapter the most recent one, and reads what other dashboards have saved.
         updateRecord(of: shown) { _ in }
-        let (chapter, name) = (shown.chapter, shown.lesson.name)
+
+        let chapter = shown.chapter
+        let lessonName = shown.lesson.name
         let record = state.preferences.catalog.progress[chapter, of: shown.lesson]
+        // If the same chapter is on the screen already, its result and its grades are reused.
         let previous = state.run.mode.chapter?.chapter == chapter ? state.run.mode.chapter : nil
+
         (shown.result, shown.mistake, shown.attempts) = try compute(for: shown.lesson) {
             budget -> (ChapterResult?, String?, PuzzleAttempts?) in
             let result = try previous?.result ?? ChapterResult(chapter, within: budget)
             let known = previous?.knownGrades ?? []
             let attempts = PuzzleAttempts(
                 at: chapter, result, from: attempt, record, known: known, within: budget)
-            return (result, chapter.mistakes(in: result).first?.text(in: name), attempts)
+            let mistake = chapter.mistakes(in: result).first?.text(in: lessonName)
+            return (result, mistake, attempts)
         }
     }
 
@@ -85,10 +98,13 @@ extension DashboardModel {
     func compute<Value: Sendable>(
         for lesson: Lesson, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
-        try compute(watching: FileVersions(lesson.version == nil ? [] : [lesson.name]), work)
+        // Only a lesson from a file has a version, and its name is then the file's path.
+        let paths = lesson.version == nil ? [] : [lesson.name]
+        return try compute(watching: FileVersions(paths), work)
     }
 
-    /// The same for work that depends on `files`.
+    /// Returns the result of `work`. Throws `Interruption.Abandoned` if it takes long, and
+    /// meanwhile the user leaves or saves one of the `files`.
     func compute<Value: Sendable>(
         watching files: FileVersions, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
@@ -96,10 +112,12 @@ extension DashboardModel {
         return try interruption.run(unless: { files.areOutdated }, work)
     }
 
-    private static func words(for error: any Error, in file: String) -> String {
+    /// Returns the text that the screen shows for an `error` in the lesson's `file`.
+    private static func errorText(for error: any Error, in file: String) -> String {
         (error as? LessonError)?.text(in: file) ?? String("\(error)".prefix { !$0.isNewline })
     }
 
+    /// Resets the screen for a newly opened chapter, and shows the chapter.
     private mutating func begin(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
         let node = shown.chapter.selectedNode
@@ -126,10 +144,16 @@ extension DashboardModel {
             shown.stage(at: state.run.cluster.now) == .answered,
             shown.result != nil, shown.attempts == nil
         else { return }
+
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
         let isCorrect = shown.isAnsweredCorrectly
-        guard !record.isDone || isCorrect && !record.isCorrect else { return }
-        updateRecord(of: shown) { ($0.isDone, $0.isCorrect) = (true, $0.isCorrect || isCorrect) }
+        let isNewProgress = !record.isDone || (isCorrect && !record.isCorrect)
+        guard isNewProgress else { return }
+
+        updateRecord(of: shown) { saved in
+            saved.isDone = true
+            saved.isCorrect = saved.isCorrect || isCorrect
+        }
     }
 
     /// Changes the user's progress in a chapter, and saves it.
@@ -138,7 +162,8 @@ extension DashboardModel {
     ) {
         if let path = progressPath {
             do {
-                try Folder.create(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
+                let folderEnd = path.lastIndex(of: "/") ?? path.startIndex
+                try Folder.create(String(path[..<folderEnd]))
                 state.preferences.catalog.progress = try LearnerProgress.update(
                     shown.chapter, of: shown.lesson, at: path, change)
                 return
@@ -149,6 +174,8 @@ extension DashboardModel {
                 hasFailedToSave = true
             }
         }
+
+        // Without a file, the progress lasts only for this session.
         state.preferences.catalog.progress.update(shown.chapter, of: shown.lesson, change)
     }
 
@@ -164,30 +191,42 @@ extension DashboardModel {
             isOpeningDeferred = false
             open(shown.step, attempt: firstAttempt.take())
         }
+
         // Do not interrupt the user in a menu or on the command line.
-        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.run.mode.chapter,
-            FileVersion(path: shown.lesson.name) != shown.lesson.version,
-            rejectedVersion?.areOutdated ?? true, FileVersions.canReload(shown.lesson.name)
+        guard watchesLessonFile, !state.input.popup.isOpen, let shown = state.run.mode.chapter
         else { return }
-        let version = FileVersions([shown.lesson.name])
+
+        let path = shown.lesson.name
+        guard FileVersion(path: path) != shown.lesson.version else { return }
+        let isAlreadyRejected = rejectedVersion?.areOutdated == false
+        guard !isAlreadyRejected, FileVersions.canReload(path) else { return }
+
+        let version = FileVersions([path])
         do {
-            let path = shown.lesson.name
-            let lesson = try compute(for: shown.lesson) { try Lesson(path: path, within: $0) }
-            let index = lesson.chapters.firstIndex { $0.name == shown.chapter.name }
-            var next = ChapterState(
-                LessonStep(lesson, index: index ?? min(shown.index, lesson.chapters.count - 1)))
-            // The author may be editing the question.
-            next.hasReadIntroduction = shown.hasReadIntroduction
-            try run(&next, from: nil)
-            begin(next)
-            announce(Notice("reloaded \(lesson.name)"))
+            try reopen(shown, from: path)
         } catch is Interruption.Abandoned {
             // The next turn tries again, unless the user has left.
         } catch {
             rejectedVersion = version
             var lesson = LessonMode(shown: shown)
-            lesson.shown.mistake = Self.words(for: error, in: shown.lesson.name)
+            lesson.shown.mistake = Self.errorText(for: error, in: shown.lesson.name)
             state.run.mode = .lesson(lesson)
         }
+    }
+
+    /// Reads the lesson at `path`, and opens its chapter with the name of the `shown` chapter. If
+    /// there is none, it opens the chapter at the same position, or else the last chapter.
+    private mutating func reopen(_ shown: ChapterState, from path: String) throws {
+        let lesson = try compute(for: shown.lesson) { try Lesson(path: path, within: $0) }
+        let index =
+            lesson.chapters.firstIndex { $0.name == shown.chapter.name }
+            ?? min(shown.index, lesson.chapters.count - 1)
+
+        var next = ChapterState(LessonStep(lesson, index: index))
+        // The author may be editing the question, and should not land on the introduction again.
+        next.hasReadIntroduction = shown.hasReadIntroduction
+        try run(&next, from: nil)
+        begin(next)
+        announce(Notice("reloaded \(lesson.name)"))
     }
 }

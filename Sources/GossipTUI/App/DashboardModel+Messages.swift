@@ -4,7 +4,11 @@ import Files
 import Formats
 import Text
 
-/// Selecting, altering and exporting messages.
+/// Selecting, altering and exporting the messages between nodes, which the messages view shows as
+/// a sequence diagram.
+///
+/// A message has two identifiers. The user types and sees its `number`. The diagram orders and
+/// selects its rows by their `event`.
 extension DashboardModel {
     private var run: WatchedRun { clusters.first.history.run }
 
@@ -13,9 +17,12 @@ extension DashboardModel {
         switch effect {
         case .fetch: break
         case .move(let step): return moveSelection(by: step)
-        case .selectEvent(let event): run.message(event: event).map { select($0) }
+        case .selectEvent(let event):
+            if let record = run.message(event: event) { select(record) }
         case .selectNumber(let number):
-            guard let record = run.message(number: number) else { return absence(of: number) }
+            guard let record = run.message(number: number) else {
+                return reasonForAbsence(of: number)
+            }
             select(record)
         case .alter(let command): return alter(command, from: previous)
         case .export(let path): return exportDiagram(to: path)
@@ -23,7 +30,8 @@ extension DashboardModel {
         return nil
     }
 
-    private func absence(of number: Int) -> String {
+    /// Returns the notice for a message `number` of which the run has no record.
+    private func reasonForAbsence(of number: Int) -> String {
         if number < run.messageCount { return "message \(number) is no longer kept: rewind to it" }
         return run.messageCount == 0
             ? "no message has been sent yet"
@@ -36,19 +44,24 @@ extension DashboardModel {
     /// possible.
     private mutating func select(_ record: MessageRecord) {
         let rows = state.run.cluster.details.messageWindow.rows
-        let count = MessagesView.rowCount(in: state)
-        var first = min(record.event, rows.first?.event ?? .max)
-        if record.event > rows.last?.event ?? .max {
-            let page = run.messages(count, before: record.event + 1, state.run.messageFilter)
-            first = page.first?.event ?? record.event
+        let rowCount = MessagesView.rowCount(in: state)
+
+        // A message above the visible rows becomes the first row, and one below them the last.
+        var firstRow = min(record.event, rows.first?.event ?? .max)
+        if let lastRow = rows.last, record.event > lastRow.event {
+            let page = run.messages(rowCount, before: record.event + 1, state.run.messageFilter)
+            firstRow = page.first?.event ?? record.event
         }
+
         state.run.views.messages.selection = record.event
-        state.run.views.messages.firstRow = first
+        state.run.views.messages.firstRow = firstRow
         state.run.clock.playback = .paused
     }
 
-    /// Moves the selection in the diagram. Without one, the last row is selected, and so it is
-    /// while the run plays, which leaves the old selection behind.
+    /// Moves the selection by `step` rows, upwards if it is negative. Returns a notice, or nil.
+    ///
+    /// If nothing is selected, it selects the last row. It also does so while the run plays,
+    /// because the diagram has then scrolled away from the old selection.
     private mutating func moveSelection(by step: Int) -> String? {
         let filter = state.run.messageFilter
         guard let current = state.run.selectedMessage?.event, state.run.clock.playback != .playing
@@ -64,20 +77,27 @@ extension DashboardModel {
             step < 0
             ? run.messages(-step, before: current, filter).first
             : run.messages(step, from: current + 1, filter).last
-        if let next { select(next) }
-        guard next == nil, step < 0, run.hasForgottenMessages else { return nil }
-        return
-            "to see older messages, rewind with \(state.keys.label(for: .time(.skip(.seconds(-1)))))"
+        if let next {
+            select(next)
+            return nil
+        }
+
+        guard step < 0, run.hasForgottenMessages else { return nil }
+        let rewindKey = state.keys.label(for: .time(.skip(.seconds(-1))))
+        return "to see older messages, rewind with \(rewindKey)"
     }
 
     // MARK: Commands
 
+    /// Drops, duplicates or delays a message, and returns the notice. The `previous` run is kept,
+    /// so that the user can undo the command.
     private mutating func alter(_ command: MessageCommand, from previous: RunState) -> String? {
         if let reason = obstacle(to: command) { return reason }
 
+        // Work on a copy, so that a failure changes nothing and `pushRun` keeps the original.
         var changed = clusters
         changed.reachRoundTime(of: state)
-        let now = changed.now
+        let commandTime = changed.now
         guard changed.first.alter(command) else {
             return "this message took no time, at the very start: use some latency"
         }
@@ -92,7 +112,13 @@ extension DashboardModel {
         }
         state.run.mode.behavior.noteCommand(in: &state)
 
-        let done =
+        return notice(for: command, givenAt: commandTime)
+    }
+
+    /// Returns the notice for a `command` that has just been applied. The run is now before
+    /// `commandTime` if it had to go back to the sending of the message.
+    private func notice(for command: MessageCommand, givenAt commandTime: Instant) -> String {
+        let participle =
             switch command.effect {
             case .drop: "dropped"
             case .duplicate: "duplicated"
@@ -105,21 +131,24 @@ extension DashboardModel {
                 "the next message from \(state.run.cluster.snapshot.names[source]) to "
                     + state.run.cluster.snapshot.names[destination]
             }
-        let start = clusters.now < now ? "back at \(clusters.now.timestamp) s: " : ""
+
+        let rewind = clusters.now < commandTime ? "back at \(clusters.now.timestamp) s: " : ""
         let resume =
             state.run.clock.playback == .paused
             ? "\(state.keys.label(for: .time(.togglePause))) resumes, " : ""
-        return
-            "\(start)\(subject) is \(done); \(resume)\(state.keys.label(for: .run(.back))) undoes it"
+        let undo = "\(state.keys.label(for: .run(.back))) undoes it"
+        return "\(rewind)\(subject) is \(participle); \(resume)\(undo)"
     }
 
+    /// Returns the reason why `command` cannot be applied; nil if it can.
     private func obstacle(to command: MessageCommand) -> String? {
         guard let number = command.number else {
+            // The command names a link, and so may apply to a message that is yet to be sent.
             return run.phase == .finished ? "the run is over: no message will be sent" : nil
         }
         guard let record = run.message(number: number) else {
-            return run.isInFlight(message: number) && run.phase != .finished
-                ? nil : absence(of: number)
+            let canStillArrive = run.isInFlight(message: number) && run.phase != .finished
+            return canStillArrive ? nil : reasonForAbsence(of: number)
         }
         guard case .dropped = record.fate else { return nil }
         return "message \(number) is already lost"
@@ -127,6 +156,7 @@ extension DashboardModel {
 
     // MARK: Export
 
+    /// Writes the messages around the visible rows to a file, and returns the notice.
     private mutating func exportDiagram(to path: String?) -> String? {
         let filter = state.run.messageFilter
         let names = state.run.cluster.snapshot.names
@@ -135,17 +165,23 @@ extension DashboardModel {
         guard let top = records.first, let bottom = records.last else {
             return "there are no messages to export"
         }
+
         var diagram = SequenceDiagram(
             title: "Messages: \(filter.words(names))", records, names: names)
+
+        // Say if the file has only a part of the messages.
         let hasEarlier =
             !run.messages(1, before: top.event, filter).isEmpty
-            || run.hasForgottenMessages && filter != .inFlight && top.number != nil
+            || (run.hasForgottenMessages && filter != .inFlight && top.number != nil)
         let hasLater = !run.messages(1, from: bottom.event + 1, filter).isEmpty
-        let missing = [(hasEarlier, "earlier"), (hasLater, "later")].filter(\.0).map(\.1)
+        var missing: [String] = []
+        if hasEarlier { missing.append("earlier") }
+        if hasLater { missing.append("later") }
         if !missing.isEmpty {
             diagram.omission =
                 "\(diagram.extent), without \(missing.joined(separator: " and ")) ones."
         }
+
         let export = DiagramExport(
             diagram: diagram, keepsNewest: first == nil, ownFiles: exportedFiles)
         let receipt = export.write(to: path)

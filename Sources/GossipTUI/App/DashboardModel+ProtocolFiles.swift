@@ -6,6 +6,10 @@ import ProtocolFiles
 import Text
 
 /// Reloading protocol files, and repeating the runs with their new code.
+///
+/// A protocol file is a Python file that defines a protocol. In each turn, the model calls
+/// `reloadProtocols()`. If the user has saved new code, the run is *replayed*: it is simulated
+/// again from the start with the same commands, and the screen returns to the same moment.
 extension DashboardModel {
     /// The result of loading a protocol file, and the versions of its sources at that time.
     struct LoadedFile: Sendable {
@@ -14,10 +18,14 @@ extension DashboardModel {
     }
 
     /// The protocol file of each cluster; nil for a built-in protocol. It is also nil for a file
-    /// that a stored run only names, which must never be started.
+    /// that a stored run only names, which must never be started. Empty unless the run is the
+    /// user's own.
     var watchedProtocols: [ProtocolFile?] {
         guard state.run.mode.traits.isUserRun else { return [] }
-        return clusters.all.map { $0.protocolFile?.declarations == nil ? nil : $0.protocolFile }
+        return clusters.all.map { run in
+            let isLoaded = run.protocolFile?.declarations != nil
+            return isLoaded ? run.protocolFile : nil
+        }
     }
 
     /// The commands of the user's run; nil unless it has a protocol file.
@@ -44,49 +52,63 @@ extension DashboardModel {
     /// good version keeps running.
     mutating func reloadProtocols() {
         let present = watchedProtocols
+
+        // 1. Find the newest version of each file that can be loaded.
         var rejected: ProtocolFailure?
         let latest: [ProtocolFile?] = present.map { file in
-            guard let file else { return nil }
-            switch load(file) {
-            case .success(let new)? where new.codeHash != file.codeHash:
-                return new.keepingSettings(of: file)
-            case .failure(let failure)?: rejected = failure
-            case .success?, nil: break
+            guard let file, let result = load(file) else { return file }
+            switch result {
+            case .success(let saved):
+                return saved.codeHash == file.codeHash ? file : saved.keepingSettings(of: file)
+            case .failure(let failure):
+                rejected = failure
+                return file
             }
-            return file
         }
+
+        // 2. Show the error of a file that cannot be loaded, or remove an error that is fixed.
         if rejected != state.run.cluster.fileStatus.rejectedSave {
             state.run.cluster.fileStatus.rejectedSave = rejected
             state.notice.clear()
         }
-        let changed = zip(latest, present).first { $0?.codeHash != $1?.codeHash }
-        guard let file = changed?.0,
-            replay(with: latest)
-        else { return }
+
+        // 3. Replay the runs if any file has new code.
+        let changedIndex = latest.indices.first { latest[$0]?.codeHash != present[$0]?.codeHash }
+        guard let changedIndex, let file = latest[changedIndex] else { return }
+        guard replay(with: latest) else { return }
         // The clock of a race depends on the state.
         updateState()
-        // A given setting overrides the value in the file, which would puzzle whoever edits that.
+
+        // The user's settings override the values in the file. The notice lists them, because an
+        // edit of such a value has no effect.
         let settings = file.assignments.joined(separator: " ")
         announce(
             Notice("reloaded \(file.name)" + (settings.isEmpty ? "" : ", still with \(settings)")))
     }
 
-    /// Returns the latest save of `file`; nil if it cannot be known now.
+    /// Returns the latest save of `file`, which is loaded again only if its sources have changed.
+    /// Returns nil if loading was interrupted, or if there is no result yet and the file cannot be
+    /// read now.
     private mutating func load(_ file: ProtocolFile) -> Result<ProtocolFile, ProtocolFailure>? {
-        let (path, known) = (file.path, loadedFiles[file.path])
-        guard known?.sources.areOutdated ?? true, FileVersions.canReload(path) else {
-            return known?.result
-        }
+        let path = file.path
+        let cached = loadedFiles[path]
+        let needsLoading = cached?.sources.areOutdated ?? true
+        guard needsLoading, FileVersions.canReload(path) else { return cached?.result }
+
         var sources = FileVersions(file.declarations?.paths ?? [])
         let seed = clusters.first.scenario.seed
         let result = try? compute(watching: sources) { _ in
             Result { () throws(ProtocolFailure) in try ProtocolFile.load(path, seed: seed) }
         }
         guard let result else { return nil }
+
+        // Also watch the paths that this attempt has revealed.
         switch result {
-        case .success(let new): sources.add(new.declarations?.paths ?? [])
-        // The folder changes when a module that was missing is created.
-        case .failure(let failure): sources.add([failure.path, path.pathParts.folder + "."])
+        case .success(let saved):
+            sources.add(saved.declarations?.paths ?? [])
+        case .failure(let failure):
+            // The folder changes when a module that was missing is created.
+            sources.add([failure.path, path.pathParts.folder + "."])
         }
         loadedFiles[path] = LoadedFile(sources: sources, result: result)
         return result
@@ -103,8 +125,11 @@ extension DashboardModel {
             return clusters
         }
         guard let replayed else { return false }
-        (clusters, pace) = (replayed, SpeedMeter())
-        // The run before the new code is the comparison now.
+
+        clusters = replayed
+        speedMeter = SpeedMeter()
+        // Close the comparison of the latest change, so that the charts compare the new code with
+        // the old code instead.
         if let change = state.run.cluster.comparison?.change.id {
             clusters.first.comparisons.facts.closedChange = change
         }
@@ -119,6 +144,7 @@ extension DashboardModel {
         state.run.cluster.fileStatus.failure = nil
         state.run.views.log = LogBrowser(filter: state.run.views.log.filter)
         state.run.views.messages.deselect()
+
         guard case .race(var racing) = state.run.mode else {
             state.run.mode = .playground(PlaygroundMode())
             return

@@ -2,7 +2,10 @@ import ArgumentParser
 import Engine
 import Lessons
 
-/// Playing a puzzle. Every move starts the run again, and is graded at once.
+/// Playing a puzzle of a lesson.
+///
+/// In a puzzle, a key that would change the running cluster is a *move* instead. The moves so far
+/// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once.
 extension DashboardModel {
     /// Handles `effect` if it belongs to the puzzle that `previous` shows. Returns false if it does
     /// not.
@@ -10,32 +13,30 @@ extension DashboardModel {
         guard var shown = previous.mode.chapter, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
         else { return false }
+
         do {
-            switch try request(for: effect) {
-            case nil: return false
-            case .replay?: show(shown)
-            case .undo?:
+            guard let request = try request(for: effect) else { return false }
+
+            switch request {
+            case .replay: show(shown)
+            case .undo:
                 guard shown.attempts?.undo() == true else {
                     throw ValidationError("there is no move to undo")
                 }
                 showAttempt(of: shown)
-            case .share?:
+            case .share:
                 guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
                 announce(share(Self.command(for: current, in: shown)))
-            case .move(let move)?:
-                let (chapter, known) = (shown.chapter, shown.knownGrades)
-                let grade = try compute(for: shown.lesson) { budget -> Grade? in
-                    let next = try move(puzzle, current)
-                    guard next != current else { return nil }
-                    return try known.first { $0.attempt == next }
-                        ?? Grade(next, in: chapter, within: budget)
+            case .move(let move):
+                guard let grade = try grade(move, after: current, at: puzzle, in: shown) else {
+                    break
                 }
-                guard let grade else { break }
                 shown.attempts?.add(grade, at: puzzle)
                 showAttempt(of: shown)
             }
         } catch {
-            // A typed setting has already reset the screen for a new run.
+            // The request is refused. Restore the screen, because a typed setting has already reset
+            // it for a new run.
             state.run = previous
             state.run.selection.linkStart = nil
             announce(Notice("\(error)".replacing("\n", with: " ")))
@@ -43,13 +44,29 @@ extension DashboardModel {
         return true
     }
 
+    /// Returns the grade of the attempt that `move` leads to; nil if the move changes nothing.
+    private func grade(
+        _ move: @escaping Move, after current: Attempt, at puzzle: Puzzle, in shown: ChapterState
+    ) throws -> Grade? {
+        let chapter = shown.chapter
+        let knownGrades = shown.knownGrades
+        return try compute(for: shown.lesson) { budget -> Grade? in
+            let next = try move(puzzle, current)
+            guard next != current else { return nil }
+            if let known = knownGrades.first(where: { $0.attempt == next }) { return known }
+            return try Grade(next, in: chapter, within: budget)
+        }
+    }
+
+    /// Turns the current attempt into the next attempt. Throws if the puzzle forbids the move.
+    private typealias Move = @Sendable (Puzzle, Attempt) throws -> Attempt
+
     /// The meaning of an effect in a puzzle.
     private enum PuzzleRequest {
         case replay
         case undo
         case share
-        /// Turns the current attempt into the next one.
-        case move(@Sendable (Puzzle, Attempt) throws -> Attempt)
+        case move(Move)
     }
 
     /// Returns the meaning of `effect` in a puzzle; nil if it has its usual meaning.
@@ -59,18 +76,22 @@ extension DashboardModel {
         case .puzzle(.undo): return .undo
         case .share: return .share
         case .puzzle(.reset): return .move { puzzle, _ in puzzle.untouched }
-        case .puzzle(.add(let moves)): return .move { try $0.attempt($1.line + "," + moves) }
+        case .puzzle(.add(let moves)):
+            return .move { puzzle, current in try puzzle.attempt(current.line + "," + moves) }
         case .puzzle(.refuse):
             return .move { puzzle, _ in throw ValidationError(puzzle.restriction) }
         case .restart(let scenario):
-            return .move { try $0.attempt($1, changedTo: scenario.seeded($1.scenario.seed)) }
+            return .move { puzzle, current in
+                try puzzle.attempt(current, changedTo: scenario.seeded(current.scenario.seed))
+            }
         case .commands(let commands):
             return .move { puzzle, current in
                 try commands.reduce(current) { try puzzle.attempt($0, applying: $1) }
             }
         case .message(.alter(let command)):
-            let move = try byLink(command)
-            return .move { try $0.attempt($1, applying: .message(move)) }
+            let move = try addressedByLink(command)
+            return .move { puzzle, current in try puzzle.attempt(current, applying: .message(move))
+            }
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .open, .start, .replay, .endRace, .openLesson, .showMinimalRun, .popRun, .export,
             .saveTopology:
@@ -78,9 +99,9 @@ extension DashboardModel {
         }
     }
 
-    /// Returns `command` for the first message on its message's link, since numbers change from
-    /// attempt to attempt.
-    private func byLink(_ command: MessageCommand) throws -> MessageCommand {
+    /// Returns `command` with its message's link in place of the message's number, because numbers
+    /// change from attempt to attempt. It then applies to the first message on that link.
+    private func addressedByLink(_ command: MessageCommand) throws -> MessageCommand {
         guard let number = command.number else { return command }
         guard let record = clusters.first.history.run.message(number: number) else {
             throw ValidationError("there is no message \(number)")
@@ -95,24 +116,39 @@ extension DashboardModel {
         shown.showsMore = false
         show(shown)
         state.notice.clear()
+
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
+
+        // Save the attempt in the user's progress, as the best solution too if it is that.
         updateRecord(of: shown) { record in
             record.attempt = attempts.current.attempt.line
             guard let best = attempts.best, best == attempts.current,
                 best.attempt.line != record.best
             else { return }
+
             // Another dashboard may have saved a better solution.
             let stored = Grade.of(record.best, in: chapter.chapter, known: known)
             if best.beats(stored, in: puzzle) {
-                (record.isDone, record.best) = (true, best.attempt.line)
+                record.isDone = true
+                record.best = best.attempt.line
             }
         }
-        guard let best = attempts.best?.attempt else { return }
-        let (lesson, name) = (shown.lesson.id, shown.chapter.name)
-        solutions.removeAll { $0.lesson == lesson && $0.puzzle == name }
-        solutions.append((lesson, name, Self.command(for: best, in: shown)))
+
+        if let best = attempts.best { noteSolution(best.attempt, of: shown) }
     }
 
+    /// Keeps `attempt` for the exit message, in place of an earlier solution of the same puzzle.
+    private mutating func noteSolution(_ attempt: Attempt, of shown: ChapterState) {
+        let solution = PuzzleSolution(
+            lessonID: shown.lesson.id, puzzleName: shown.chapter.name,
+            command: Self.command(for: attempt, in: shown))
+        solutions.removeAll {
+            $0.lessonID == solution.lessonID && $0.puzzleName == solution.puzzleName
+        }
+        solutions.append(solution)
+    }
+
+    /// Returns the shell command that opens the puzzle with `attempt`.
     private static func command(for attempt: Attempt, in shown: ChapterState) -> String {
         ClusterRun.command(shown.lesson.arguments(for: attempt, at: shown.chapter))
     }

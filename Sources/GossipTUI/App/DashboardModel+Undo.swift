@@ -11,6 +11,7 @@ extension DashboardModel {
             return "to discard all changes, type \(context.typing("reset"))"
         }
 
+        // If the key for the previous topology has the same effect, suggest it instead of a line.
         let previous = scenario.topology(offset: -1, own: state.run.exploration.topologies.own)
         if command == .change(.overlay(previous)) {
             let key = context.keys.label(for: .cluster(.previousTopology))
@@ -21,6 +22,8 @@ extension DashboardModel {
 
     /// The command that undoes the latest setting or fault of links, with the scenario to which it
     /// applies; nil if there is no such command.
+    ///
+    /// It reads the run's commands in order, and each change or fault replaces the answer so far.
     private var latestUndo: (command: LiveCommand, scenario: Scenario)? {
         let session = clusters.first.session
         var scenario = session.scenario
@@ -31,7 +34,8 @@ extension DashboardModel {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // The steady load that comes with a new batch interval has no such command.
+                // A change without an inverse, such as the steady load that comes with a new batch
+                // interval, leaves the answer as it is.
                 if let inverse = before.liveChanges(from: scenario)?.first {
                     undo = .change(inverse)
                 }

@@ -1,0 +1,92 @@
+import Drawing
+import Engine
+import Formats
+
+/// Choosing the node at which `DashboardModel.demonstrate` broadcasts a value, so that the value
+/// shows the effect of an edited link or of a cut.
+extension ClusterSnapshot {
+    /// The largest cluster for which a search from every node is fast enough.
+    private static let maxNodesForEccentricities = 400
+    /// The most nodes beside a cut that are tried as the origin.
+    private static let maxOriginCandidates = 25
+
+    /// Returns `node` if it is running, or else the first running node; nil if no node is running.
+    func runningNode(preferring node: NodeID) -> NodeID? {
+        nodeStates[node.index] == .running
+            ? node : nodeStates.firstIndex(of: .running).map(NodeID.init)
+    }
+
+    // MARK: After an edit of links
+
+    /// Returns the running node whose eccentricity, the number of hops to its farthest node, has
+    /// changed most since `previous`. In a tie, a node whose own neighbours have changed wins.
+    /// Returns nil if no link was edited, or if the nodes ignore links.
+    func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
+        guard overlay.base == previous.overlay.base, overlay.edits != previous.overlay.edits,
+            neighbors.count == previous.neighbors.count, !ignoresLinks
+        else { return nil }
+
+        let newHops = Self.eccentricities(in: scenario)
+        let oldHops = Self.eccentricities(in: previous.scenario)
+        let hopChanges: [Int] = zip(newHops, oldHops).map { new, old in abs(new - old) }
+
+        func rank(_ index: Int) -> (hopChange: Int, tieBreaker: Int) {
+            let hopChange = index < hopChanges.count ? hopChanges[index] : 0
+            let hasEditedLink = neighbors[index] != previous.neighbors[index]
+            return (hopChange, hasEditedLink ? 1 : 0)
+        }
+        let running = neighbors.indices.filter { nodeStates[$0] == .running }
+        return running.max { rank($0) < rank($1) }.map { NodeID($0) }
+    }
+
+    /// Returns the eccentricity of each node; empty if the cluster is too large.
+    private static func eccentricities(in scenario: Scenario) -> [Int] {
+        scenario.nodeCount <= maxNodesForEccentricities ? FloodProfile(scenario).eccentricities : []
+    }
+
+    // MARK: After a cut
+
+    /// A running node beside the cut, on the largest side of the partition, whose flood reaches
+    /// many nodes. Failing that, it is any running node; nil if no node is running.
+    var nodeBesideCut: NodeID? {
+        let side = largestSide
+        let nodes = endsOfBlockedLinks.map(\.index).filter {
+            sides[$0] == side && nodeStates[$0] == .running
+        }
+
+        // The candidates begin in the middle of the list, so the middle node wins a tie.
+        let middle = nodes.count / 2
+        let rotated = nodes[middle...] + nodes[..<middle]
+        let candidates = rotated.prefix(Self.maxOriginCandidates).map(NodeID.init)
+
+        // With one-way links, a node may reach few others even on its own side.
+        var search = BreadthFirstSearch(openNeighbors)
+        let floods: [(origin: NodeID, reachedCount: Int)] = candidates.map { origin in
+            _ = search.run(from: origin)
+            return (origin, search.reachedCount)
+        }
+        let widest = floods.max { $0.reachedCount < $1.reachedCount }
+        return widest?.origin ?? runningNode(preferring: NodeID(0))
+    }
+
+    /// The number of the side with the most nodes; in a tie, the lowest such number.
+    private var largestSide: Int? {
+        let sizes = Dictionary(grouping: sides.indices, by: { sides[$0] }).mapValues(\.count)
+        let largest = sizes.max { left, right in
+            left.value == right.value ? left.key > right.key : left.value < right.value
+        }
+        return largest?.key
+    }
+
+    /// The nodes at either end of a blocked link of the topology.
+    private var endsOfBlockedLinks: NodeSet {
+        var ends = NodeSet()
+        for (source, receivers) in zip(neighbors.indices.lazy.map(NodeID.init), neighbors) {
+            for receiver in receivers where blockedLinks.contains(from: source, to: receiver) {
+                ends.insert(source)
+                ends.insert(receiver)
+            }
+        }
+        return ends
+    }
+}

@@ -1,0 +1,203 @@
+import Drawing
+import Engine
+import Lessons
+
+/// Advancing the clusters on the screen as the wall clock advances.
+///
+/// In each turn, the model calls `synchronizeRealNodes()` and then, unless playback stands still,
+/// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
+/// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
+extension DashboardModel {
+    /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
+    private static let maxFrameTime = Duration.milliseconds(150)
+    /// The wall time per frame for the simulation. The rest of the frame is for drawing.
+    private static let simulationBudget = Duration.milliseconds(15)
+    /// The simulated time between two checks for a repair, during a fast-forward.
+    private static let fastForwardStep = TimeSpan.milliseconds(20)
+
+    // MARK: Real nodes
+
+    /// Sets the speed of real nodes to the playback speed, and fetches their new events.
+    ///
+    /// *Paced* nodes run at the speed of the screen. Other nodes run in real time.
+    mutating func synchronizeRealNodes() {
+        let isLatest = !state.run.cluster.isPast
+        let isPaced = clusters.first.isPaced
+        if isPaced, let speed = state.run.speedOfNodes {
+            clusters.first.realCluster?.run(
+                atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
+        }
+
+        let isRealTime = state.run.clock.playback == .playing && state.run.clock.speed.isReal
+        let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
+
+        // If tracing may be to blame for a failure, the nodes start again without it.
+        if let (nodes, notice) = clusters.first.nodes?.repeated() {
+            clusters = Clusters(ClusterRun(nodes))
+            state.run = state.run.next(nodes.recording.scenario)
+            return announce(.long(notice))
+        }
+
+        respond(toMistakes: mistakes)
+
+        // Playback cannot run ahead of nodes in real time.
+        let followsNodes = clusters.first.hasRunningNodes && !isPaced && isLatest
+        if followsNodes, state.run.clock.speed.thousandths > 1_000 { state.run.clock.speed = .real }
+    }
+
+    /// Announces the first of the new `mistakes`, unless the challenge pane is on the screen.
+    /// Pauses playback if the nodes have stopped at a mistake.
+    private mutating func respond(toMistakes mistakes: [String]) {
+        let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
+
+        let hasStopped = clusters.first.nodes?.hasStopped ?? false
+        if hasStopped { state.run.clock.playback = .paused }
+
+        let advice = hasStopped ? RealNodes.adviceAfterStop(state.keys) : nil
+        let parts = [mistake, advice].compactMap(\.self)
+        if !parts.isEmpty { announce(.long(parts.joined(separator: " · "))) }
+    }
+
+    // MARK: Playing
+
+    /// Advances the clusters for a frame, by the first rule that applies:
+    ///
+    /// 1. A step or a seek is under way: continue it.
+    /// 2. Playback has paused by itself, so that a result can be read: wait.
+    /// 3. The mode skips ahead: run to its waypoint.
+    /// 4. The missing values only wait for a repair: fast-forward.
+    /// 5. Real nodes have advanced the run themselves: only measure their speed.
+    /// 6. Otherwise, play at the chosen speed.
+    ///
+    /// `before` is the clusters' time before the latest events of real nodes were fetched.
+    mutating func advance(by elapsed: Duration, since before: Instant) {
+        if case .heading(let waypoint) = state.run.clock.playback {
+            return announce(head(for: waypoint))
+        }
+        if pacing.isAutoPaused(at: clock.now) { return }
+        if let waypoint = state.run.mode.behavior.shortcut(in: state) {
+            return announce(head(for: waypoint))
+        }
+
+        adoptSpeedOfMode()
+        if pacing.awaitsRepair(in: state.run.cluster.snapshot), fastForward(for: elapsed) { return }
+
+        if clusters.first.isFollowingNodes {
+            let progress = max(.zero, clusters.now - before)
+            speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
+            let showsSpeed = clusters.now > .zero && state.run.clock.speed.isReal
+            state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
+        } else {
+            play(for: elapsed)
+        }
+    }
+
+    /// Runs the clusters for a frame at the chosen speed, at most to the next `PlaybackStop` or to
+    /// the end of a replayed session.
+    private mutating func play(for elapsed: Duration) {
+        let start = clusters.now
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime))
+        let stop = pacing.readingStop ?? state.run.mode.behavior.nextStop(in: state)
+        var limit = start + span
+        if let stop { limit = min(limit, stop.instant) }
+        if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
+
+        _ = advance(to: Waypoint(limit: limit), within: Self.simulationBudget)
+        announce(clusters.beginHeat(in: &state))
+        pauseAtSessionEnd()
+
+        if let stop, let readingTime = stop.readingTime, clusters.now >= stop.instant {
+            beginPause(forReading: readingTime)
+            return
+        }
+
+        // Real nodes are never slower than their own time.
+        guard !clusters.first.hasRunningNodes else { return }
+        speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
+        state.run.clock.actualSpeed = speedMeter.actualSpeed
+    }
+
+    /// Pauses playback once, when it has reached the end of a replayed session.
+    private mutating func pauseAtSessionEnd() {
+        guard let end = state.run.clock.sessionEnd, clusters.now >= end else { return }
+
+        state.run.clock.sessionEnd = nil
+        state.run.clock.playback = .paused
+        let key = state.keys.label(for: .time(.togglePause))
+        announce(.long("the session ends here; \(key) resumes"))
+    }
+
+    /// Holds the picture for `readingTime`, unless it turns out to be unfinished.
+    private mutating func beginPause(forReading readingTime: Duration) {
+        // After a partition has healed, the pause shows that all nodes agree. If a value has begun
+        // in this very frame, they agree only after it has spread.
+        let isPostponed =
+            state.run.cluster.comparison?.change.healing != nil
+            && clusters.first.snapshot(columns: 0).isSpreading
+        if !isPostponed { pacing.readingEnd = clock.now + readingTime }
+    }
+
+    /// Skips through the wait for a repair, in steps so short that the repairing message is seen
+    /// from its start. Does nothing and returns false near the end of a replayed session, where
+    /// playback must stop exactly.
+    private mutating func fastForward(for elapsed: Duration) -> Bool {
+        let span = clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
+        let end = clusters.now + span
+        guard end < (state.run.clock.sessionEnd ?? .distantFuture) else { return false }
+
+        let deadline = clock.now + Self.simulationBudget
+        repeat {
+            clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
+        } while clusters.now < end && !clusters.isOver && clock.now < deadline
+            && pacing.awaitsRepair(in: clusters.first.snapshot(columns: 0))
+        return true
+    }
+
+    /// Changes the speed if the mode asks for it, and explains slow motion at the first value.
+    private mutating func adoptSpeedOfMode() {
+        guard let speed = state.run.mode.behavior.speed(in: state), speed != state.run.clock.speed
+        else { return }
+        state.run.clock.speed = speed
+        state.run.clock.actualSpeed = nil
+        speedMeter = SpeedMeter()
+
+        guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice.text == nil
+        else { return }
+        let faster = state.keys.label(for: .time(.faster))
+        let slower = state.keys.label(for: .time(.slower))
+        let advice = "\(faster) or \(slower) sets a fixed speed"
+        announce(.medium("slow motion while a value spreads; \(advice)"))
+    }
+
+    /// Converts wall time to the clusters' time at `speed`, or at the playback speed if it is nil.
+    private func clusterTime(of elapsed: Duration, at speed: Speed? = nil) -> TimeSpan {
+        let wallTime = TimeSpan.microseconds(Int64(elapsed / .microseconds(1)))
+        return (speed ?? state.run.clock.speed).clusterTime(of: wallTime)
+    }
+
+    // MARK: Steps and seeks
+
+    /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
+    /// Returns a notice if the step has ended without the event that it waited for.
+    mutating func head(for waypoint: Waypoint) -> Notice? {
+        let isReached =
+            clusters.first.isFollowingNodes
+            ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: headingBudget)
+        guard let isReached else {
+            // The step is unfinished, so the next turn calls this method again.
+            state.run.clock.playback = .heading(waypoint)
+            return nil
+        }
+
+        state.run.clock.playback = waypoint.resumesPlayback ? .playing : .paused
+        guard !isReached, let event = waypoint.milestone?.eventName else { return nil }
+        return Notice("no \(event) \(clusters.isOver ? "before the end" : "in the next 30 s")")
+    }
+
+    /// Runs towards `waypoint` for about `budget` of wall time. Returns nil if the time ran out,
+    /// and false if the waypoint's event did not occur.
+    private mutating func advance(to waypoint: Waypoint, within budget: Duration) -> Bool? {
+        let deadline = clock.now + budget
+        return clusters.advance(to: waypoint) { [clock] in clock.now < deadline }
+    }
+}
