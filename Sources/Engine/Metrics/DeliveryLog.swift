@@ -1,10 +1,9 @@
-/// The record of the deliveries that faults hold up. It is the only place that decides what is
-/// *late*: a delivery is late if it was held up before it arrived.
+/// The record of the deliveries that faults hold up. A *delivery* is the arrival of one value at
+/// one node. This log is the only place that decides what is *late*: a delivery is late if it was
+/// held up before it arrived. `Measurements` feeds the log, and the dashboard shows its verdicts.
 ///
 /// The log works from causes, because no threshold suits all protocols: a second is late for a
-/// flood, and early for an epidemic.
-///
-/// A fault holds up the delivery of a value to a node if
+/// flood, and early for an epidemic. A fault holds up the delivery of a value to a node if
 ///
 /// * it blocks all of the value's `Routes` to the node;
 /// * it drops a copy for the node that would have arrived sooner;
@@ -12,20 +11,26 @@
 /// * the node gets the value from a node that was late.
 ///
 /// A message that is under way when a cut begins may still arrive on time, and a fault that ends
-/// before the value comes near delays nothing.
+/// before the value comes near delays nothing. For one value, a node moves between these sets:
 ///
-/// The routes do not show all effects of a lost message, nor those of any fault on random peers or
-/// a mesh. A value that has met such a fault is also late where it needs a repair, and where it is
-/// slower than all values that met no fault. For a failure detector, a fault lasts until the values
-/// that it held up have arrived, so the same holds for the values that begin until then. Other
-/// aftereffects of a fault, and `delay` on a single message, are not traced.
+///                         ┌─ the value has waited at the fault ─▶ delayed ─ arrives ─▶ late
+///     blocked ─ it ends ──┤
+///     by a fault          └─ the value had not come near ───────▶ spared
+///
+/// Some faults are *untraced*: the routes do not show all effects of a lost message, nor those of
+/// any fault on random peers or a mesh. A value that has met such a fault is also late where it
+/// needs a repair, and where it is slower than all values that met no fault. For a failure
+/// detector, a fault lasts until the values that it held up have arrived, so the same holds for the
+/// values that begin until then. Other aftereffects of a fault, and `delay` on a single message,
+/// are ignored.
 ///
 /// Only a `WatchedRun` keeps this log, and a value that meets no fault has no entry. The log costs
 /// one search of the graph for each value that starts during a fault, and for each incomplete value
 /// when a fault begins or ends.
 struct DeliveryLog: Sendable {
+    /// The effects of faults on one value.
     private struct Entry: Sendable {
-        /// The time from which some node was `blocked`.
+        /// The time at which a fault first `blocked` some node.
         var blockedSince = Instant.distantFuture
         /// The latest time at which the value is known to have moved.
         var progressAt = Instant.zero
@@ -41,17 +46,25 @@ struct DeliveryLog: Sendable {
         var dueTimes: [NodeID: Instant] = [:]
         /// The time from which repairs make up for a loss.
         var repairsAreLateAfter = Instant.distantFuture
-        /// The time from which all deliveries are late, if the routes cannot tell.
+        /// The time after which all deliveries are late; set by an untraced fault.
         var deadline = Instant.distantFuture
         /// The nodes whose latest delivery was late.
         var late = NodeSet()
         /// The `routeVersion` for which `blocked` was computed.
         var routeVersion = 0
 
+        /// The nodes that a present or an earlier fault keeps waiting.
         var waiting: NodeSet { blocked.union(delayed) }
     }
 
-    /// The routes at the next fault or broadcast. The owner sets them.
+    /// Nodes that restarted at the same time.
+    private struct Restart: Sendable {
+        let nodes: NodeSet
+        let at: Instant
+    }
+
+    /// The routes that values take without faults. The cluster updates them before a fault or a
+    /// broadcast is recorded.
     var routes = Routes() {
         didSet {
             guard routes != oldValue else { return }
@@ -74,17 +87,21 @@ struct DeliveryLog: Sendable {
     private var obstacles = Obstacles()
     private var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
-    private var restarts: [(nodes: NodeSet, at: Instant)] = []
+    private var restarts: [Restart] = []
+    /// The number of times that `routes` has changed.
     private var routeVersion = 0
+    /// The latest result of `routeMap(from:)`, while the routes stay the same.
     private var latestMap: RouteMap?
     private var latencies = RouteCache()
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
+    /// The entry of `value`; nil if the value has met no fault.
     private subscript(value: ValueID) -> Entry? {
         value.index < entries.count ? entries[value.index] : nil
     }
 
+    /// Changes the entry of `value`, and creates the entry first if there is none.
     private mutating func update(_ value: ValueID, _ change: (inout Entry) -> Void) {
         while entries.count <= value.index { entries.append(nil) }
         entries.update(value.index) { stored in
@@ -94,7 +111,7 @@ struct DeliveryLog: Sendable {
         }
     }
 
-    private mutating func map(from origin: NodeID) -> RouteMap {
+    private mutating func routeMap(from origin: NodeID) -> RouteMap {
         if let latestMap, latestMap.origin == origin { return latestMap }
         let map = RouteMap(routes, from: origin, nodeCount: nodeCount)
         latestMap = map
@@ -103,7 +120,8 @@ struct DeliveryLog: Sendable {
 
     // MARK: Faults
 
-    /// Records the start or the end of a fault, after `ledger` has. O(incomplete values x links).
+    /// Records the start or the end of a fault, which `ledger` must already include.
+    /// O(incomplete values x links).
     mutating func record(_ event: RunEvent, at instant: Instant, _ ledger: SpreadLedger) {
         let previous = obstacles
         switch event {
@@ -114,9 +132,11 @@ struct DeliveryLog: Sendable {
         }
 
         if routes.outlastFaults, !previous.isEmpty { recoveryValueCount = ledger.valueCount }
+
+        // Close the account of the previous faults, and then apply the faults that are active now.
         for spread in ledger.incompleteSpreads() {
-            settle(spread, after: previous, at: instant)
-            block(spread, at: instant)
+            releaseBlockedNodes(of: spread, after: previous, at: instant)
+            findBlockedNodes(of: spread, at: instant)
         }
     }
 
@@ -135,21 +155,26 @@ struct DeliveryLog: Sendable {
         downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
         guard change == .restarted else { return }
 
-        restarts = restarts.map { ($0.nodes.subtracting(nodes), $0.at) }.filter { !$0.0.isEmpty }
-        restarts.append((nodes, instant))
+        restarts = restarts.map { Restart(nodes: $0.nodes.subtracting(nodes), at: $0.at) }
+            .filter { !$0.nodes.isEmpty }
+        restarts.append(Restart(nodes: nodes, at: instant))
     }
 
-    /// Finds the nodes that the active faults keep from a value.
-    private mutating func block(_ spread: ValueSpread, at instant: Instant) {
+    /// Marks the nodes that the active faults keep from a value as `blocked`.
+    private mutating func findBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
+
+        // Leave out the nodes that hold the value, or that an earlier fault has held up already.
         let entry = self[spread.value] ?? Entry()
         let restarted = crashedNodes(for: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.delayed).union(restarted)
             .complement(nodeCount: nodeCount)
         guard !candidates.isEmpty else { return }
 
-        let blocked = map(from: spread.origin)
-            .nodesCutOff(from: spread.holders.subtracting(entry.late), by: obstacles)
+        // Only routes from timely holders count, because a delivery from a late node is late too.
+        let timelyHolders = spread.holders.subtracting(entry.late)
+        let blocked = routeMap(from: spread.origin)
+            .nodesCutOff(from: timelyHolders, by: obstacles)
             .intersection(candidates)
         if !routes.areExact {
             // Repairs also run without a need, so for a new value only a drop shows that need.
@@ -177,25 +202,30 @@ struct DeliveryLog: Sendable {
         }
     }
 
-    /// Counts the nodes that the `previous` faults have blocked as delayed, unless the value is
-    /// still on its way to where those faults were.
-    private mutating func settle(
-        _ spread: ValueSpread, after previous: Obstacles, at instant: Instant
+    /// Moves each node that the `previous` faults have blocked to `delayed` or, if the value is
+    /// still on its way to where those faults were, to `spared`.
+    private mutating func releaseBlockedNodes(
+        of spread: ValueSpread, after previous: Obstacles, at instant: Instant
     ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
+
         let isMoving = instant <= entry.progressAt + max(routes.hop, entry.longestGap * 2)
         var spared = NodeSet()
         if !routes.areExact {
-            // Within a hop, only a dropped or a slow message shows that somebody has waited.
-            if instant - entry.blockedSince < routes.hop { spared = entry.blocked }
+            // Within a hop, only a dropped or a slow message shows that a node has waited.
+            let wasShorterThanHop = instant - entry.blockedSince < routes.hop
+            if wasShorterThanHop { spared = entry.blocked }
         } else if isMoving, entry.routeVersion == routeVersion {
-            let holders = spread.holders.subtracting(entry.late)
-            spared = map(from: spread.origin).reach(from: holders) { source, destination in
-                let hasWaited =
-                    holders.contains(source) && previous.block(from: source, to: destination)
-                return !hasWaited && !spread.holders.contains(destination)
+            // Spare the nodes that have a route on which the value has not had to wait.
+            let timelyHolders = spread.holders.subtracting(entry.late)
+            let map = routeMap(from: spread.origin)
+            let reachedOnTime = map.reach(from: timelyHolders) { source, destination in
+                let hasWaitedAtLink =
+                    timelyHolders.contains(source) && previous.block(from: source, to: destination)
+                return !hasWaitedAtLink && !spread.holders.contains(destination)
                     && !entry.delayed.contains(destination)
-            }.intersection(entry.blocked)
+            }
+            spared = reachedOnTime.intersection(entry.blocked)
         }
 
         update(spread.value) {
@@ -205,7 +235,8 @@ struct DeliveryLog: Sendable {
         }
     }
 
-    /// Records that `message` will never arrive.
+    /// Records that `message` will never arrive. Each of its values that the receiver lacks becomes
+    /// due there at the time by which the message would have arrived.
     mutating func recordDrop(
         of message: Message, _ reason: DropReason, over network: NetworkModel,
         _ ledger: SpreadLedger
@@ -213,7 +244,9 @@ struct DeliveryLog: Sendable {
         // Anti-entropy sends whole sets to random nodes, so no delivery depends on one of them.
         if case .all = message.content.payload { return }
         let receiver = message.destination
-        guard max(message.source, receiver).index < nodeCount else { return }
+        let isBetweenNodes = max(message.source, receiver).index < nodeCount
+        guard isBetweenNodes else { return }
+
         let values = message.content.values.filter {
             $0.index < ledger.valueCount && !ledger.holders(of: $0).contains(receiver)
         }
@@ -237,13 +270,16 @@ struct DeliveryLog: Sendable {
 
     /// Records that a node has accepted a new value.
     mutating func accept(_ spread: ValueSpread, _ ledger: SpreadLedger) {
-        block(spread, at: spread.acceptedAt)
-        if ledger.firstOpen < recoveryValueCount {
+        findBlockedNodes(of: spread, at: spread.acceptedAt)
+
+        let areNodesRecovering = ledger.firstOpen < recoveryValueCount
+        if areNodesRecovering {
             noteUntracedFault(of: spread, repairsAreLateAfter: .distantFuture)
         }
     }
 
-    /// Records that a value has reached every live node after `latency`.
+    /// Records that a value has reached every live node after `latency`. If the value has met no
+    /// fault, its latency counts towards `usualLatency`.
     mutating func complete(_ value: ValueID, after latency: TimeSpan, over network: NetworkModel) {
         guard self[value] == nil else { return }
         let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
@@ -254,7 +290,13 @@ struct DeliveryLog: Sendable {
     mutating func beginPeriod() { usualLatency = nil }
 
     /// Records that `node` gets the value of `spread`, which does not include it yet. Returns true
-    /// if the delivery is late.
+    /// if the delivery is late, which it is in any of these cases:
+    ///
+    /// * The node may have lost or missed the value in a crash.
+    /// * A dropped copy would have arrived earlier, or the value's `deadline` has passed.
+    /// * A repair brings the value, after `repairsAreLateAfter`.
+    /// * The sender was late itself.
+    /// * The node was blocked or delayed, unless the message was under way before the fault.
     mutating func deliver(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog
@@ -262,7 +304,8 @@ struct DeliveryLog: Sendable {
         let hasCrashed = crashedNodes(for: spread).contains(node)
         guard hasCrashed || self[spread.value] != nil else { return false }
 
-        let wasPaused = faults.outages(of: node).last?.end ?? .zero > carrier.sentAt
+        let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
+        let wasPaused = latestOutageEnd > carrier.sentAt
         var wasWaiting = false
         var isLate = hasCrashed
         update(spread.value) { [carrier] entry in
@@ -275,6 +318,7 @@ struct DeliveryLog: Sendable {
             wasWaiting = entry.blocked.contains(node) || entry.delayed.contains(node)
             isLate =
                 isLate || isOverdue || isRepair || isFromLateNode || (wasWaiting && !wasUnderWay)
+
             if isLate {
                 entry.late.insert(node)
             } else if !entry.blocked.isEmpty {
@@ -286,7 +330,8 @@ struct DeliveryLog: Sendable {
         guard wasWaiting, !isLate else { return isLate }
 
         // A message that was under way when the fault began has taken the value beyond it.
-        let freed = map(from: spread.origin).reach(from: NodeSet([node]), despite: obstacles)
+        // The nodes that this node can reach are therefore no longer held up.
+        let freed = routeMap(from: spread.origin).reach(from: NodeSet([node]), despite: obstacles)
         update(spread.value) {
             $0.blocked = $0.blocked.subtracting(freed)
             $0.delayed = $0.delayed.subtracting(freed)
@@ -307,15 +352,20 @@ struct DeliveryLog: Sendable {
             let mayCross =
                 entry.blockedSince > max(spread.acceptedAt, now - routes.hop) && !state.isStranded
             if !mayCross { nodes = nodes.union(entry.waiting) }
+
             for (node, due) in entry.dueTimes where due < now { nodes.insert(node) }
-            if entry.deadline < now || (state.isStranded && entry.repairsAreLateAfter < now) {
+
+            // After an untraced fault, the time decides for all nodes at once.
+            let needsLateRepair = state.isStranded && entry.repairsAreLateAfter < now
+            if entry.deadline < now || needsLateRepair {
                 nodes = NodeSet().complement(nodeCount: nodeCount)
             }
         }
         return nodes.subtracting(spread.holders)
     }
 
-    /// Returns the nodes that may have lost or missed a value in a crash.
+    /// Returns the nodes that may have lost or missed a value in a crash: those that are down, and
+    /// those that have restarted since the value was accepted and were not `spared`.
     private func crashedNodes(for spread: ValueSpread) -> NodeSet {
         let restarted = restarts.reversed().prefix { $0.at > spread.acceptedAt }
             .reduce(NodeSet()) { $0.union($1.nodes) }

@@ -1,4 +1,8 @@
-/// The faults and dropped messages of a run, which say why a value was late or lost.
+/// The cuts, crashes, pauses and dropped messages of a run, which say why a value was late or lost.
+///
+/// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
+/// two main queries: `stoppedState` says why a value no longer spreads, and `obstacle` finds the
+/// fault to blame for a slow hop.
 package struct FaultLog: Sendable {
     /// A time for which a fault kept a node from others.
     package struct Period: Hashable, Sendable {
@@ -7,12 +11,14 @@ package struct FaultLog: Sendable {
         /// `distantFuture` while the fault lasts.
         package fileprivate(set) var end = Instant.distantFuture
 
+        /// Returns the length of the overlap with `times`; negative if there is a gap between them.
         fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
             min(end, times.upperBound) - max(start, times.lowerBound)
         }
     }
 
-    /// The part of the cluster from which a cut must separate a node to be named after it.
+    /// The number of nodes from which a cut must separate a node, for that node to be described as
+    /// cut off: half of the cluster, or all other nodes.
     package enum Isolation: Sendable {
         case fromHalf
         case fromAll
@@ -22,7 +28,7 @@ package struct FaultLog: Sendable {
     package struct Cut: Sendable {
         package let links: BlockedLinks
         package fileprivate(set) var period: Period
-        /// The number of destinations for each of the links' source sets.
+        /// Entry i is the number of nodes that cannot receive from `links.sourceSets[i]`.
         private var destinationCounts: [Int]
 
         fileprivate init(_ links: BlockedLinks, from start: Instant) {
@@ -39,15 +45,22 @@ package struct FaultLog: Sendable {
         fileprivate func cutOffEnd(
             from source: NodeID, to destination: NodeID, _ isolation: Isolation
         ) -> NodeID? {
+            // The nodes that cannot reach the destination, and those that the source cannot reach.
             let inward = links.sourceSets[Int(links.sourceSetIndex[destination.index])].count
-            let outward = zip(links.sourceSets, destinationCounts).reduce(0) { sum, pair in
-                sum + (pair.0.contains(source) ? pair.1 : 0)
+            var outward = 0
+            for (sources, destinationCount) in zip(links.sourceSets, destinationCounts)
+            where sources.contains(source) {
+                outward += destinationCount
             }
+
             let nodeCount = links.sourceSetIndex.count
             let required = isolation == .fromAll ? nodeCount - 1 : (nodeCount + 1) / 2
             guard max(inward, outward) >= required else { return nil }
-            return outward > inward + 1 || (isolation == .fromAll && inward < required)
-                ? source : destination
+
+            // The halves of an odd number of nodes differ by one node, which counts as a tie.
+            let isSourceMoreIsolated = outward > inward + 1
+            let isOnlySourceCutOffFromAll = isolation == .fromAll && inward < required
+            return isSourceMoreIsolated || isOnlySourceCutOffFromAll ? source : destination
         }
     }
 
@@ -64,6 +77,7 @@ package struct FaultLog: Sendable {
     package private(set) var cuts: [Cut] = []
     /// Entry i holds the crashes and pauses of node i, oldest first; later nodes had none.
     private var outages: [[Period]] = []
+    /// Entry i holds the drops of value i, with one element for each reason that has occurred.
     private var drops = ValueTable<[Drops]>()
 
     /// Returns true if a node has crashed or restarted after `instant`.
@@ -74,9 +88,12 @@ package struct FaultLog: Sendable {
         }
     }
 
+    /// Records a cut, a change of nodes or a dropped message, and ignores other events. A drop is
+    /// only recorded for the values for which `cover` has made room.
     mutating func record(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .cut(let links):
+            // The new set of blocked links replaces the previous set.
             if cuts.last?.period.end == .distantFuture { cuts[cuts.count - 1].period.end = instant }
             if !links.isEmpty { cuts.append(Cut(links, from: instant)) }
             if cuts.count > Self.maxCutCount { cuts.removeFirst() }
@@ -99,6 +116,8 @@ package struct FaultLog: Sendable {
 
     private mutating func record(_ change: NodeChange, of node: Int, at instant: Instant) {
         while outages.count <= node { outages.append([]) }
+
+        // Any change ends the node's present outage, and a crash or a pause begins the next.
         if outages[node].last?.end == .distantFuture {
             outages[node][outages[node].count - 1].end = instant
         }
@@ -126,10 +145,12 @@ package struct FaultLog: Sendable {
         node.index < outages.count ? outages[node.index] : []
     }
 
+    /// Returns true if `node` had crashed and not restarted at `instant`.
     func isDown(_ node: NodeID, at instant: Instant) -> Bool {
-        outages(of: node).last { $0.start <= instant }.map {
-            $0.obstacle == .crash && instant < $0.end
-        } ?? false
+        guard let outage = outages(of: node).last(where: { $0.start <= instant }) else {
+            return false
+        }
+        return outage.obstacle == .crash && instant < outage.end
     }
 
     /// Returns the times for which a link was cut without a break, oldest first. The node is the
@@ -141,6 +162,7 @@ package struct FaultLog: Sendable {
         for cut in cuts where cut.links.contains(from: source, to: destination) {
             let node = cut.cutOffEnd(from: source, to: destination, isolation)
             if let last = found.last, last.period.end == cut.period.start {
+                // One cut has replaced another without a break, so join them.
                 if last.node != node { found[found.count - 1].node = nil }
                 found[found.count - 1].period.end = cut.period.end
             } else {
@@ -153,22 +175,36 @@ package struct FaultLog: Sendable {
     /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
-    /// Returns the state of a value that no node will send again. `others` lack it.
+    /// Returns the state of a value that no node will send again, and that the `others` lack. The
+    /// first rule that applies decides:
+    ///
+    /// 1. A drop of the value concerned one of the `others`: lost, for the reason of that drop.
+    /// 2. One of the `others` has lost or missed the value in a crash: lost in a crash.
+    /// 3. Otherwise it died out, and `isCutOff` tells whether it was accepted during a cut.
     func stoppedState(of value: ValueID, acceptedAt start: Instant, missingAt others: NodeSet)
         -> ValueState
     {
-        let all = value.index < drops.count ? drops[value.index] : []
-        if let drop = all.first(where: { !$0.receivers.intersection(others).isEmpty }) {
+        let dropsOfValue = value.index < drops.count ? drops[value.index] : []
+        if let drop = dropsOfValue.first(where: { !$0.receivers.intersection(others).isEmpty }) {
             return .lost(drop.reason)
         }
-        let hasCrashed = { (node: NodeID) in
-            outages(of: node).last { $0.obstacle == .crash }.map {
-                $0.end > start && ($0.start >= start || $0.end != .distantFuture)
-            } ?? false
+
+        if !outages.isEmpty, others.contains(where: { hasCrashedOrRestarted($0, since: start) }) {
+            return .lost(.down)
         }
-        if !outages.isEmpty, others.contains(where: hasCrashed) { return .lost(.down) }
-        return .diedOut(
-            isCutOff: cuts.contains { $0.period.start <= start && start < $0.period.end })
+
+        let beganDuringCut = cuts.contains { $0.period.start <= start && start < $0.period.end }
+        return .diedOut(isCutOff: beganDuringCut)
+    }
+
+    /// Returns true if `node` has crashed or restarted since `start`. A node that has been down
+    /// all that time does not count.
+    private func hasCrashedOrRestarted(_ node: NodeID, since start: Instant) -> Bool {
+        guard let crash = outages(of: node).last(where: { $0.obstacle == .crash }) else {
+            return false
+        }
+        let hasRestarted = crash.end != .distantFuture
+        return crash.end > start && (crash.start >= start || hasRestarted)
     }
 
     /// Returns the fault that covers most of the `times` for which `source` had a value that
@@ -180,10 +216,12 @@ package struct FaultLog: Sendable {
     ) -> (node: NodeID?, period: Period)? {
         var found = cuts(from: source, to: destination, isolation: isolation)
         for node in [destination, source] { found += outages(of: node).map { (node, $0) } }
+
         let longest = found.max { $0.period.overlap(with: times) < $1.period.overlap(with: times) }
-        return longest.flatMap {
-            $0.period.overlap(with: times) * 4 > times.upperBound - times.lowerBound ? $0 : nil
-        }
+        guard let longest else { return nil }
+        let duration = times.upperBound - times.lowerBound
+        let coversQuarter = longest.period.overlap(with: times) * 4 > duration
+        return coversQuarter ? longest : nil
     }
 }
 

@@ -1,4 +1,17 @@
 /// All measurements of a run, computed from its trace.
+///
+/// `fold` takes the events in order, and passes each to the parts that it concerns:
+///
+///     traffic       counts of messages and operations
+///     ledger        which nodes hold each value, and when it reached them all
+///     checker       Maelstrom's verdict, from the clients' reads
+///     periods       the latencies and the traffic between two changes of settings
+///     faults        the cuts, outages and dropped messages
+///     deliveryLog   which deliveries a fault has made late
+///
+/// A value is *complete* if every live node holds it, and *open* if it may not be complete yet.
+/// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
+/// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
 public struct Measurements: Sendable {
     /// A message that has arrived.
     private struct Arrival: Sendable {
@@ -13,6 +26,7 @@ public struct Measurements: Sendable {
     /// The counts of messages and operations since the start.
     public private(set) var traffic = TrafficCounts()
 
+    /// The kinds of changes and faults that have occurred.
     package private(set) var disturbances = Disturbances()
 
     private(set) var faults = FaultLog()
@@ -20,21 +34,21 @@ public struct Measurements: Sendable {
     var periods: PeriodLog
     /// The record of late deliveries; nil unless the dashboard shows the run.
     var deliveryLog: DeliveryLog?
-    /// Empty without a `deliveryLog`.
+    /// The latencies of incomplete values without a late delivery; empty without a `deliveryLog`.
     var undisturbedLatencies = UndisturbedLatencies()
 
     /// The payload size of a value in bytes, in addition to its number.
     private let valueSize: Int
-    private var deliveries = DeliveryLatencies()
+    private(set) var deliveries = DeliveryLatencies()
     private(set) var checker: SetFullChecker
-    private var sendRate = SendRate()
+    private(set) var sendRate = SendRate()
     /// The latest delivery. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
     /// The number of the first value accepted since the last change that may be incomplete; all
     /// earlier ones since then are complete.
-    private var firstOpenValue = 0
+    private(set) var firstOpenValue = 0
     /// The number of crashes; each may change the records of all values.
-    private var crashCount = 0
+    private(set) var crashCount = 0
 
     /// Creates measurements for a cluster of `nodeCount` nodes.
     public init(nodeCount: Int) { self.init(nodeCount: nodeCount, keepsHolders: true) }
@@ -48,77 +62,6 @@ public struct Measurements: Sendable {
         checker = SetFullChecker(nodeCount: nodeCount)
     }
 
-    /// The results that Maelstrom's checker would report now. O(values x nodes).
-    public var workload: SetFullResults { checker.results(holders: ledger.holders) }
-
-    /// Returns the checker's results for a ledger that only counts, taking the holders from
-    /// `holdings`.
-    func workload(in holdings: Holdings) -> SetFullResults {
-        checker.results(holders: holdings.holders)
-    }
-
-    /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
-    package func statistics(at now: Instant) -> RunFigures {
-        var statistics = statistics(of: periods.current, openFrom: firstOpenValue, at: now)
-        statistics.traffic = traffic.since(periods.endedTraffic)
-        statistics.earlierMessageCount = periods.endedTraffic.serverSendCount
-        statistics.earlierOperationCount = periods.endedTraffic.operationCount
-        statistics.sentPerQuarterSecond = sendRate.wholeQuarters(at: now)
-        return statistics
-    }
-
-    /// Returns the statistics at `now` of an earlier period.
-    func statistics(of ended: PeriodLog.Ended, at now: Instant) -> RunFigures {
-        var statistics = statistics(of: ended.period, openFrom: ledger.firstOpen, at: now)
-        statistics.traffic = ended.traffic
-        statistics.sentPerQuarterSecond = ended.sentPerQuarterSecond
-        return statistics
-    }
-
-    /// Returns the statistics of the values of `period`. Those before `firstOpen` are complete.
-    private func statistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
-        -> RunFigures
-    {
-        var statistics = RunFigures(
-            since: period.start, propagation: period.propagation, stable: period.stable)
-        statistics.deliveries = period.deliveries
-        statistics.lateCount = period.lateCount
-        statistics.nodeCount = participantCount
-        statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
-        statistics.slowestValue = period.slowest?.value
-
-        let open = period.values.clamped(to: firstOpen..<Int.max)
-        guard let oldest = ledger.firstIncomplete(among: open) else { return statistics }
-        let age = now - oldest.acceptedAt
-        statistics.oldestIncompleteAge = age
-        statistics.incompleteCount = ledger.incompleteCount(among: open)
-        if age > period.slowest?.latency ?? .zero { statistics.slowestValue = oldest.value }
-        return statistics
-    }
-
-    /// The number of nodes, without those that have been down since before the first value.
-    var participantCount: Int {
-        guard ledger.liveCount < ledger.nodeCount, ledger.valueCount > 0 else {
-            return ledger.nodeCount
-        }
-        let start = ledger.spread(of: ValueID(0)).acceptedAt
-        return ledger.nodeCount
-            - faults.crashes.count { $0.start <= start && $0.end == .distantFuture }
-    }
-
-    /// The fraction of the deliveries that took place, among the nodes that were up when a value
-    /// was accepted; nil if none was due.
-    var deliveredShare: Double? {
-        var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
-        if crashCount > 0, case let times = ledger.acceptanceTimes {
-            for crash in faults.crashes {
-                dueCount -= times.count { crash.start <= $0 && $0 < crash.end }
-            }
-        }
-        let deliveredCount = periods.deliveries.count - deliveries.catchUpCount
-        return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
-    }
-
     /// Returns the number of values whose records are not shared with `previous`, an earlier state.
     func copiedValueCount(since previous: Measurements) -> Int {
         crashCount == previous.crashCount ? min(ledger.valueCount, 1_000) : ledger.valueCount
@@ -128,6 +71,9 @@ public struct Measurements: Sendable {
     /// part.
     var checkerBytes: Int { checker.ownBytes }
 
+    // MARK: Events
+
+    /// Records the next event of the run.
     @inline(__always)
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
@@ -156,7 +102,11 @@ public struct Measurements: Sendable {
             sendRate.record(spread.sentCount, at: instant)
             ledger.countSent(spread.sentCount, towards: value, at: instant)
         }
+
         guard spread.usefulCount > 0 else { return }
+
+        // After a crash, a node may learn a value for the second time, which is no delivery. So
+        // `noteLearning` then records the deliveries, node by node.
         if crashCount == 0 {
             let latency = deliveries.latency(of: value, at: instant)
             periods.recordDeliveries(spread.usefulCount, of: value, after: latency)
@@ -166,12 +116,14 @@ public struct Measurements: Sendable {
         }
     }
 
+    /// Completes `record(_:of:at:)` for one node that has learned `value`.
     @inline(__always)
     mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
         if crashCount > 0 { recordDelivery(of: value, to: node, at: instant) }
     }
 
+    /// Records the latency of `value` at `node`, unless the node accepted it or has held it before.
     private mutating func recordDelivery(of value: ValueID, to node: NodeID, at instant: Instant) {
         guard let latency = deliveries.learn(value, at: node, instant: instant, faults) else {
             return
@@ -179,17 +131,22 @@ public struct Measurements: Sendable {
         periods.recordDeliveries(1, of: value, after: latency)
     }
 
-    /// Counts traffic in the whole run, and in an ended period or else the current period.
+    // MARK: Messages
+
+    /// Counts traffic in the whole run, and in the ended period with that index, if there is one.
+    /// The current period needs no count: its traffic is the whole minus that of ended periods.
     @inline(__always)
     private mutating func count(in endedPeriod: Int?, _ add: (inout TrafficCounts) -> Void) {
         add(&traffic)
         if let endedPeriod { periods.attribute(to: endedPeriod, add) }
     }
 
+    /// Counts traffic in the whole run, and in the period of `message`.
     private mutating func count(_ message: Message, _ add: (inout TrafficCounts) -> Void) {
         count(in: periods.endedIndex(ofMessage: message.number, with: message.content), add)
     }
 
+    /// Records that a message was sent.
     mutating func countSent(
         _ content: Message.Content, from source: NodeID, to destination: NodeID,
         at instant: Instant
@@ -197,10 +154,12 @@ public struct Measurements: Sendable {
         sendRate.record(at: instant)
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
+        // A message's number is the number of messages that were sent before it.
         let period = periods.endedIndex(ofMessage: traffic.serverSendCount, with: content)
         count(in: period) { $0.countSent(content, bytes: bytes) }
     }
 
+    /// Records that a message has arrived. It counts as not useful until `learn` says otherwise.
     @inline(__always)
     mutating func countDelivered(_ content: Message.Content, number: Int) {
         let copies = content.valueCount
@@ -210,6 +169,7 @@ public struct Measurements: Sendable {
             $0.deliveredCopies += copies
         }
 
+        // A duplicated message has one outcome, so a later copy starts from that of the earlier.
         let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
         latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
         if earlierOutcome == .undelivered { setLatestOutcome(content.outcomeUnlessUseful) }
@@ -224,15 +184,21 @@ public struct Measurements: Sendable {
         if !duplicated.isEmpty { duplicated.record(outcome, of: arrival.number) }
     }
 
+    // MARK: Faults, changes and clients
+
+    /// Records any event other than `sent`, `delivered` and `learned`.
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event, at: instant)
+
+        // First the fault log. A crash is left to `crash`, which the simulation calls directly too.
         switch event {
-        // `crash` records it, since the simulation also calls that directly.
         case .nodes(_, .killed), .invoked, .completed: break
         default:
             if case .dropped = event { faults.cover(valueCount: ledger.valueCount) }
             faults.record(event, at: instant)
         }
+
+        // Then the counts, the checker, the periods and the ledger.
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, let reason):
@@ -262,10 +228,14 @@ public struct Measurements: Sendable {
             crash(nodes, at: instant)
         case .nodes(let nodes, .restarted):
             ledger.restart(nodes)
+
+            // A restarted node holds nothing, so all values are open again.
             firstOpenValue = periods.firstValue
         case .nodes, .believed, .impaired, .entered:
             break
         }
+
+        // Last the delivery log, which reads the updated ledger and periods.
         if deliveryLog != nil { recordHoldUps(by: event, at: instant) }
     }
 
@@ -278,6 +248,10 @@ public struct Measurements: Sendable {
         checker.invoke(operation, at: instant)
     }
 
+    // MARK: Values
+
+    /// Records that `node` has learned `value`: from the latest message delivered or, if `source`
+    /// is nil, from a client.
     mutating func learn(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
@@ -285,8 +259,11 @@ public struct Measurements: Sendable {
             count(in: periods.endedIndex(of: value)) { $0.usefulCopies += 1 }
             setLatestOutcome(.useful)
         }
+
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
+
+        // The delivery is judged by the holders before it, so the ledger comes last.
         if deliveryLog != nil { judgeDelivery(of: value, to: node, from: source, at: instant) }
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency, at: instant)
@@ -300,16 +277,21 @@ public struct Measurements: Sendable {
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
+
+        // These two need the values that the nodes held, which `ledger.crash` removes.
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
         checker.crash(nodes, holders: holdings?.holders ?? ledger.holders)
+
         for (value, latency) in ledger.crash(nodes, at: instant, holdings) {
             complete(value, after: latency, at: instant, isByCrash: true)
         }
         deliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
+    /// Records that every live node holds `value` for the first time. The value is *timely* if the
+    /// delivery log has found no late delivery, and no crash has completed it.
     private mutating func complete(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
@@ -323,22 +305,10 @@ public struct Measurements: Sendable {
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             timelyLatencies: isTimely ? latencies : nil, at: instant)
+
+        // Only a value of the current period shows what is usual under the present settings.
         if isTimely, value.index >= periods.firstValue {
             deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
         }
-    }
-}
-
-extension Measurements {
-    /// Returns the statistics since the last change.
-    ///
-    /// At the end of a run without changes, the stable latencies are those of Maelstrom's report,
-    /// which include values that did not reach every node. Before that, only complete values are
-    /// counted.
-    func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
-        var statistics = statistics(at: now)
-        guard phase == .finished, statistics.since == .zero else { return statistics }
-        statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
-        return statistics
     }
 }

@@ -1,20 +1,29 @@
 /// The values before and since the latest partition, and their progress after it has healed.
+/// `PeriodLog` keeps this record, from which the dashboard shows what the partition has cost.
+///
+///     last change        partition begins       heals
+///          ├──── baseline ──────┼──────── changed ─┼──────────▶ values, in order
+///                  └ caught ────┘                  └ valueCount
+///
+/// A value is *complete* once every live node holds it. `DeliveryLog` decides which are *late*.
 package struct PartitionRecovery: Hashable, Sendable {
-    /// The baseline has the values from the last change of settings up to the partition.
+    /// The two sides of the comparison. The baseline has the values from the last change of
+    /// settings up to the partition.
     ///
-    /// The changed side has the values since its start, including those after its end. It also has
-    /// the late deliveries of the `caughtValues`, because those are a cost of the partition too.
+    /// The changed side has the values since the partition began, including those after its end. It
+    /// also has the late deliveries of the `caughtValues`, which are a cost of the partition too.
     package internal(set) var periods: Pair<RunPeriod>
     /// The earlier values that may still have been spreading when the partition began.
     package let caughtValues: Range<Int>
-    /// True if one of them has had a late delivery.
+    /// True if one of the `caughtValues` has had a late delivery.
     package private(set) var hasLateCaughtValue = false
     /// The number of values at the end of the partition; nil while it lasts.
     package internal(set) var valueCount: Int?
-    /// The time at which the latest of those values became complete, if that was after the end.
+    /// The latest time after the healing at which one of the first `valueCount` values became
+    /// complete; nil if none has.
     package private(set) var latestCompletion: Instant?
-    /// The slowest of the values that became complete after the end. A value from before the
-    /// partition counts only if there is no other.
+    /// The slowest of the first `valueCount` values that became complete after the healing. A value
+    /// from before the partition counts only if there is no other.
     package private(set) var slowest: RunPeriod.Completion?
 
     /// Divides `period` at a partition that begins while the `open` values are spreading. Their
@@ -51,12 +60,19 @@ package struct PartitionRecovery: Hashable, Sendable {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
-        guard completion.value.index < valueCount ?? 0 else { return }
+        // The rest concerns older values that become complete after the partition has healed.
+        guard let valueCount, completion.value.index < valueCount else { return }
         latestCompletion = instant
-        if slowest.map({ rank(of: completion) > rank(of: $0) }) ?? true { slowest = completion }
+        if replacesSlowest(completion) { slowest = completion }
     }
 
-    private func rank(of completion: RunPeriod.Completion) -> (Int, TimeSpan) {
-        (periods.changed.values.contains(completion.value.index) ? 1 : 0, completion.latency)
+    /// Returns true if `completion` outranks `slowest`. A value since the partition began outranks
+    /// an earlier value; otherwise the longer latency wins.
+    private func replacesSlowest(_ completion: RunPeriod.Completion) -> Bool {
+        guard let slowest else { return true }
+        let isSincePartition = periods.changed.values.contains(completion.value.index)
+        let isSlowestSincePartition = periods.changed.values.contains(slowest.value.index)
+        if isSincePartition != isSlowestSincePartition { return isSincePartition }
+        return completion.latency > slowest.latency
     }
 }

@@ -1,8 +1,15 @@
 /// The periods of a run between its changes of settings. Every latency and every message is in
-/// exactly one of them.
+/// exactly one of them. `Measurements` keeps this log, so that statistics start again at a change.
+///
+///     start        new topology        new rate          now
+///       ├─ ended[0] ────┼──── ended[1] ────┼─── current ───▶
+///        values 0..<40     values 40..<90    values 90...
 ///
 /// A value counts in the period of its broadcast, because a late repair would otherwise be blamed
-/// on the next setting.
+/// on the next setting. An ended period therefore still gains latencies and messages.
+///
+/// The *load* is the rate or the pace of the clients. A partition begins no period; `recovery`
+/// keeps separate records of the values before and since the partition.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
@@ -27,6 +34,8 @@ struct PeriodLog: Sendable {
     /// The number of the first value since the latest change of anything but the load.
     private(set) var firstValueOfSettings = 0
 
+    /// True if the run is observed in detail, as by the dashboard. Only then are partitions
+    /// recorded, and are the periods' histograms created as exact.
     private let isWatched: Bool
     /// The traffic of all earlier periods together.
     private(set) var endedTraffic = TrafficCounts()
@@ -72,6 +81,7 @@ struct PeriodLog: Sendable {
                     change: change,
                     traffic: totals.traffic.since(endedTraffic),
                     sentPerQuarterSecond: totals.rate.wholeQuarters(at: instant)))
+
             endedTraffic = totals.traffic
             if !change.changesLoad { firstValueOfSettings = totals.valueCount }
             current = RunPeriod(
@@ -84,8 +94,8 @@ struct PeriodLog: Sendable {
         recovery?.periods.changed.scenario = scenario
     }
 
-    /// Records that exactly `links` are blocked now, while the `openValues` may still spread.
-    /// Their upper bound is the run's value count.
+    /// Records that exactly `links` are blocked now, which may begin or end a partition.
+    /// `openValues` may still be spreading; their upper bound is the run's value count.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
         guard isWatched else { return }
         let wasPartitioned = recovery != nil && recovery?.valueCount == nil
@@ -120,6 +130,7 @@ struct PeriodLog: Sendable {
         // A value that spans a change is typical of neither setting.
         let spansChange = completion.value.index < firstValueOfSettings
         updatePeriods(of: completion.value) {
+            // The exception is a period that has not ended, such as that since a partition.
             let isTypical = !spansChange || $0.values.upperBound == .max
             $0.record(
                 completion, stableLatency: stableLatency,
@@ -147,6 +158,7 @@ struct PeriodLog: Sendable {
             case .all, .difference, .digest: nil
             }
         if let newest { return endedIndex(of: newest) }
+
         guard number < ended[lastIndex].sendCount else { return nil }
         return ended.firstIndex { number < $0.sendCount }
     }
@@ -159,13 +171,15 @@ struct PeriodLog: Sendable {
         value.index < firstValue ? ended.index(of: value) : nil
     }
 
-    /// Moves what `count` adds from the current period into an ended period.
+    /// Applies `count` to the traffic of the ended period at `index`. The caller also counts in the
+    /// whole run, so the traffic of the current period, which is the difference, stays the same.
     @inline(__always)
     mutating func attribute(to index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
         count(&endedTraffic)
     }
 
+    /// Applies `update` to the period of `value`, and to the side of the `recovery` that has it.
     @inline(__always)
     private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
@@ -197,8 +211,8 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
-            // Without dissemination, anti-entropy is the protocol itself.
             let isOnlyRepair = difference.addsRepair && difference.isEmpty
+            // Without dissemination, anti-entropy is the protocol itself, and not a repair.
             return !isOnlyRepair || spreading.rule.sendsNothing
         }
     }

@@ -1,35 +1,8 @@
-/// The faults that stop or delay messages at one instant.
-struct Obstacles: Sendable {
-    var cuts = BlockedLinks.none
-    var clogs = BlockedLinks.none
-    /// The nodes that are paused or down.
-    var stoppedNodes = NodeSet()
-
-    var isEmpty: Bool { cuts.isEmpty && clogs.isEmpty && stoppedNodes.isEmpty }
-
-    func block(from source: NodeID, to destination: NodeID) -> Bool {
-        stoppedNodes.contains(source) || stoppedNodes.contains(destination)
-            || cuts.contains(from: source, to: destination)
-            || clogs.contains(from: source, to: destination)
-    }
-
-    /// Returns the nodes that `sources` can reach if any node may send to any other.
-    func reach(from sources: NodeSet, nodeCount: Int) -> NodeSet {
-        let running = stoppedNodes.complement(nodeCount: nodeCount)
-        let pairs = BlockedLinks.union(of: [cuts, clogs]).pairs
-        var reached = sources.intersection(running)
-        while !reached.isEmpty {
-            let closed = pairs.filter { reached.subtracting($0.sources).isEmpty }
-            let open = closed.reduce(running) { $0.subtracting($1.destinations) }
-            if open.subtracting(reached).isEmpty { break }
-            reached = reached.union(open)
-        }
-        return reached
-    }
-}
-
 /// The ways that values take while nothing goes wrong, as far as the protocol makes them known.
-/// They are the links that its monitor reports, or else those of the topology.
+/// They are the links that its `ProtocolMonitor` reports, or else those of the topology.
+///
+/// `DeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that a
+/// fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
 struct Routes: Equatable, Sendable {
     /// Entry i holds the nodes that node i sends to; nil if it may send to any node.
     var links: [[NodeID]]?
@@ -37,7 +10,7 @@ struct Routes: Equatable, Sendable {
     var areShortest = false
     /// The time within which a value that is spreading reaches a further node.
     var hop = TimeSpan.zero
-    /// False if exchanges are the protocol itself, and so repair nothing.
+    /// True unless the periodic exchanges are the protocol itself, and so repair nothing.
     var hasRepairs = true
     /// True if nodes avoid the peers that they have lost, even after the fault has ended.
     var outlastFaults = false
@@ -62,7 +35,8 @@ extension Routes {
     }
 }
 
-/// The routes of a value from one origin.
+/// The routes of a value from one origin. If the routes `areShortest`, a value only follows links
+/// that lead one hop further from the origin; any other link is a detour, and no route.
 struct RouteMap: Sendable {
     let origin: NodeID
     private let routes: Routes

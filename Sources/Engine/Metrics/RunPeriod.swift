@@ -1,7 +1,9 @@
-/// The values that were broadcast in one part of a run, and their latencies.
+/// The values that were broadcast in one part of a run, and their latencies. `PeriodLog` begins a
+/// period at each change of settings, and the dashboard compares periods.
 ///
 /// A value counts in the period in which it was broadcast, however late it arrives. So a period
-/// still gets latencies after its end.
+/// still gets latencies after its end. A *delivery* is the arrival of a value at one node, and a
+/// value is *complete* once every live node holds it.
 package struct RunPeriod: Hashable, Sendable {
     /// A value that has reached every live node, and the time that it took.
     package struct Completion: Hashable, Sendable {
@@ -14,11 +16,13 @@ package struct RunPeriod: Hashable, Sendable {
     package struct Timely: Hashable, Sendable {
         /// All deliveries that were not late, even if others of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
-        /// The deliveries of the complete values that have had no late delivery. The other members
-        /// are about the same values.
+        /// The deliveries of the complete values that have had no late delivery. `propagation`,
+        /// `stable` and `slowest` are about the same values.
         fileprivate(set) var deliveriesOfWholeValues = LatencyHistogram()
+        /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
-        /// Without the values from a time without reads, which would all seem to take 0 ms.
+        /// Maelstrom's stable latencies, without the values from a time without reads, which would
+        /// all seem to take 0 ms.
         package fileprivate(set) var stable = LatencyHistogram(isExact: true)
         /// The value with the longest propagation latency.
         package fileprivate(set) var slowest: Completion?
@@ -44,7 +48,8 @@ package struct RunPeriod: Hashable, Sendable {
     /// The number of late deliveries, including those of values that a node had lost in a crash.
     package private(set) var lateCount = 0
 
-    /// Creates a period without values. If `isExact`, so are its quantiles of whole values.
+    /// Creates a period without values. If `isExact`, `propagation` and `stable` are exact
+    /// histograms, as `LatencyHistogram.init(isExact:)` describes.
     init(of scenario: Scenario, start: Instant, firstValue: Int, isExact: Bool) {
         self.scenario = scenario
         self.start = start
@@ -56,7 +61,7 @@ package struct RunPeriod: Hashable, Sendable {
     /// Ends the period at a moment when the run has `valueCount` values.
     mutating func end(valueCount: Int) { values = values.lowerBound..<valueCount }
 
-    /// Adds the values of the period before.
+    /// Extends the period backwards over `earlier`, the period directly before it.
     mutating func prepend(_ earlier: RunPeriod) {
         start = earlier.start
         values = earlier.values.lowerBound..<values.upperBound
@@ -75,10 +80,11 @@ package struct RunPeriod: Hashable, Sendable {
             slowest: Self.slower(earlier.timely.slowest, timely.slowest))
         lateCount += earlier.lateCount
 
-        // Clients that were stopped for a change are no setting of the period.
+        // A rate of 0 only means that the clients were stopped, so keep the earlier workload.
         if scenario.workload.rate == 0 { scenario.workload = earlier.scenario.workload }
     }
 
+    /// Records `count` deliveries with the same latency.
     @inline(__always)
     mutating func recordDeliveries(_ count: Int, after latency: TimeSpan) {
         deliveries.record(latency, count: count)
@@ -86,8 +92,11 @@ package struct RunPeriod: Hashable, Sendable {
 
     /// Records how the `DeliveryLog` has judged a delivery.
     mutating func judgeDelivery(after latency: TimeSpan, isLate: Bool) {
-        if isLate { return lateCount += 1 }
-        _timely.update { $0.deliveries.record(latency, count: 1) }
+        if isLate {
+            lateCount += 1
+        } else {
+            _timely.update { $0.deliveries.record(latency, count: 1) }
+        }
     }
 
     /// Records a complete value. `timelyLatencies` are nil if it has met a fault.

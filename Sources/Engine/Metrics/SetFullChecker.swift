@@ -1,12 +1,19 @@
 /// Maelstrom's checker of the broadcast workload, with the names and rules of Jepsen's set-full.
+/// It judges each value by the clients' reads alone: as stable, lost or never read.
 ///
-/// A value is *known* as soon as its broadcast, or a read that shows it, completes. The *last
-/// absent* read is the last invoked read that lacked the value, and the *last present* read is the
-/// last invoked read that showed it.
+/// The *history* is the sequence of the clients' invocations and completions, and a history index
+/// is a position in it. A value is *known* as soon as its broadcast, or a read that shows it,
+/// completes. The *last absent* read is the last invoked read that lacked the value, and the *last
+/// present* read is the last invoked read that showed it. `ValueReads` keeps these three facts:
+///
+///     ── broadcast ── known ────────────── last absent ── present ── last present ──▶ time
+///                       └─ stable latency ─┘
 ///
 /// A node keeps its values until it crashes. For each value and node, only two reads therefore
-/// matter: the last read before the node learned the value, and the last read of all. The work is
-/// linear in the number of operations and learned values, except that a crash visits every value.
+/// matter: the last read before the node learned the value, and the last read of all. `learn`
+/// records the first. The second is added when the node crashes, or when results are asked for. The
+/// work is linear in the number of operations and learned values, except that a crash visits every
+/// value.
 struct SetFullChecker: Sendable {
     /// Returns the nodes that hold a value.
     typealias Holders = (ValueID) -> NodeSet
@@ -45,7 +52,8 @@ struct SetFullChecker: Sendable {
     /// array for all nodes has better cache locality than an array per node.
     private var learnings: [Learning] = []
     /// The size of `learnings` at which stale entries are removed.
-    private var learningLimit = 4_096
+    private var learningLimit = SetFullChecker.smallestLearningLimit
+    private static var smallestLearningLimit: Int { 4_096 }
     /// Values that nodes hold, but clients do not know of yet.
     private var unknown: [Holding] = []
     /// The number of all values that clients do not know of yet.
@@ -86,6 +94,8 @@ struct SetFullChecker: Sendable {
             clients[node.index].latest = ValueReads.Read(
                 node: node, invokedAt: invocation.instant, completedAt: instant,
                 invocation: invocation.historyIndex, completion: historyIndex)
+
+            // The reply has shown the node's values, so clients know of them now.
             for holding in unknown where holding.node == node {
                 know(holding.value, at: instant, historyIndex, reader: node)
             }
@@ -94,31 +104,35 @@ struct SetFullChecker: Sendable {
         }
     }
 
-    /// Counts an event without any other effect: a client stopped waiting.
+    /// Advances the history by an event that has no other effect, such as a client's time-out.
     mutating func skip() { _ = nextHistoryIndex() }
 
-    /// The bytes of everything but the reads of each value, which copies share.
+    /// The bytes that each copy of the checker needs for itself. Copies share the reads of values.
     var ownBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
 
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
         // Before the first read, only values that no client knows matter.
-        if hasReads || unknownCount > 0 { note(value, at: node) }
+        if hasReads || unknownCount > 0 { recordLearning(of: value, at: node) }
     }
 
-    private mutating func note(_ value: ValueID, at node: NodeID) {
+    private mutating func recordLearning(of value: ValueID, at node: NodeID) {
+        // If the node has answered a read, its latest read lacked the value.
         let readIndex = readIndices[node.index]
         if readIndex < .max {
             if learnings.count == learningLimit { removeShownLearnings() }
             learnings.append(Learning(node: node, value: value, historyIndex: historyCount))
-            // Most values are newer than the latest read.
+
+            // Most values are newer than the latest read, which then says nothing about them.
             if values[value.index].isOlder(thanReadCompletedAt: readIndex),
                 let latest = clients[node.index].latest
             {
                 values.update(value.index) { $0.noteAbsence(latest) }
             }
         }
+
+        // If no client knows of the value yet, the node's next read makes it known.
         if unknownCount > 0, values[value.index].known == nil {
             unknown.append(Holding(node: node, value: value))
         }
@@ -134,11 +148,14 @@ struct SetFullChecker: Sendable {
 
     /// Records that `nodes` crashed and lost all values; `holders` still contains them.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
-        let reads = LatestReads(of: nodes.compactMap { clients[$0.index].latest }, newValues)
+        // Record what the latest reads of these nodes showed, while `holders` can still tell.
+        let reads = ValueReads.LatestReads(
+            of: nodes.compactMap { clients[$0.index].latest }, newValues)
         for index in values.indices {
             let holders = holders(ValueID(index))
             values.update(index) { $0.note(reads, of: ValueID(index), holders) }
         }
+
         for node in nodes {
             clients[node.index].latest = nil
             readIndices[node.index] = .max
@@ -160,6 +177,7 @@ struct SetFullChecker: Sendable {
         readIndices[learning.node.index] < learning.historyIndex
     }
 
+    /// Removes the stale entries of `learnings` in place, and sets the next `learningLimit`.
     private mutating func removeShownLearnings() {
         var count = 0
         for learning in learnings where isNew(learning) {
@@ -167,12 +185,12 @@ struct SetFullChecker: Sendable {
             count += 1
         }
         learnings.removeLast(learnings.count - count)
-        learningLimit = max(4_096, 2 * count)
+        learningLimit = max(Self.smallestLearningLimit, 2 * count)
     }
 
     /// Returns the decisive reads of each value so far. O(nodes × values).
     func reads(holders: Holders) -> [ValueReads] {
-        let reads = LatestReads(of: clients.compactMap(\.latest), newValues)
+        let reads = ValueReads.LatestReads(of: clients.compactMap(\.latest), newValues)
         return values.indices.map { index in
             var value = values[index]
             value.note(reads, of: ValueID(index), holders(ValueID(index)))
@@ -204,171 +222,5 @@ struct SetFullChecker: Sendable {
     private mutating func nextHistoryIndex() -> Int32 {
         defer { historyCount += 1 }
         return historyCount
-    }
-}
-
-/// The client reads that determine the verdict on one value.
-public struct ValueReads: Sendable {
-    /// A completed read.
-    public struct Read: Hashable, Sendable {
-        /// The node that was asked.
-        public let node: NodeID
-        /// The time of the request.
-        public let invokedAt: Instant
-        /// The time of the reply, which showed the values that the node held then.
-        public let completedAt: Instant
-        /// The history indices of the request and the reply.
-        fileprivate let invocation: Int32
-        fileprivate let completion: Int32
-    }
-
-    /// The event by which a value became known to clients.
-    public struct Knowledge: Hashable, Sendable {
-        /// The time of that event.
-        public let at: Instant
-        /// The node whose read showed the value; nil if the broadcast completed first.
-        public let reader: NodeID?
-        /// The history index of the event.
-        fileprivate let completion: Int32
-    }
-
-    /// Maelstrom's verdict on a value.
-    public enum Verdict: Hashable, Sendable {
-        /// Every read from some point on showed the value. The stable latency runs from when the
-        /// value became known until the last read without it was invoked.
-        case stable(TimeSpan)
-        /// The value was known, but the latest read that could have shown it did not.
-        case lost
-        /// No read shows the value or proves that it was lost.
-        case neverRead
-    }
-
-    /// The event by which the value became known; nil before.
-    public private(set) var known: Knowledge?
-    /// The read without the value that was invoked last; nil if there is none.
-    public private(set) var lastAbsent: Read?
-    /// The read with the value that was invoked last; nil if there is none.
-    public private(set) var lastPresent: Read?
-    /// The history index of the broadcast.
-    private let invocation: Int32
-
-    fileprivate init(invocation: Int32) { self.invocation = invocation }
-
-    /// The reads of a value that was not broadcast.
-    static let none = ValueReads(invocation: .max)
-
-    /// Maelstrom's verdict at this moment.
-    public var verdict: Verdict {
-        let absent = lastAbsent?.invocation ?? -1
-        if absent < lastPresent?.invocation ?? -1 { return .stable(latency) }
-        if let known, known.completion < absent { return .lost }
-        return .neverRead
-    }
-
-    /// The time from the moment when the value was known until the last read without it was
-    /// invoked; zero if there is none.
-    fileprivate var latency: TimeSpan {
-        guard let known, let lastAbsent else { return .zero }
-        return max(.zero, lastAbsent.invokedAt - known.at)
-    }
-
-    fileprivate mutating func know(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
-        known = known ?? Knowledge(at: instant, reader: reader, completion: historyIndex)
-    }
-
-    /// Records a read without the value. A read that ended before the broadcast began does not
-    /// count.
-    fileprivate mutating func noteAbsence(_ read: Read) {
-        if read.completion > invocation, read.invocation > lastAbsent?.invocation ?? -1 {
-            lastAbsent = read
-        }
-    }
-
-    /// True if a read with its reply at `historyIndex` could have shown the value.
-    fileprivate func isOlder(thanReadCompletedAt historyIndex: Int32) -> Bool {
-        invocation < historyIndex
-    }
-
-    /// Records the latest reads of some nodes. They showed `value` if the node is one of its
-    /// `holders` and did not learn it since.
-    fileprivate mutating func note(
-        _ latest: LatestReads, of value: ValueID, _ holders: NodeSet
-    ) {
-        // Nearly all values are everywhere.
-        if holders.count == latest.newValues.count, !latest.allNewValues.contains(value) {
-            if let newest = latest.newest { notePresence(newest) }
-            return
-        }
-        for read in latest.reads {
-            if holders.contains(read.node), !latest.newValues[read.node.index].contains(value) {
-                notePresence(read)
-            } else {
-                noteAbsence(read)
-            }
-        }
-    }
-
-    private mutating func notePresence(_ read: Read) {
-        if read.invocation > lastPresent?.invocation ?? -1 { lastPresent = read }
-    }
-}
-
-/// The latest reads of some nodes.
-private struct LatestReads {
-    let reads: [ValueReads.Read]
-    /// The values that each node of the cluster has learned since its latest read.
-    let newValues: [ValueSet]
-    /// The values in any of `newValues`.
-    let allNewValues: ValueSet
-    /// The read that was invoked last; nil if there is none.
-    let newest: ValueReads.Read?
-
-    init(of reads: [ValueReads.Read], _ newValues: [ValueSet]) {
-        self.reads = reads
-        self.newValues = newValues
-        allNewValues = newValues.joined().reduce(into: ValueSet()) { _ = $0.insert($1) }
-        newest = reads.max { $0.invocation < $1.invocation }
-    }
-}
-
-/// Maelstrom's results of the broadcast workload, with its names.
-public struct SetFullResults: Hashable, Sendable {
-    /// The verdict on the workload.
-    public enum Validity: Hashable, Sendable {
-        /// No value was lost, and at least one value was stable.
-        case valid
-        /// A value was lost.
-        case invalid
-        /// No value was stable, so there is nothing to judge.
-        case unknown
-    }
-
-    /// The number of broadcasts invoked.
-    public var attemptCount: Int
-    /// The values that were known, but missing from the latest read that could have shown them;
-    /// ascending.
-    public var lost: [ValueID] = []
-    /// The number of values that no read showed or proved lost.
-    public var neverReadCount = 0
-    /// The stable latency of each stable value in whole milliseconds, ascending.
-    public var stableLatencies: [Int] = []
-
-    init(attemptCount: Int) {
-        self.attemptCount = attemptCount
-    }
-
-    /// The number of stable values: values that every read from some point on showed.
-    public var stableCount: Int { stableLatencies.count }
-
-    /// The number of values that were lost.
-    public var lostCount: Int { lost.count }
-
-    /// The number of stable values that a read lacked although they were known.
-    public var staleCount: Int { stableLatencies.lazy.filter { $0 > 0 }.count }
-
-    /// Maelstrom's verdict.
-    public var validity: Validity {
-        if !lost.isEmpty { return .invalid }
-        return stableCount == 0 ? .unknown : .valid
     }
 }

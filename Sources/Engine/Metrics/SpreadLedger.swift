@@ -1,5 +1,14 @@
 /// The nodes that hold each value, and the time that it took to reach every live node.
+/// `Measurements` keeps the ledger, and reports read their propagation latencies from it.
+///
+/// A value is *accepted* when its first node, the origin, learns it. It is *complete* while every
+/// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
+/// its latency remains that of the first completion.
+///
+/// Unless it `keepsHolders`, the ledger only counts the holders. The queries for sets of nodes then
+/// return empty sets, and the simulation's `Holdings` has the real ones.
 public struct SpreadLedger: Sendable {
+    /// The record of one value.
     private struct Entry: Sendable {
         /// The node that accepted the value from a client; nil before.
         var origin: NodeID?
@@ -13,6 +22,7 @@ public struct SpreadLedger: Sendable {
         var latency: TimeSpan?
         /// The time until 99 % of the live nodes held the value; nil before.
         var nearlyCompleteAfter: TimeSpan?
+        /// The times and the messages until 90 % and 95 % of the live nodes held the value.
         var ninety = Coverage.Progress()
         var ninetyFive = Coverage.Progress()
 
@@ -25,6 +35,7 @@ public struct SpreadLedger: Sendable {
             }
         }
 
+        /// Sets the latency and returns it; nil if the value has been complete before.
         mutating func complete(at instant: Instant) -> TimeSpan? {
             guard latency == nil else { return nil }
             latency = instant - acceptedAt
@@ -108,7 +119,8 @@ public struct SpreadLedger: Sendable {
         }
     }
 
-    /// Records that at least 90 % of the live nodes hold `value`.
+    /// Records that at least 90 % of the live nodes hold `value`; below that lowest threshold,
+    /// there is nothing to record. Returns the latency if the value is complete for the first time.
     private mutating func advance(
         _ value: ValueID, to holderCount: Int, _ instant: Instant
     ) -> TimeSpan? {
@@ -116,6 +128,7 @@ public struct SpreadLedger: Sendable {
         return holderCount == liveCount ? complete(value, at: instant) : nil
     }
 
+    /// Records that every live node holds `value`. Returns its latency if that is the first time.
     private mutating func complete(_ value: ValueID, at instant: Instant) -> TimeSpan? {
         let latency = entries.update(value.index) { $0.complete(at: instant) }
         if latency != nil {
@@ -137,13 +150,15 @@ public struct SpreadLedger: Sendable {
         let thresholds = thresholds
         return entries.indices.compactMap { index in
             entries.update(index) { entry in
-                for node in nodes
-                where holdings?.contains(ValueID(index), at: node)
-                    ?? entry.holders.contains(node)
-                {
+                for node in nodes {
+                    let wasHolder =
+                        holdings?.contains(ValueID(index), at: node) ?? entry.holders.contains(node)
+                    guard wasHolder else { continue }
                     entry.holders.remove(node)
                     entry.holderCount -= 1
                 }
+
+                // With fewer live nodes, the remaining holders may reach a threshold, or be all.
                 guard entry.holderCount > 0 else { return nil }
                 entry.reach(thresholds, at: instant)
                 guard entry.holderCount == liveCount else { return nil }
@@ -186,10 +201,11 @@ extension SpreadLedger {
     /// Returns true if every live node had `value` by `end`; nil unless it was accepted at `start`
     /// or later.
     func hasArrived(_ value: ValueID, from start: Instant, by end: Instant) -> Bool? {
-        guard value.index < entries.count, case let entry = entries[value.index],
-            entry.origin != nil, entry.acceptedAt >= start
-        else { return nil }
-        return entry.latency.map { entry.acceptedAt + $0 <= end } ?? false
+        guard value.index < entries.count else { return nil }
+        let entry = entries[value.index]
+        guard entry.origin != nil, entry.acceptedAt >= start else { return nil }
+        guard let latency = entry.latency else { return false }
+        return entry.acceptedAt + latency <= end
     }
 
     /// Returns the number of accepted `values`; nil if all nodes are live.
@@ -204,28 +220,31 @@ extension SpreadLedger {
     /// The first of the values with the highest latency; nil if none has reached all live nodes.
     package var slowestValue: ValueID? {
         entries.indices.lazy.filter { entries[$0].latency != nil }
-            .max { entries[$0].latency ?? .zero < entries[$1].latency ?? .zero }
+            .max { (entries[$0].latency ?? .zero) < (entries[$1].latency ?? .zero) }
             .map { ValueID($0) }
     }
 
-    /// Returns the number of values that were accepted before `instant` and reached all live nodes
-    /// after it. Returns 0 unless one of them was overdue: older than any latency up to then.
-    /// That limit is kept between 1 and 5 s, because earlier values may be few, or held up too.
+    /// Returns the number of values that were spreading at `instant` and reached all live nodes
+    /// later, or 0 if none of them was overdue at `instant`.
+    ///
+    /// A value is overdue if it is older than the longest latency up to then. That limit is kept
+    /// between 1 and 5 s, because earlier values may be few, or held up too.
     func overdueCount(at instant: Instant) -> Int {
         var longestLatency = TimeSpan.zero
-        var ages: [TimeSpan] = []
+        var spreadingAges: [TimeSpan] = []
         for index in entries.indices where entries[index].acceptedAt < instant {
             guard let latency = entries[index].latency else { continue }
             let age = instant - entries[index].acceptedAt
             if latency > age {
-                ages.append(age)
+                spreadingAges.append(age)
             } else {
                 longestLatency = max(longestLatency, latency)
             }
         }
 
         let limit = min(max(longestLatency, .seconds(1)), .seconds(5))
-        return ages.contains { $0 > limit } ? ages.count : 0
+        let isAnyOverdue = spreadingAges.contains { $0 > limit }
+        return isAnyOverdue ? spreadingAges.count : 0
     }
 
     /// The first value that a live node lacks; nil if there is none.
@@ -263,7 +282,8 @@ extension SpreadLedger {
         var ninety = Coverage(.ninety, clock: clock)
         var ninetyFive = Coverage(.ninetyFive, clock: clock)
         for index in entries.indices {
-            guard case let entry = entries[index], entry.origin != nil else { continue }
+            let entry = entries[index]
+            guard entry.origin != nil else { continue }
             ninety.add(entry.ninety, since: entry.acceptedAt)
             ninetyFive.add(entry.ninetyFive, since: entry.acceptedAt)
         }

@@ -1,7 +1,12 @@
 /// The data that the dashboard needs beyond the measurements: the latest events, the load of each
 /// node and the arrivals of values.
 ///
-/// Collecting these would slow a sweep down, so only an observed run has this log.
+/// Collecting these would slow a sweep down, so only an observed run has this log. It passes each
+/// event on to the smaller logs below. Events come in through `fold` or, for the three most
+/// frequent kinds, through `recordSending`, `recordDelivery` and `recordLearning`.
+///
+/// The order of events matters: a delivery is followed by one learning for each new value in the
+/// message. `carrier` and `firstNewValue` connect those learnings to their message.
 struct WatchLog: Sendable {
     private(set) var journal = Journal()
     var messages = MessageLog()
@@ -24,14 +29,15 @@ struct WatchLog: Sendable {
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
         transmission: Transmission()
     )
-    /// The first new value that this message has brought its receiver; nil for none.
+    /// The new value towards which that message counts as useful: its first or, if it spans a
+    /// change of settings, its first since the change. Nil if the message has brought nothing new.
     private var firstNewValue: ValueID?
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
     private(set) var printed = RingBuffer<(number: Int, line: NodeLogLine)>(
         capacity: Journal.capacity)
-    /// The first of those lines that are warnings.
+    /// The first `maxWarnings` printed lines that are warnings.
     private(set) var warnings: [String] = []
     private static let maxWarnings = 8
 
@@ -42,6 +48,7 @@ struct WatchLog: Sendable {
         redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
+    /// Records a line that a protocol file has printed.
     mutating func record(_ line: NodeLogLine) {
         _ = printed.append((journal.eventCount, line))
         if line.isWarning, warnings.count < Self.maxWarnings { warnings.append(line.text) }
@@ -53,6 +60,7 @@ struct WatchLog: Sendable {
         messages.note(transmission, of: message.number)
     }
 
+    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
@@ -77,7 +85,10 @@ struct WatchLog: Sendable {
         }
     }
 
-    // Frequent events, as plain numbers. Inlining these methods would slow down the event loop.
+    // MARK: Frequent events
+
+    // The next three methods record an event from its parts, without a `RunEvent`. Inlining them
+    // would slow down the event loop.
 
     @inline(never)
     mutating func recordSending(
@@ -124,13 +135,17 @@ struct WatchLog: Sendable {
 
     @inline(__always)
     private mutating func countDelivery(of message: Message, at instant: Instant) {
-        let (content, destination) = (message.content, message.destination)
+        let content = message.content
+        let destination = message.destination
         if isNode(destination) {
             loads[destination.index].receivedCount += 1
             redundancy.countDelivery(of: content, to: destination)
         }
+
+        // The message counts as a duplicate until `learn` finds that it was useful.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
         if transmission != nil { uplinks.notice(message, at: instant) }
+
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
         firstNewValue = nil
         repairs.recordDelivery(of: message, at: instant)
@@ -141,29 +156,37 @@ struct WatchLog: Sendable {
         _ value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
         guard let source, isNode(source) else {
+            // The value comes from a client or a service, and not from another node.
             costs.begin(value)
             redundancy.begin(value)
-            return arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))
+            arrivals.learn(value, by: ValueArrivals.Arrival(node: node, at: instant))
+            return
         }
+
         var arrival = ValueArrivals.Arrival(
             node: node, source: source, kind: carrier.kind, sentAt: carrier.sentAt, at: instant)
         arrival.transmission = carrier.transmission
         arrivals.learn(value, by: arrival)
+
         redundancy.countUseful(value, at: node)
         repairs.recordLearning(of: value, by: node)
         if firstNewValue == nil {
             uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
 
-        // A batch with values from both sides of a change is a message of the later period.
+        // The message counts as useful for its first new value. A batch with values from both sides
+        // of a change of settings belongs to the later period, so it also counts for the first new
+        // value since the change.
         let boundary = costs.firstSinceChange
-        if firstNewValue.map({ $0 < boundary && value >= boundary }) ?? true {
+        let startsCount =
+            if let firstNewValue { firstNewValue < boundary && value >= boundary } else { true }
+        if startsCount {
             firstNewValue = value
             costs.countUseful(value)
         }
         costs.countNewValue(inMessageOf: firstNewValue ?? value)
     }
 
-    /// False for a service.
+    /// Returns true for a node, and false for one of Maelstrom's services.
     private func isNode(_ address: NodeID) -> Bool { address.index < loads.count }
 }
