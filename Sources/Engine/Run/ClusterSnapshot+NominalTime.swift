@@ -1,13 +1,17 @@
-/// The one rounding of the times on a screen, so that a value and a histogram agree.
+/// The rounding of latencies on the dashboard. All panes use it, so that the time of a value agrees
+/// with a histogram that contains it.
+///
+/// The network adds jitter, so six hops of 100 ms may be measured as 603 ms. The *nominal* time is
+/// the nearest whole number of hops, here 600 ms.
 extension ClusterSnapshot {
-    /// The number of hops up to which their jitter is too small to hide a wait.
+    /// The number of hops up to which a path's jitter is too small to be confused with a wait.
     private static let shortPathLength = 10
 
-    /// Returns a latency as the screen shows it, by the rule of `Scenario.nominalTime`.
+    /// Returns a latency as the screen shows it, by the rule of `Scenario.nominalTime`. `settings`
+    /// are those under which it was measured; nil for the present settings.
     ///
-    /// A challenge counts the jitter, so its times stay as measured. So does a long time that may
-    /// include the wait for a repair. `settings` are those under which it was measured; nil for the
-    /// present settings.
+    /// Two kinds of times stay as measured: those in a challenge, whose limits count the jitter,
+    /// and long times that may include the wait for a repair.
     package func nominalTime(_ measured: TimeSpan, under settings: Scenario? = nil) -> TimeSpan {
         let settings = settings ?? scenario
         guard !ChallengeLimits.areMeant(for: settings) else { return measured }
@@ -25,9 +29,12 @@ extension ClusterSnapshot {
         {
             return path.nominalDuration(in: scenario)
         }
-        return nominalTime(path.arrivals[path.arrivals.count - 1].at - path.acceptedAt)
+
+        let lastArrival = path.arrivals[path.arrivals.count - 1]
+        return nominalTime(lastArrival.at - path.acceptedAt)
     }
 
+    /// Returns true if a value may have waited on its way, because of a fault or for a repair.
     private func mayHaveWaited(under settings: Scenario) -> Bool {
         disturbances.hasFaults || settings.broadcastProtocol.repair != nil
     }

@@ -26,6 +26,7 @@ public struct GridFlood: Sendable {
         scenario.network.latency = LatencyModel(meanMilliseconds: 100)
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
+
         self.nodeCount = nodeCount
         self.valueCount = valueCount
         cluster = SimulatedCluster(scenario, isMeasured: true)
@@ -35,8 +36,9 @@ public struct GridFlood: Sendable {
     public mutating func run() {
         for value in 0..<valueCount {
             cluster.run(until: .zero + .milliseconds(Int64(10 * value)))
-            // A prime far from all grid sizes, so that the origins are scattered.
-            cluster.apply(.broadcast(at: NodeID(value * 7_919 % nodeCount)))
+            // The factor is a prime far from all grid sizes, so that the origins are scattered.
+            let origin = NodeID(value * 7_919 % nodeCount)
+            cluster.apply(.broadcast(at: origin))
         }
         cluster.run(until: .distantFuture)
     }
@@ -47,8 +49,8 @@ public struct GridFlood: Sendable {
     /// The number of values that have reached every node.
     public var completeCount: Int { cluster.report.propagation.completeCount }
 
-    /// The expected number of messages: 2E - (n-1) per flood, since a node forwards a value on all
-    /// its links except the link it came from.
+    /// The expected number of messages: 2E - (n-1) per flood, for n nodes and E links. Each node
+    /// forwards a value on all its links, except that the n-1 receivers skip the link it came from.
     public var expectedDeliveryCount: Int {
         let links = cluster.simulation.links
         let arcCount = (0..<nodeCount).reduce(0) { $0 + links.indices(of: NodeID($1)).count }
@@ -59,46 +61,11 @@ public struct GridFlood: Sendable {
     /// program has built the same graph.
     package var linkChecksum: Int {
         let links = cluster.simulation.links
-        return (0..<nodeCount).reduce(0) { sum, index in
-            links.neighbors(of: NodeID(index)).reduce(sum) { $0 + index * $1.index } & 0xFFFF_FFFF
+        var sum = 0
+        for index in 0..<nodeCount {
+            for neighbor in links.neighbors(of: NodeID(index)) { sum += index * neighbor.index }
+            sum &= 0xFFFF_FFFF
         }
-    }
-}
-
-/// The hold model of event queues, a load for timing the simulator's queue alone: the number of
-/// pending events is constant, and each event taken out is replaced by a new one at a random later
-/// time.
-///
-/// Jones, "An empirical comparison of priority-queue and event-set implementations", 1986. The new
-/// event is uniformly 0..<200 ms later, with the same mean as the messages of an experiment.
-public struct QueueHold: Sendable {
-    /// The number of events taken out.
-    public private(set) var heldCount = 0
-    /// The due time of the event taken out last.
-    public private(set) var now = Instant.zero
-
-    private var queue = EventQueue()
-    private var random = RandomStream(seed: 42, purpose: .network)
-
-    /// Creates a queue with `pendingCount` events; 1 or more.
-    public init(pendingCount: Int) {
-        precondition(
-            pendingCount > 0, "a queue hold needs 1 pending event or more, not \(pendingCount)")
-        for _ in 0..<pendingCount { insert() }
-    }
-
-    /// Takes out `count` events one by one, and replaces each with a new one.
-    public mutating func run(count: Int) {
-        for _ in 0..<count {
-            guard let next = queue.popNext(until: .distantFuture) else { return }
-            now = next.instant
-            heldCount += 1
-            insert()
-        }
-    }
-
-    private mutating func insert() {
-        let ahead = random.span(below: .milliseconds(200))
-        queue.insert(.waking(NodeID(heldCount & 0xFFFF)), at: now + ahead)
+        return sum
     }
 }

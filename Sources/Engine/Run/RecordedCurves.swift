@@ -1,4 +1,5 @@
-/// The statistics of the recorded numbers and marks of a protocol file over time.
+/// The course over time of the metrics that a protocol file (a protocol written in Python) defines,
+/// by recording numbers and marking nodes. The dashboard and the NDJSON trace show them.
 package struct RecordedCurves: Sendable {
     /// The times of the samples, ascending. The last one is the run's present.
     package let instants: [Instant]
@@ -9,11 +10,14 @@ package struct RecordedCurves: Sendable {
     init?(_ cluster: SimulatedCluster) {
         let monitored = cluster.simulation.monitored(cluster.nodes)
         let samples = cluster.simulation.convergence.monitor?.metricSamples(of: monitored) ?? []
+
+        // The metrics of all samples, each once, in order of first appearance.
         var names: [String] = []
         for entry in samples.flatMap(\.metrics.entries) where !names.contains(entry.metric.name) {
             names.append(entry.metric.name)
         }
         if names.isEmpty { return nil }
+
         instants = samples.map(\.instant)
         curves = names.map { name in (name, samples.map { $0.metrics[name] }) }
     }

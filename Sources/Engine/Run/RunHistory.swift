@@ -1,52 +1,19 @@
-/// A watched run that can be rewound to any moment, and changed from there.
+/// A watched run that can be rewound to any moment, and changed from there. The dashboard shows its
+/// `run`.
 ///
 /// The history keeps all commands with their moments, and some states as checkpoints. Any other
-/// state is computed by deterministic replay from a checkpoint. As states grow, fewer checkpoints
-/// are kept, so that their total size stays below a fixed limit.
+/// state is computed by deterministic replay from a checkpoint.
+///
+///     beginning                run.moment               end
+///         ●─────c────●──────c──────┼───●────c─────●──────┤     ● checkpoint, c command
+///         └──── appliedEntries ────┘
+///
+/// Going back restores an earlier checkpoint and runs forward from it. Going forward repeats the
+/// recorded commands, and extends the recorded run once it passes `end`. A new command discards
+/// everything after the moment shown.
+///
+/// Real nodes cannot be simulated again, so their history replays the events of a `Recording`.
 public struct RunHistory: Sendable {
-    /// A command and the moment at which it was given.
-    public struct Entry: Hashable, Sendable {
-        /// The moment at which the command was given.
-        public let moment: WatchedRun.Moment
-        /// The command.
-        package let liveCommand: LiveCommand
-
-        /// The command. A change to a topology that `Topology` lacks appears as a change to `grid`.
-        public var command: ClusterCommand { ClusterCommand(liveCommand) }
-
-        /// Creates an entry for `command`, given at `moment`.
-        public init(moment: WatchedRun.Moment, command: ClusterCommand) {
-            self.init(moment: moment, command: LiveCommand(command))
-        }
-
-        /// Creates an entry for `command`, given at `moment`.
-        @_disfavoredOverload
-        package init(moment: WatchedRun.Moment, command: LiveCommand) {
-            self.moment = moment
-            liveCommand = command
-        }
-    }
-
-    /// A state of the run and the number of commands before it.
-    private struct Checkpoint: Sendable {
-        let run: WatchedRun
-        let commandCount: Int
-        /// The approximate size of the state that it does not share with the previous checkpoint.
-        let bytes: Int
-
-        /// Creates the checkpoint after `previous`, which is nil for the first checkpoint.
-        init(_ run: WatchedRun, commandCount: Int, after previous: Checkpoint?) {
-            self.run = run.withoutRecording
-            self.commandCount = commandCount
-            bytes = previous.map { run.estimatedBytes(notSharedWith: $0.run) } ?? 0
-        }
-    }
-
-    /// The size limit of all checkpoints together, by `WatchedRun.estimatedBytes`.
-    private static let maxBytes = 80_000_000
-    /// The maximum number of checkpoints; more would make nothing faster.
-    private static let maxCheckpoints = 64
-
     /// The run at the moment shown.
     public private(set) var run: WatchedRun
     /// The end of the recorded run: the moment shown, or a later one.
@@ -56,12 +23,11 @@ public struct RunHistory: Sendable {
     public private(set) var entries: [Entry] = []
     /// The number of commands carried out in `run`.
     private var commandCount = 0
-    /// Those commands.
+    /// The commands carried out in `run`.
     package var appliedEntries: ArraySlice<Entry> { entries.prefix(commandCount) }
-    /// The checkpoints in order of time; the first one is the start.
-    private var checkpoints: [Checkpoint]
-    /// The minimum simulated time between checkpoints.
-    private var interval = TimeSpan.seconds(1)
+
+    private var checkpoints: RunCheckpoints
+    private var markLog = RunMarks()
 
     /// The events of real nodes; nil for a simulated cluster.
     private var recording: Recording?
@@ -75,28 +41,42 @@ public struct RunHistory: Sendable {
         learn(of: recording)
     }
 
+    /// Creates the history of `scenario` up to `end` by repeating these commands, which are in
+    /// order of time.
+    public init(_ scenario: Scenario, repeating entries: [Entry], to end: WatchedRun.Moment) {
+        self.init(scenario)
+        for entry in entries {
+            advance(to: entry.moment)
+            apply(entry.liveCommand)
+        }
+        advance(to: end)
+    }
+
     private init(_ start: WatchedRun) {
         run = start
         end = run.moment
-        checkpoints = [Checkpoint(run, commandCount: 0, after: nil)]
-    }
-
-    /// Adds the newly recorded events of real nodes, without changing the moment shown.
-    public mutating func learn(of recording: Recording) {
-        let eventCount = recording.events.count
-        let new = (markedCount..<eventCount).lazy.map { number in
-            let next = recording.events[number]
-            return NumberedEvent(number: number, instant: next.instant, event: next.event)
-        }
-        mark(new.filter { Self.markedKinds.contains($0.event.kind) }, to: eventCount)
-        self.recording = recording
-        run.learn(of: recording)
-        end = WatchedRun.Moment(instant: recording.end, eventCount: eventCount)
+        checkpoints = RunCheckpoints(start: run)
     }
 
     /// The first moment that can be shown: the start, unless old events of real nodes were
     /// discarded.
-    public var beginning: WatchedRun.Moment { checkpoints[0].run.moment }
+    public var beginning: WatchedRun.Moment { checkpoints.beginning }
+
+    /// True if the moment shown is the end of the recorded run.
+    public var isLive: Bool { commandCount == entries.count && run.moment >= end }
+
+    /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
+    package var markedEvents: [NumberedEvent] { markLog.events }
+
+    // MARK: Real nodes
+
+    /// Adds the newly recorded events of real nodes, without changing the moment shown.
+    public mutating func learn(of recording: Recording) {
+        markLog.collect(from: recording)
+        self.recording = recording
+        run.learn(of: recording)
+        end = WatchedRun.Moment(instant: recording.end, eventCount: recording.events.count)
+    }
 
     /// The minimum number of events of real nodes that stay in memory. The oldest are discarded at
     /// about twice this number.
@@ -119,53 +99,28 @@ public struct RunHistory: Sendable {
         guard var recording, !recording.isClosed,
             recording.events.count - beginning.eventCount > limit
         else { return }
-        let first = recording.events.count - count
-        let nearest = checkpoints.last { $0.run.moment.eventCount <= first } ?? checkpoints[0]
-        var start = nearest.run
+
+        // The discarded events cannot be replayed, so the state after them becomes a checkpoint.
+        let firstKept = recording.events.count - count
+        var start = checkpoints.lastOrBeginning { $0.run.moment.eventCount <= firstKept }.run
         start.learn(of: recording)
         start.run(
             to: WatchedRun.Moment(
-                instant: recording.events[first - 1].instant, eventCount: first))
-        recording.forget(before: first)
+                instant: recording.events[firstKept - 1].instant, eventCount: firstKept))
+
+        recording.forget(before: firstKept)
         self.recording = recording
-        checkpoints.removeAll { $0.run.moment <= start.moment }
-        checkpoints.insert(Checkpoint(start, commandCount: 0, after: nil), at: 0)
-        if run.moment < start.moment { restore { _ in false } } else { run.learn(of: recording) }
-    }
+        checkpoints.moveBeginning(to: start)
 
-    /// True if the moment shown is the end of the recorded run.
-    public var isLive: Bool { commandCount == entries.count && run.moment >= end }
-
-    /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
-    package private(set) var markedEvents: [NumberedEvent] = []
-    /// The number of events already searched for marks.
-    private var markedCount = 0
-    private static let maxMarks = 10_000
-    private static let markedKinds: [Journal.Kind] = [.faults, .changes]
-
-    private mutating func keepMarks() {
-        guard run.journal.eventCount > markedCount else { return }
-        mark(
-            run.journal.events(from: markedCount, of: Self.markedKinds),
-            to: run.journal.eventCount)
-    }
-
-    private mutating func mark(_ entries: [NumberedEvent], to eventCount: Int) {
-        markedEvents += entries
-        markedEvents.removeFirst(max(0, markedEvents.count - Self.maxMarks))
-        markedCount = eventCount
-    }
-
-    /// Creates the history of `scenario` up to `end` by repeating these commands, which are in
-    /// order of time.
-    public init(_ scenario: Scenario, repeating entries: [Entry], to end: WatchedRun.Moment) {
-        self.init(scenario)
-        for entry in entries {
-            advance(to: entry.moment)
-            apply(entry.liveCommand)
+        if run.moment < start.moment {
+            // No checkpoint matches, so this restores the new beginning.
+            restoreLastCheckpoint { _ in false }
+        } else {
+            run.learn(of: recording)
         }
-        advance(to: end)
     }
+
+    // MARK: Running
 
     /// Runs to `moment`, or to the end if that comes first.
     public mutating func advance(to moment: WatchedRun.Moment) {
@@ -173,11 +128,9 @@ public struct RunHistory: Sendable {
         // moment.
         advance(to: moment.instant - .microseconds(1))
         run.run(to: moment)
-        keepMarks()
+        markLog.collect(from: run)
         end = max(end, run.moment)
     }
-
-    // MARK: Running
 
     /// Runs all events that are due at `instant` or before. In the past, this repeats the recorded
     /// events and commands.
@@ -188,10 +141,12 @@ public struct RunHistory: Sendable {
             replayNextCommand()
         }
         guard instant >= run.now else { return }
+
+        // Run in pieces, so that a long stretch gets checkpoints on the way.
         repeat {
-            run.run(until: min(instant, run.now + interval))
-            keepMarks()
-            keepCheckpoint()
+            run.run(until: min(instant, run.now + checkpoints.interval))
+            markLog.collect(from: run)
+            checkpoints.addIfDue(run, commandCount: commandCount)
         } while run.now < instant && run.phase != .finished
         end = max(end, run.moment)
     }
@@ -214,14 +169,16 @@ public struct RunHistory: Sendable {
     /// Runs until `node` queues a value in its uplink, and returns false if it does not at `limit`
     /// or before.
     package mutating func stepToUpload(by node: NodeID, until limit: Instant) -> Bool {
-        let end = run.cluster.watchLog.uplinks[node].end
-        return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > end }
+        let oldEnd = run.cluster.watchLog.uplinks[node].end
+        return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > oldEnd }
     }
 
-    private mutating func step(until limit: Instant, _ isEnd: (WatchedRun) -> Bool) -> Bool {
+    /// Runs event by event until `isTarget` holds; returns false if it does not by `limit`.
+    private mutating func step(until limit: Instant, _ isTarget: (WatchedRun) -> Bool) -> Bool {
         var isReached = false
-        while !isReached, stepOnce(until: limit) { isReached = isEnd(run) }
-        keepMarks()
+        while !isReached, stepOnce(until: limit) { isReached = isTarget(run) }
+
+        markLog.collect(from: run)
         end = max(end, run.moment)
         return isReached
     }
@@ -229,9 +186,11 @@ public struct RunHistory: Sendable {
     /// Repeats the command given at this moment, or runs the next event; returns false if there is
     /// neither at `limit` or before.
     private mutating func stepOnce(until limit: Instant) -> Bool {
-        guard commandCount < entries.count,
-            entries[commandCount].moment.eventCount == run.moment.eventCount
-        else { return run.step(until: limit) }
+        let isCommandNext =
+            commandCount < entries.count
+            && entries[commandCount].moment.eventCount == run.moment.eventCount
+        guard isCommandNext else { return run.step(until: limit) }
+
         guard entries[commandCount].moment.instant <= limit else { return false }
         replayNextCommand()
         return true
@@ -244,23 +203,22 @@ public struct RunHistory: Sendable {
     @discardableResult
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) -> Bool {
-        let isBranch = !isLive
-        if isBranch {
-            markedEvents.removeAll { $0.number >= run.journal.eventCount }
-            markedCount = min(markedCount, run.journal.eventCount)
-        }
+        let isInPast = !isLive
+        if isInPast { markLog.removeAll(fromEvent: run.journal.eventCount) }
         entries.removeSubrange(commandCount...)
-        checkpoints.removeAll { $0.run.moment > run.moment || $0.commandCount > commandCount }
+        checkpoints.removeAll(after: run.moment, commandCount: commandCount)
+
         run.run(until: run.now)
         entries.append(Entry(moment: run.moment, command: command))
         commandCount += 1
         run.apply(command)
+
         end = run.moment
-        keepMarks()
-        return isBranch
+        markLog.collect(from: run)
+        return isInPast
     }
 
-    /// The run at the end of the recorded run.
+    /// The run in its state at `end`, after all commands. In the past, this takes a replay.
     public var live: WatchedRun {
         guard !isLive else { return run }
         var history = self
@@ -274,9 +232,12 @@ public struct RunHistory: Sendable {
     /// Shows the run at `instant`, or at the end of the recorded run if that comes first.
     public mutating func seek(to instant: Instant) {
         let instant = max(.zero, min(instant, end.instant))
+
+        // A checkpoint is needed to go back, and is a shortcut on the way forward.
         let nearest = checkpoints.last { $0.run.now <= instant }
-        if instant < run.now || nearest.map({ $0.run.moment > run.moment }) ?? false {
-            restore { $0.run.now <= instant }
+        let hasShortcut = nearest.map { $0.run.moment > run.moment } ?? false
+        if instant < run.now || hasShortcut {
+            restoreLastCheckpoint { $0.run.now <= instant }
         }
         advance(to: instant)
     }
@@ -289,64 +250,89 @@ public struct RunHistory: Sendable {
     public mutating func stepBack(
         to milestone: WatchedRun.Milestone, since limit: Instant
     ) -> Bool {
-        stepBack(since: limit, isEvent: milestone == .event) { $0.count(of: milestone) }
+        stepBack(since: limit, stopsAtAnyEvent: milestone == .event) { $0.count(of: milestone) }
     }
 
-    /// Goes back to the latest moment at which a node has learned a value, or to the start. Returns
-    /// false and changes nothing if there is none at `limit` or later.
+    /// Goes back to the latest moment at which a node has learned a value. Returns false and
+    /// changes nothing if there is none at `limit` or later.
     package mutating func stepBackToNews(since limit: Instant) -> Bool {
-        stepBack(since: limit, isEvent: false, \.learnedCount)
+        stepBack(since: limit, stopsAtAnyEvent: false, \.learnedCount)
     }
 
+    /// Goes back to the latest *stop*: an event that has changed `counter`, or any event if
+    /// `stopsAtAnyEvent`. Returns false and changes nothing if it finds none.
     private mutating func stepBack(
-        since limit: Instant, isEvent: Bool, _ counted: (WatchedRun) -> Int
+        since limit: Instant, stopsAtAnyEvent: Bool, _ counter: (WatchedRun) -> Int
     ) -> Bool {
-        let previous = (run, commandCount)
-        let here = run.moment
-        var latest: WatchedRun.Moment?
-        var end = here
-        while latest == nil, end > beginning {
-            guard end.instant >= limit else {
-                (run, commandCount) = previous
-                return false
-            }
-            restore { $0.run.moment < end }
-            let start = run.moment
-            var count = counted(run)
-            while run.moment < end {
-                let before = run.moment
-                guard stepOnce(until: end.instant), run.moment < here else { break }
-                guard run.moment > before else { continue }
-                if isEvent || counted(run) != count {
-                    count = counted(run)
-                    latest = run.moment
-                }
-            }
-            end = start
-        }
-        // From the first event, a step back leads to the start.
-        guard latest != nil || isEvent else {
-            (run, commandCount) = previous
+        let originalRun = run
+        let originalCommandCount = commandCount
+
+        guard let stop = findPreviousStop(since: limit, stopsAtAnyEvent: stopsAtAnyEvent, counter)
+        else {
+            run = originalRun
+            commandCount = originalCommandCount
             return false
         }
-        go(to: latest ?? .start)
+        go(to: stop)
         return true
+    }
+
+    /// Returns the moment to which `stepBack` leads, and leaves `run` wherever the search ended.
+    ///
+    /// A run cannot go backwards. The search therefore replays the segments between checkpoints,
+    /// newest first, until a segment contains a stop:
+    ///
+    ///     ●──── third ────▶●──── second ────▶●── first ──▶ moment shown
+    private mutating func findPreviousStop(
+        since limit: Instant, stopsAtAnyEvent: Bool, _ counter: (WatchedRun) -> Int
+    ) -> WatchedRun.Moment? {
+        let shown = run.moment
+        var segmentEnd = shown
+        while segmentEnd > beginning {
+            guard segmentEnd.instant >= limit else { return nil }
+            restoreLastCheckpoint { $0.run.moment < segmentEnd }
+            let segmentStart = run.moment
+
+            // Replay the segment, and remember its last stop before the moment shown.
+            var lastStop: WatchedRun.Moment?
+            var count = counter(run)
+            while run.moment < segmentEnd {
+                let before = run.moment
+                guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
+                guard run.moment > before else { continue }
+                if stopsAtAnyEvent || counter(run) != count {
+                    count = counter(run)
+                    lastStop = run.moment
+                }
+            }
+
+            if let lastStop { return lastStop }
+            segmentEnd = segmentStart
+        }
+
+        // From the first event, a step back leads to the start.
+        return stopsAtAnyEvent ? .start : nil
     }
 
     /// Shows a moment of the recorded run, before any command given at that moment.
     private mutating func go(to moment: WatchedRun.Moment) {
         // A checkpoint at the moment itself may include commands given then.
-        restore { $0.run.moment < moment }
+        restoreLastCheckpoint { $0.run.moment < moment }
         while commandCount < entries.count, entries[commandCount].moment < moment {
             replayNextCommand()
         }
         run.run(to: moment)
     }
 
-    private mutating func restore(where isMatch: (Checkpoint) -> Bool) {
-        let checkpoint = checkpoints.last(where: isMatch) ?? checkpoints[0]
+    /// Shows the latest checkpoint that matches, or the beginning if none does.
+    private mutating func restoreLastCheckpoint(
+        where isMatch: (RunCheckpoints.Checkpoint) -> Bool
+    ) {
+        let checkpoint = checkpoints.lastOrBeginning(where: isMatch)
         run = checkpoint.run
         commandCount = checkpoint.commandCount
+
+        // A checkpoint is stored without the events of real nodes.
         if let recording { run.learn(of: recording) }
     }
 
@@ -360,35 +346,12 @@ public struct RunHistory: Sendable {
 
     /// Returns the latest stored state in which the command at `index` has yet to be applied.
     func checkpoint(beforeCommand index: Int) -> (run: WatchedRun, commandCount: Int) {
-        let found = checkpoints.last { $0.commandCount <= index } ?? checkpoints[0]
+        let found = checkpoints.lastOrBeginning { $0.commandCount <= index }
         return (found.run, found.commandCount)
-    }
-
-    private mutating func keepCheckpoint() {
-        let last = checkpoints[checkpoints.count - 1]
-        guard run.now >= last.run.now + interval else { return }
-        checkpoints.append(Checkpoint(run, commandCount: commandCount, after: last))
-        while checkpointCount > Self.maxCheckpoints || checkpointBytes > Self.maxBytes,
-            checkpointCount > 2
-        {
-            removeEveryOtherCheckpoint()
-            interval = interval * 2
-        }
-    }
-
-    private mutating func removeEveryOtherCheckpoint() {
-        var kept: [Checkpoint] = []
-        for index in checkpoints.indices where index.isMultiple(of: 2) {
-            let checkpoint = checkpoints[index]
-            kept.append(
-                Checkpoint(
-                    checkpoint.run, commandCount: checkpoint.commandCount, after: kept.last))
-        }
-        checkpoints = kept
     }
 
     var checkpointCount: Int { checkpoints.count }
 
     /// The approximate size of all checkpoints.
-    var checkpointBytes: Int { checkpoints.reduce(0) { $0 + $1.bytes } }
+    var checkpointBytes: Int { checkpoints.bytes }
 }

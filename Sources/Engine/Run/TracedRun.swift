@@ -1,4 +1,7 @@
-/// A run that streams its trace in pieces instead of keeping it.
+/// A run that hands out its trace, the list of all its events, in pieces instead of keeping it.
+/// `gossip-lab trace` uses it to write traces that need not fit into memory.
+///
+/// Call `nextPiece` until it returns nil.
 public struct TracedRun: Sendable {
     /// The maximum number of steps in a piece, needed because some steps produce no event.
     private static let maxSteps = 100_000
@@ -37,11 +40,13 @@ public struct TracedRun: Sendable {
     /// workload without a time limit never ends.
     package mutating func nextPiece() -> [TimedEvent]? {
         guard cluster.nextInstant != nil else { return nil }
+
         for _ in 0..<Self.maxSteps {
             guard cluster.simulation.events.count < pieceLength,
                 cluster.step(until: .distantFuture)
             else { break }
         }
+
         let entries = cluster.takeTrace()
         eventCount += entries.count
         return entries

@@ -14,10 +14,13 @@ protocol WatchedCluster: Sendable {
     var current: Scenario { get }
     /// The digest of the trace so far.
     var digest: UInt64 { get }
+    /// The counts and latencies from which reports are made.
     var measurements: Measurements { get }
+    /// The further records that only the dashboard needs, such as the latest events and messages.
     var watchLog: WatchLog { get }
     /// Entry i holds the nodes that node i sends to.
     var neighbors: [[NodeID]] { get }
+    /// The state of each accepted value, such as complete, in flight or blocked.
     var valueStates: ValueStates { get }
 
     /// Runs the next event. Returns false if there is none at `limit` or before.
@@ -27,90 +30,12 @@ protocol WatchedCluster: Sendable {
 
     /// Runs to a moment that the run has reached before.
     mutating func run(to instant: Instant, eventCount: Int)
+    /// Carries out a command at once. A recording ignores it.
     mutating func apply(_ command: LiveCommand)
     /// Returns the visible state, with the spread of the `newest` values.
     func snapshot(newest: Int) -> ClusterSnapshot
     /// Returns the spread of `value`, which some node must have accepted.
     func spread(of value: ValueID) -> ValueSpread
-}
-
-extension SimulatedCluster: WatchedCluster {
-    var scenario: Scenario { simulation.scenario }
-    var current: Scenario { simulation.current }
-    var digest: UInt64 { simulation.digest.value }
-    var measurements: Measurements { simulation.measurements }
-    var watchLog: WatchLog { simulation.watchLog }
-    var neighbors: [[NodeID]] { simulation.neighborLists }
-    var valueStates: ValueStates { valueStates(inFlight: nil) }
-
-    func spread(of value: ValueID) -> ValueSpread {
-        simulation.includingStoredCopy(simulation.measurements.ledger.spread(of: value))
-    }
-
-    /// The largest cluster for which a snapshot counts the values that wait for a batch.
-    private static let maxCountedNodes = 400
-
-    func snapshot(newest: Int) -> ClusterSnapshot {
-        let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
-        var snapshot = ClusterSnapshot(
-            of: self, valueStates(inFlight: inFlight), nodeStates: simulation.outages.states,
-            blockedLinks: simulation.network.blockedLinks,
-            newest: newest)
-        snapshot.add(inFlight.messages, measurements.ledger)
-        if case let uplinks = simulation.watchLog.uplinks, !uplinks.isEmpty {
-            for index in snapshot.messages.indices {
-                let transmission = uplinks.transmission(of: snapshot.messages[index].number)
-                snapshot.messages[index].queuingDelay = transmission?.queue ?? .zero
-            }
-        }
-        snapshot.endsEarly = scriptResult.endsEarly
-        snapshot.omittedMessageCount = inFlight.omittedCount
-        snapshot.faults = simulation.faults.map(\.fault)
-        snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)
-        if current.broadcastProtocol.batching != .eager, nodes.all.count <= Self.maxCountedNodes {
-            snapshot.waitingCounts = nodes.all.map(\.waitingCount)
-        }
-        addProtocolState(to: &snapshot)
-        if current.detectsFailures { snapshot.declaredDeadCount = declaredDeadCount }
-        return snapshot
-    }
-
-    private func addProtocolState(to snapshot: inout ClusterSnapshot) {
-        guard let monitor = simulation.convergence.monitor else { return }
-        var cluster = simulation.monitored(nodes)
-        cluster.recentValues = snapshot.recentValues
-        cluster.isOnItsWay = { [states = snapshot.valueStates] in states.state(of: $0) == .inFlight
-        }
-        let (ledger, since) = (measurements.ledger, snapshot.statistics.since)
-        cluster.values = AnySequence(
-            (0..<ledger.valueCount).suffix(1_000).reversed().lazy.map(ValueID.init)
-                .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= since })
-        cluster.isUnderLoad = current.workload.isConcurrent
-        cluster.copyCount = watchLog.costs.copyCount
-        cluster.detection = latestDetection(names: snapshot.names)
-        snapshot.protocolState = monitor.state(of: cluster)
-
-        let spreading = current.broadcastProtocol
-        if spreading.traits.file != nil {
-            snapshot.ignoresTopology = spreading.fileIgnoresTopology
-            snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: cluster))
-            if let own = snapshot.observedOverlay {
-                snapshot.neighbors = own.neighbors(nodeCount: current.nodeCount)
-            }
-        }
-        if let links = snapshot.protocolState.links,
-            spreading.routing == .own(current.overlay) || spreading.traits.file != nil
-        {
-            snapshot.neighbors = links
-        }
-    }
-
-    /// Returns the fields and chosen links of `node`; nil if it is down or does not exist.
-    func report(of node: NodeID) -> NodeReport? {
-        let states = simulation.outages.states
-        guard node.index < states.count, states[node.index] != .down else { return nil }
-        return nodes.all[node.index].report(neighbors: simulation.links.neighbors(of: node))
-    }
 }
 
 extension ClusterSnapshot {
@@ -122,7 +47,8 @@ extension ClusterSnapshot {
         blockedLinks: BlockedLinks,
         newest: Int
     ) {
-        let (scenario, ledger) = (cluster.current, cluster.measurements.ledger)
+        let scenario = cluster.current
+        let ledger = cluster.measurements.ledger
         let recent = (max(0, ledger.valueCount - newest)..<ledger.valueCount).map(ValueID.init)
         self.init(
             now: cluster.now, phase: cluster.phase, scenario: scenario,
@@ -132,6 +58,7 @@ extension ClusterSnapshot {
             recentValues: recent.filter(ledger.isAccepted).map(cluster.spread),
             figures: cluster.statistics(states),
             nodeStates: nodeStates)
+
         use(states)
         disturbances = cluster.measurements.disturbances
         names = scenario.overlay.nodeNames

@@ -1,5 +1,7 @@
-/// The values of a period that have met neither a fault nor a change of settings so far.
+/// The values of a period (the part of a run between two changes of settings) that have met neither
+/// a fault nor such a change so far.
 package struct UndisturbedValues: Hashable, Sendable {
+    /// The number of these values, complete or not.
     package fileprivate(set) var count: Int
     /// The latencies of their deliveries so far.
     package fileprivate(set) var deliveries: LatencyHistogram
@@ -7,6 +9,8 @@ package struct UndisturbedValues: Hashable, Sendable {
     package fileprivate(set) var backlog = Backlog()
 }
 
+/// The deliveries that are still missing, for the dashboard's comparisons. A *delivery* is the
+/// arrival of one value at one node, and a `Backlog` counts the deliveries that have not happened.
 extension WatchedRun {
     /// Returns the backlog of `values`, and the deliveries of the `earlier` values that a fault
     /// delays. `snapshot` must be that of this moment. O(incomplete values).
@@ -15,12 +19,15 @@ extension WatchedRun {
     ) -> Backlog {
         let hasObstacles = snapshot.blocksDeliveries
         var backlog = Backlog()
+
         func add(_ value: IncompleteValue, lackingCount: Int) {
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
+            // These nodes get the value late, but it can still reach them in spite of the fault.
+            let detourCount = value.delayedNodes.intersection(reachable).count
             backlog.add(
                 lackingCount: lackingCount, delayedCount: value.delayedNodes.count,
-                detourCount: value.delayedNodes.intersection(reachable).count,
+                detourCount: detourCount,
                 hasStopped: value.hasStopped)
         }
 
@@ -39,9 +46,12 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
+        // The period has already added up the complete values that had no late delivery.
         var values = UndisturbedValues(
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
+
+        // Add the incomplete values since the latest change of settings that no fault delays.
         let latenciesByValue = cluster.measurements.undisturbedLatencies
         let recent = period.values.clamped(
             to: cluster.measurements.periods.firstValueOfSettings..<Int.max)
@@ -60,12 +70,14 @@ extension WatchedRun {
         return values
     }
 
+    /// A value that some live node lacks.
     private struct IncompleteValue {
         let entry: ValueStates.Entry
         /// The number of live nodes that lack the value.
         let lackingCount: Int
         /// The live nodes to which a fault delays the value.
         let delayedNodes: NodeSet
+        /// True if the value will reach no further node.
         let hasStopped: Bool
     }
 
@@ -75,6 +87,7 @@ extension WatchedRun {
         let measurements = cluster.measurements
         let states = snapshot.nodeStates
         let down = NodeSet(states.indices.lazy.filter { states[$0] == .down }.map(NodeID.init))
+        let liveCount = states.count - down.count
 
         let values = values.clamped(to: 0..<measurements.ledger.valueCount)
         return snapshot.valueStates.incomplete.compactMap { entry in
@@ -82,7 +95,7 @@ extension WatchedRun {
             let heldUp = measurements.deliveryLog?.heldUpNodes(
                 of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
             return IncompleteValue(
-                entry: entry, lackingCount: states.count - down.count - entry.holders.count,
+                entry: entry, lackingCount: liveCount - entry.holders.count,
                 delayedNodes: heldUp?.subtracting(down) ?? NodeSet(),
                 hasStopped: entry.state.hasStopped || snapshot.phase == .finished)
         }

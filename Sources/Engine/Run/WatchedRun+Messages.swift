@@ -1,4 +1,9 @@
-/// The messages of a run up to the moment shown, with the bodies of those of real nodes.
+/// The messages of a run up to the moment shown, for the dashboard's sequence diagram and the
+/// details of a message.
+///
+/// They come from the `MessageLog`, which keeps only the newest messages. A position in that log is
+/// the number of the event that sent a message. The messages of real nodes also get their bodies
+/// from the recording.
 extension WatchedRun {
     private var log: MessageLog { cluster.watchLog.messages }
 
@@ -17,16 +22,16 @@ extension WatchedRun {
     /// later.
     package func messages(_ count: Int, from start: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
-        let (since, isMatch) = test(for: filter)
-        let first = max(start, log.firstEvent(since: since), firstEvent(for: filter))
+        let (since, isMatch) = criteria(for: filter)
+        let first = max(start, log.firstEvent(since: since), firstShownEvent(for: filter))
         return withBodies(log.records(count, from: first, where: isMatch))
     }
 
     /// Returns the last `count` messages that pass `filter` and were sent before the event `end`.
     package func messages(_ count: Int, before end: Int, _ filter: MessageFilter) -> [MessageRecord]
     {
-        let (since, isMatch) = test(for: filter)
-        let first = firstEvent(for: filter)
+        let (since, isMatch) = criteria(for: filter)
+        let first = firstShownEvent(for: filter)
         let found = log.records(count, before: end, since: since, where: isMatch)
         return withBodies(found.filter { $0.event >= first })
     }
@@ -35,17 +40,20 @@ extension WatchedRun {
     /// other messages, and if it is unknown.
     package func batchWait(of record: MessageRecord) -> TimeSpan? {
         guard record.number != nil, record.content.kind == .dissemination,
-            let value = record.content.values.first,
-            let arrival = arrivals(of: value)?.arrivals.last(where: {
-                $0.node == record.source && $0.at <= record.sentAt
-            })
+            let oldestValue = record.content.values.first
         else { return nil }
-        return record.sentAt - arrival.at
+
+        let arrivalAtSender = arrivals(of: oldestValue)?.arrivals.last {
+            $0.node == record.source && $0.at <= record.sentAt
+        }
+        guard let arrivalAtSender else { return nil }
+        return record.sentAt - arrivalAtSender.at
     }
 
+    /// The faults of the run so far.
     package var faultLog: FaultLog { cluster.measurements.faults }
 
-    /// Nil if no link was ever cut.
+    /// The course of the recovery from a partition; nil if no link was ever cut.
     package var recovery: PartitionRecovery? { cluster.measurements.periods.recovery }
 
     /// Returns the present or the latest busy period of a node's uplink.
@@ -56,45 +64,71 @@ extension WatchedRun {
     /// Returns true if any copy of the message with this number is in flight.
     package func isInFlight(message number: Int) -> Bool {
         if let record = log[number: number] { return record.copiesInFlight > 0 }
+
+        // The log no longer has the message, but a simulation may still have it in its queue.
         let queued = (cluster as? SimulatedCluster)?.simulation.queuedMessages ?? []
         return queued.contains { $0.message.number == number }
     }
 
-    /// Clients' messages are kept for another time than those of nodes. A diagram that had only one
-    /// kind at its top would mislead.
-    private func firstEvent(for filter: MessageFilter) -> Int {
+    /// Returns the number of the first event whose message may be shown under `filter`.
+    ///
+    /// The log keeps the messages of clients and of nodes separately, so one kind reaches further
+    /// back. A diagram that had only that kind at its top would mislead.
+    private func firstShownEvent(for filter: MessageFilter) -> Int {
         filter == .inFlight ? 0 : log.firstCompleteEvent
     }
 
-    /// Returns the time before which no message passes `filter`, and the test for the others.
-    private func test(for filter: MessageFilter) -> (Instant, (MessageRecord) -> Bool) {
+    /// A filter in the form in which the log is searched: the time before which no message passes,
+    /// and the test for the later messages.
+    private typealias Criteria = (since: Instant, isMatch: (MessageRecord) -> Bool)
+
+    private func criteria(for filter: MessageFilter) -> Criteria {
         switch filter {
         case .all: return (.zero, { _ in true })
         case .inFlight: return (.zero, { $0.copiesInFlight > 0 })
-        case .nodes(let nodes):
-            let (isSingle, nodeCount) = (nodes.count == 1, currentScenario.nodeCount)
-            let isMatch = { (record: MessageRecord) -> Bool in
-                let ends = (nodes.contains(record.source), nodes.contains(record.destination))
-                let isWithService = max(record.source, record.destination).index >= nodeCount
-                return isSingle || isWithService ? ends.0 || ends.1 : ends.0 && ends.1
-            }
-            return (.zero, isMatch)
-        case .value(let value):
-            let path = arrivals(of: value)
-            // Anti-entropy repeats a value for ever, which matters only until all nodes have it.
-            let isComplete = path?.arrivals.count ?? 0 >= currentScenario.nodeCount
-            let end = isComplete ? path?.arrivals.last?.at ?? now : now
-            let isMatch = { (record: MessageRecord) -> Bool in
-                let content = record.content
-                if content.controlMessage?.named.contains(value) == true { return true }
-                return (content.kind == .dissemination || record.sentAt <= end)
-                    && content.carries(value)
-            }
-            // The client's request may have waited until its time-out.
-            return (path.map { $0.acceptedAt - Simulation.clientTimeout } ?? .zero, isMatch)
+        case .nodes(let nodes): return criteria(forMessagesOf: nodes)
+        case .value(let value): return criteria(forMessagesWith: value)
         }
     }
 
+    /// Selects all messages from or to a single node. For several nodes, it selects the messages
+    /// among them, and between them and a service.
+    private func criteria(forMessagesOf nodes: NodeSet) -> Criteria {
+        let isSingleNode = nodes.count == 1
+        let nodeCount = currentScenario.nodeCount
+
+        let isMatch = { (record: MessageRecord) -> Bool in
+            let hasSource = nodes.contains(record.source)
+            let hasDestination = nodes.contains(record.destination)
+            // Services have the numbers after those of the nodes.
+            let isWithService = max(record.source, record.destination).index >= nodeCount
+            if isSingleNode || isWithService { return hasSource || hasDestination }
+            return hasSource && hasDestination
+        }
+        return (.zero, isMatch)
+    }
+
+    /// Selects the messages that carry `value`, and the control messages that name it.
+    private func criteria(forMessagesWith value: ValueID) -> Criteria {
+        let path = arrivals(of: value)
+
+        // Anti-entropy repeats a value for ever, which matters only until all nodes have it.
+        let isComplete = (path?.arrivals.count ?? 0) >= currentScenario.nodeCount
+        let spreadingEnd = isComplete ? (path?.arrivals.last?.at ?? now) : now
+
+        let isMatch = { (record: MessageRecord) -> Bool in
+            let content = record.content
+            if let control = content.controlMessage, control.named.contains(value) { return true }
+            let isRelevant = content.kind == .dissemination || record.sentAt <= spreadingEnd
+            return isRelevant && content.carries(value)
+        }
+
+        // The client's request may have waited until its time-out.
+        let earliestRequest = path.map { $0.acceptedAt - Simulation.clientTimeout } ?? .zero
+        return (earliestRequest, isMatch)
+    }
+
+    /// Returns the records with the bodies that real nodes sent; unchanged in a simulation.
     private func withBodies(_ records: [MessageRecord]) -> [MessageRecord] {
         guard let recording = (cluster as? RecordedCluster)?.recording else { return records }
         return records.map { record in

@@ -1,4 +1,11 @@
-/// The parts of a run between its changes of topology, protocol, network or load.
+/// The parts of a run between its changes, which the dashboard compares with each other.
+///
+/// The `PeriodLog` begins a new period at every change. The properties here present them in two
+/// ways: a *stretch* ends at any change, and `currentPeriod` spans changes of the clients' load.
+///
+///     changes           topology          rate              now
+///     stretches     ├──────┼────────────────┼────────────────┤
+///     currentPeriod        ├─────────────────────────────────┤
 extension WatchedRun {
     private var periods: PeriodLog { cluster.measurements.periods }
 
@@ -21,11 +28,13 @@ extension WatchedRun {
     /// nil if there was none.
     package var latestSettingsChange: (at: Instant, before: RunPeriod)? {
         let ended = periods.ended
-        guard let last = ended.lastIndex(where: { !$0.change.changesLoad }) else { return nil }
+        guard let changeIndex = ended.lastIndex(where: { !$0.change.changesLoad }) else {
+            return nil
+        }
 
-        // Several changes may come at the same time.
-        let before = ended[...last].lastIndex { !$0.isEmpty } ?? last
-        return (ended[last].end, periods.joinedPeriod(at: before))
+        // Several changes may come at the same time, with empty periods between them.
+        let beforeIndex = ended[...changeIndex].lastIndex { !$0.isEmpty } ?? changeIndex
+        return (ended[changeIndex].end, periods.joinedPeriod(at: beforeIndex))
     }
 
     /// True if a client waits for the reply to a request.

@@ -1,6 +1,9 @@
-/// The mark of a message that was too quick to be seen in flight.
+/// A line that the dashboard's map briefly draws for a message that was too quick to be seen in
+/// flight, because it took less than one frame.
+///
+/// A *repair* is a message that makes up for losses, such as those of anti-entropy.
 package struct MessageTrail: Hashable, Sendable {
-    /// The end of the message, most important first.
+    /// The fate of the message, most important first.
     package enum Result: CaseIterable, Hashable, Sendable {
         /// It was a repair, and brought values that a fault had held up.
         case repaired
@@ -8,6 +11,7 @@ package struct MessageTrail: Hashable, Sendable {
         case stopped
         /// It brought its receiver a new value.
         case useful
+        /// It brought its receiver nothing new.
         case redundant
         /// The network lost it, or its receiver was down.
         case lost
@@ -23,7 +27,7 @@ package struct MessageTrail: Hashable, Sendable {
     package var repairedCount = 0
 
     /// Returns true if both trails would have the same line.
-    fileprivate func hasSameWay(as other: MessageTrail) -> Bool {
+    fileprivate func hasSameLine(as other: MessageTrail) -> Bool {
         source == other.source && destination == other.destination
             && (kind == .dissemination) == (other.kind == .dissemination)
     }
@@ -41,9 +45,12 @@ package struct TrailTimes: Hashable, Sendable {
         self.life = life
     }
 
-    /// The lives of a repair that a cut has stopped, and of one that has brought late values. Both
-    /// are rare, and have words that must be read.
+    // The next two kinds of trails live longer, because they are rare, and have labels that the
+    // user must be able to read.
+
+    /// The life of the trail of a repair that a cut has stopped.
     var stopLife: TimeSpan { life * 3 }
+    /// The life of the trail of a repair that has brought late values.
     var repairLife: TimeSpan { life * 8 }
 }
 
@@ -68,19 +75,28 @@ extension WatchedRun {
 
         // A few floods light up all links, so older messages would add nothing.
         let recent = recentTrails(among: 64 + 8 * scenario.nodeCount, times, following: focus)
-        let all = repairTrails(times) + recent
+        return Self.mostImportantPerLine(
+            of: repairTrails(times) + recent, nodeCount: scenario.nodeCount)
+    }
 
-        // Entry i holds the trails from node i. The services share the last entry.
-        var bySender = [[MessageTrail]](repeating: [], count: scenario.nodeCount + 1)
-        return MessageTrail.Result.allCases.flatMap { result in
-            all.filter { trail in
-                let sender = min(trail.source.index, scenario.nodeCount)
-                guard trail.result == result, !bySender[sender].contains(where: trail.hasSameWay)
-                else { return false }
-                bySender[sender].append(trail)
-                return true
+    /// Returns `trails` in order of importance, without those whose line an earlier trail in that
+    /// order already has.
+    private static func mostImportantPerLine(of trails: [MessageTrail], nodeCount: Int)
+        -> [MessageTrail]
+    {
+        var kept: [MessageTrail] = []
+        // Entry i holds the kept trails from node i. The services share the last entry.
+        var keptBySender = [[MessageTrail]](repeating: [], count: nodeCount + 1)
+
+        for result in MessageTrail.Result.allCases {
+            for trail in trails where trail.result == result {
+                let sender = min(trail.source.index, nodeCount)
+                if keptBySender[sender].contains(where: trail.hasSameLine) { continue }
+                keptBySender[sender].append(trail)
+                kept.append(trail)
             }
         }
+        return kept
     }
 
     /// Returns the trails of the newest `count` messages, newest first.
@@ -90,9 +106,10 @@ extension WatchedRun {
         let start = now - times.life
         var trails: [MessageTrail] = []
         cluster.watchLog.messages.forEachNewest(count, since: start - times.frame) { record in
-            guard let end = record.endedAt, end > start, end - record.sentAt < times.frame,
-                !record.content.isEmptyBatch
-            else { return }
+            guard let end = record.endedAt else { return }
+            let hasFaded = end <= start
+            let wasSeenInFlight = end - record.sentAt >= times.frame
+            if hasFaded || wasSeenInFlight || record.content.isEmptyBatch { return }
 
             var result = record.wasUseful ? MessageTrail.Result.useful : .redundant
             if case .dropped(let reason) = record.fate {
@@ -112,11 +129,12 @@ extension WatchedRun {
     private func repairTrails(_ times: TrailTimes) -> [MessageTrail] {
         let log = cluster.watchLog.repairs
         let repaired = log.useful.filter { entry in
-            guard now - entry.endedAt < times.repairLife,
-                entry.endedAt - entry.sentAt < times.frame, let value = entry.oldestNewValue
+            let isRecent = now - entry.endedAt < times.repairLife
+            let wasTooQuick = entry.endedAt - entry.sentAt < times.frame
+            guard isRecent, wasTooQuick, let value = entry.oldestNewValue,
+                let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
             else { return false }
-            let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
-            return lateNodes?.contains(entry.destination) == true
+            return lateNodes.contains(entry.destination)
         }
         let stopped = log.stopped.filter {
             now - $0.endedAt < times.stopLife && isFast(from: $0.source, to: $0.destination, times)

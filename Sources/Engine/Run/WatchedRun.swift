@@ -1,6 +1,9 @@
-/// A running cluster as the dashboard shows it. A simulated cluster also accepts commands.
+/// A running cluster as the dashboard shows it: a simulation, or the replay of a recording of real
+/// nodes. Only a simulation accepts commands.
 ///
-/// It is a value type, so a copy is a checkpoint.
+/// This type runs the cluster and answers questions about its present moment. The queries on
+/// messages, trails, periods and backlogs are in extensions. A run only goes forward, but it is a
+/// value type, so `RunHistory` can keep copies as checkpoints for rewinding.
 public struct WatchedRun: Sendable {
     /// An event at which a single step ends.
     public enum Milestone: Hashable, Sendable {
@@ -44,6 +47,7 @@ public struct WatchedRun: Sendable {
         package let statistics: RunFigures
     }
 
+    /// A `SimulatedCluster` or a `RecordedCluster`.
     private(set) var cluster: any WatchedCluster
 
     /// Creates a cluster at the start of `scenario`.
@@ -53,13 +57,14 @@ public struct WatchedRun: Sendable {
         cluster = simulated
     }
 
-    /// Creates the run of an observed cluster.
+    /// Creates the run of a cluster that was created with `isObserved`, and so has a `WatchLog`.
     init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
     /// Creates the run of `recording`, at its start.
     init(_ recording: Recording) { cluster = RecordedCluster(recording) }
 
-    /// Adds the events that have been recorded since the run was created.
+    /// Adds the events of real nodes that have been recorded since the run was created. Does
+    /// nothing in a simulation.
     mutating func learn(of recording: Recording) {
         guard var recorded = cluster as? RecordedCluster else { return }
         recorded.recording = recording
@@ -77,6 +82,8 @@ public struct WatchedRun: Sendable {
     }
 
     private var measurements: Measurements { cluster.measurements }
+
+    // MARK: Running
 
     /// The scenario at the start, without later changes.
     public var scenario: Scenario { cluster.scenario }
@@ -114,28 +121,6 @@ public struct WatchedRun: Sendable {
         cluster.run(to: moment.instant, eventCount: moment.eventCount)
     }
 
-    /// Returns the approximate memory per value in a cluster of `nodeCount` nodes, in bytes,
-    /// measured as the growth of a long run.
-    public static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
-
-    /// Returns the approximate number of bytes that the run does not share with `previous`, an
-    /// earlier state of it. O(values + nodes + messages in flight).
-    ///
-    /// The constants are measured sizes of the latest events, a node, the records of a value, and
-    /// the holdings. The protocol's state counts in full, since most of it changes between two
-    /// checkpoints.
-    func estimatedBytes(notSharedWith previous: WatchedRun) -> Int {
-        let nodeCount = scenario.nodeCount
-        let copiedCount = measurements.copiedValueCount(since: previous.measurements)
-        return 400_000 + nodeCount * 250 + copiedCount * (250 + nodeCount / 8)
-            + nodeCount * measurements.ledger.valueCount / 8 + measurements.checkerBytes
-            + cluster.watchLog.arrivals.bytes(
-                notSharedWith: previous.cluster.watchLog.arrivals)
-            + cluster.watchLog.messages.bytes(
-                notSharedWith: previous.cluster.watchLog.messages)
-            + journal.contentBytes + ((cluster as? SimulatedCluster)?.protocolBytes ?? 0)
-    }
-
     /// Returns the number of milestones of a kind so far; 0 for events.
     func count(of milestone: Milestone) -> Int {
         switch milestone {
@@ -151,6 +136,37 @@ public struct WatchedRun: Sendable {
         cluster.apply(command)
     }
 
+    // MARK: Memory
+
+    /// Returns the approximate memory per value in a cluster of `nodeCount` nodes, in bytes,
+    /// measured as the growth of a long run.
+    public static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
+
+    /// Returns the approximate number of bytes that the run does not share with `previous`, an
+    /// earlier state of it. O(values + nodes + messages in flight).
+    ///
+    /// The constants are measured sizes. The protocol's state counts in full, since most of it
+    /// changes between two checkpoints.
+    func estimatedBytes(notSharedWith previous: WatchedRun) -> Int {
+        let nodeCount = scenario.nodeCount
+        let copiedCount = measurements.copiedValueCount(since: previous.measurements)
+
+        let latestEventBytes = 400_000 + journal.contentBytes
+        let nodeBytes = nodeCount * 250
+        let valueRecordBytes = copiedCount * (250 + nodeCount / 8)
+        let holdingBytes = nodeCount * measurements.ledger.valueCount / 8
+        let arrivalBytes = cluster.watchLog.arrivals.bytes(
+            notSharedWith: previous.cluster.watchLog.arrivals)
+        let messageBytes = cluster.watchLog.messages.bytes(
+            notSharedWith: previous.cluster.watchLog.messages)
+        let protocolBytes = (cluster as? SimulatedCluster)?.protocolBytes ?? 0
+
+        return latestEventBytes + nodeBytes + valueRecordBytes + holdingBytes
+            + measurements.checkerBytes + arrivalBytes + messageBytes + protocolBytes
+    }
+
+    // MARK: Queries
+
     /// The report on the run so far.
     public var report: RunReport {
         // A run that a protocol file has broken off is partial.
@@ -158,11 +174,13 @@ public struct WatchedRun: Sendable {
         var report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
         let states = cluster.valueStates
         report.valueCost = cluster.valueCost(of: report.traffic, since: .zero, states)
-        return (cluster as? SimulatedCluster).map { report.addingConvergence(of: $0, states) }
-            ?? report
+
+        guard let simulated = cluster as? SimulatedCluster else { return report }
+        return report.addingConvergence(of: simulated, states)
     }
 
-    /// The report if the run ends now, as a session does. The nodes of a protocol file stop first.
+    /// The report if the run ends now, as it does at the end of a dashboard session. The nodes of a
+    /// protocol file are stopped first, in a copy of the run.
     package var finalReport: RunReport {
         guard var simulated = cluster as? SimulatedCluster else { return report }
         simulated.stopNodes()

@@ -1,8 +1,13 @@
 /// The simulated network, clients and faults, driven by an external clock, for nodes that run on
 /// their own, such as processes.
 ///
-/// It does no I/O. Its owner reports the time and the nodes' outputs, and carries out the
-/// deliveries that it returns.
+/// It does no I/O. Its owner, such as the tester, repeats these steps:
+///
+/// 1. Call `advance` with the present time, and pass the deliveries that it returns to the nodes.
+/// 2. Report the nodes' outputs: `send` for a message, and `complete` or `fail` for a reply.
+/// 3. Wait for further output, but no longer than until `nextInstant`.
+///
+/// The simulation knows a message only by its number and its values; the owner keeps the body.
 package struct LiveSimulation: Sendable {
     /// An event that is now due at a node.
     package enum Delivery: Hashable, Sendable {
@@ -14,7 +19,7 @@ package struct LiveSimulation: Sendable {
         case change(NodeSet, NodeChange)
     }
 
-    /// A link whose messages are held back.
+    /// A link whose messages are held back until `end`.
     private struct Hold: Sendable {
         let source: NodeID
         let destination: NodeID
@@ -70,16 +75,19 @@ package struct LiveSimulation: Sendable {
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
     package mutating func advance(to now: Instant) -> [Delivery] {
+        // Release the holds that have ended, each at its own time.
         while let end = holds.first?.end, end <= now {
             moveClock(to: end)
             let hold = holds.removeFirst()
             for message in hold.messages where phase != .finished { simulation.dispatch(message) }
         }
+
         moveClock(to: now)
         defer { nodes.deliveries.removeAll(keepingCapacity: true) }
         return nodes.deliveries
     }
 
+    /// Runs the events up to `now`, whose deliveries collect in `nodes`.
     private mutating func moveClock(to now: Instant) {
         while phase != .finished, simulation.step(until: now, &nodes) {}
         simulation.now = max(simulation.now, now)
@@ -100,10 +108,12 @@ package struct LiveSimulation: Sendable {
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
         learn(values, at: source)
+
         let number = simulation.messageCount
         let payload: Message.Payload = values.count == 1 ? .one(values[0]) : .batch(values)
         let message = simulation.beginSending(
             Message.Content(kind: .dissemination, payload: payload), from: source, to: destination)
+
         if let index = indexOfHold(from: source, to: destination) {
             holds[index].messages.append(message)
         } else {
@@ -191,44 +201,4 @@ package struct LiveSimulation: Sendable {
         guard node.index < nodes.count else { return }
         for value in values { _ = simulation.learn(value, at: node, from: nil) }
     }
-}
-
-/// Nodes outside the engine. Their inputs are collected as deliveries, and their values are known
-/// only from their messages and replies.
-struct RemoteNodes: ClusterNodes {
-    /// The number of nodes, without services.
-    let count: Int
-    fileprivate(set) var deliveries: [LiveSimulation.Delivery] = []
-
-    init(count: Int) {
-        self.count = count
-    }
-
-    mutating func receive(
-        _ content: Message.Content, number: Int, from source: NodeID, by node: NodeID,
-        on host: inout some NodeHost
-    ) {
-        deliveries.append(.message(number: number, from: source, to: node))
-        guard node.index < count else { return }
-        for value in content.values { _ = host.learn(value, from: source) }
-    }
-
-    mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost) {
-        deliveries.append(.request(operation))
-    }
-
-    mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
-        deliveries.append(.change(nodes, change))
-    }
-
-    // Real nodes start by themselves, and have their own timers and protocol.
-
-    func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost) {}
-
-    func fire(_ timer: Int, of node: NodeID, at now: Instant, on host: inout some NodeHost) {}
-
-    func change(
-        _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
-        on host: inout some NodeHost
-    ) {}
 }

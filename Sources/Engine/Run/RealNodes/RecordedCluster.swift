@@ -1,6 +1,9 @@
-/// A cluster of real nodes that is shown by replaying its recording.
+/// A cluster of real nodes that the dashboard shows by replaying its recording, through a
+/// `WatchedRun`.
 ///
-/// A node's values are inferred from its messages and replies.
+/// `eventCount` is the position in the recording. Each `step` reads the next event and updates all
+/// other fields, and `snapshot` turns the fields into what the dashboard draws. Real nodes cannot
+/// be inspected, so a node's values are inferred from its messages and replies.
 struct RecordedCluster: WatchedCluster {
     /// A message in flight between nodes, and the number of its copies.
     private struct Copies {
@@ -8,6 +11,7 @@ struct RecordedCluster: WatchedCluster {
         var copyCount = 1
     }
 
+    /// The events to replay. The owner replaces it as the real nodes produce more events.
     var recording: Recording
     private(set) var current: Scenario
     private(set) var now = Instant.zero
@@ -15,19 +19,25 @@ struct RecordedCluster: WatchedCluster {
     private(set) var phase = RunPhase.operating
     private(set) var measurements: Measurements
     private(set) var watchLog: WatchLog
+
     private var nodeStates: [NodeState]
     private var blockedLinks = BlockedLinks.none
     /// The faults of links other than cuts.
     private var impairments: [Fault] = []
+    /// The messages in flight between nodes, by their numbers.
     private var transfers: [Int: Copies] = [:]
     private var arrivals = RecentArrivals()
+    /// The topology that the nodes were given, and the links that they have used.
     private var links: UsedLinks
     /// True if the nodes did not follow the first topology that they were given.
     private var hasIgnoredTopology = false
+
     /// The nodes that have shown each value to a client.
     private var witnesses = ValueTable<NodeSet>()
     private var answers: NodeAnswers
+    /// True once a node has got a value that no message to it seemed to contain.
     private var hasHiddenValues = false
+    /// False once so many values are hidden that it is unknown which messages were useful.
     private var areOutcomesKnown = true
     private var services = ServiceTraffic()
 
@@ -55,6 +65,7 @@ struct RecordedCluster: WatchedCluster {
     /// Zero: only simulated runs can be repeated.
     var digest: UInt64 { 0 }
 
+    /// The time of the next event; nil if all recorded events have been replayed.
     var nextInstant: Instant? {
         eventCount < recording.events.count ? recording.events[eventCount].instant : nil
     }
@@ -65,17 +76,21 @@ struct RecordedCluster: WatchedCluster {
         guard eventCount < recording.events.count else { return false }
         let next = recording.events[eventCount]
         guard next.instant <= limit else { return false }
+
         now = max(now, next.instant)
         eventCount += 1
-        record(next)
+        replay(next)
         return true
     }
 
     mutating func run(until instant: Instant) {
         while step(until: instant) {}
         now = max(now, min(instant, recording.end))
+
         // The recording may go on for a moment after the event that ends the run.
         if phase == .finished && nextInstant == nil { now = max(now, recording.end) }
+
+        // The end of a closed recording finishes the run even without such an event.
         if recording.isClosed && now == recording.end && nextInstant == nil { phase = .finished }
     }
 
@@ -87,32 +102,47 @@ struct RecordedCluster: WatchedCluster {
     /// Does nothing: a command goes to the real nodes, and its effects arrive in the recording.
     mutating func apply(_ command: LiveCommand) {}
 
-    private mutating func record(_ next: RecordedEvent) {
-        if case .changed(let change) = next.event { begin(change) }
+    /// Updates all fields with the next event of the recording.
+    private mutating func replay(_ next: RecordedEvent) {
+        if case .changed(let change) = next.event { applyChange(change) }
+
+        // The log of late deliveries gets the present routes before it sees a fault or a new value.
         switch next.event {
         case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
         default: break
         }
+
         measurements.fold(next.event, at: now)
         if let outcome = next.outcome { measurements.setLatestOutcome(outcome) }
         if next.hasHiddenValues { hasHiddenValues = true }
         if !next.areOutcomesKnown { areOutcomesKnown = false }
         watchLog.fold(next.event, at: now)
+
+        updateVisibleState(with: next)
+    }
+
+    /// Follows the messages in flight, the replies to clients, the faults and the phase.
+    private mutating func updateVisibleState(with next: RecordedEvent) {
         switch next.event {
-        case .sent(let message) where isBetweenNodes(message):
-            transfers[message.number] = Copies(message: message)
-            links.use(message, at: now)
-        case .sent(let message): services.begin(message)
-        case .delivered(let message) where !isBetweenNodes(message):
-            services.end(message, at: now)
+        case .sent(let message):
+            if isBetweenNodes(message) {
+                transfers[message.number] = Copies(message: message)
+                links.use(message, at: now)
+            } else {
+                services.begin(message)
+            }
         case .duplicated(let message): transfers[message.number]?.copyCount += 1
-        case .delivered(let message) where isBetweenNodes(message):
-            removeCopy(of: message)
-            arrivals.add(message, at: now)
+        case .delivered(let message):
+            if isBetweenNodes(message) {
+                removeCopy(of: message)
+                arrivals.add(message, at: now)
+            } else {
+                services.end(message, at: now)
+            }
         case .dropped(let message, _):
             removeCopy(of: message)
             services.end(message, at: nil)
-        case .learned(let node, _, from: _?): arrivals.noteUse(by: node)
+        case .learned(let node, _, from: .some): arrivals.noteUse(by: node)
         case .completed(let operation):
             answers.record(operation, next.answer, next.keyedAnswer, at: now)
             if case .values(let values) = next.answer { note(values, shownBy: operation.node) }
@@ -124,12 +154,14 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
-    /// Real nodes are taken to use all links of their topology, until they use another link.
+    /// Tells the log of late deliveries which links values take. Real nodes are assumed to use all
+    /// links of their topology; once they use another link, their routes are unknown.
     private mutating func updateRoutes() {
         let isKnown = recording.hasTopology && links.areTold
         measurements.deliveryLog?.routes = Routes(isKnown ? links.told : nil, in: current)
     }
 
+    /// Returns false for a message from or to a service, whose number follows those of the nodes.
     private func isBetweenNodes(_ message: Message) -> Bool {
         max(message.source, message.destination).index < scenario.nodeCount
     }
@@ -139,15 +171,17 @@ struct RecordedCluster: WatchedCluster {
         if transfers[message.number]?.copyCount == 0 { transfers[message.number] = nil }
     }
 
-    private mutating func begin(_ change: LiveChange) {
+    /// Applies a change of settings. With a new topology, the record of used links starts afresh.
+    private mutating func applyChange(_ change: LiveChange) {
         change.apply(to: &current)
-        if change.overlay != nil {
-            let isFirstTopology = measurements.periods.ended.allSatisfy { $0.change.overlay == nil }
-            if isFirstTopology { hasIgnoredTopology = !links.areTold }
-            links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
-        }
+        guard change.overlay != nil else { return }
+
+        let isFirstTopology = measurements.periods.ended.allSatisfy { $0.change.overlay == nil }
+        if isFirstTopology { hasIgnoredTopology = !links.areTold }
+        links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
 
+    /// Records that a reply of `node` has shown `values` to a client.
     private mutating func note(_ values: [ValueID], shownBy node: NodeID) {
         for value in values {
             while value.index >= witnesses.count { witnesses.append(NodeSet()) }
@@ -155,15 +189,10 @@ struct RecordedCluster: WatchedCluster {
         }
     }
 
+    /// Records that `nodes` were killed, restarted, paused or resumed.
     private mutating func note(_ change: NodeChange, of nodes: NodeSet) {
-        if change == .resumed {
-            for copies in transfers.values where nodes.contains(copies.message.destination) {
-                let due = expected(copies.message).due
-                if due < now {
-                    watchLog.messages.noteWaiting(of: copies.message.number, since: due)
-                }
-            }
-        }
+        if change == .resumed { noteMessagesThatWaited(for: nodes) }
+
         for node in nodes {
             switch change {
             case .killed:
@@ -172,6 +201,15 @@ struct RecordedCluster: WatchedCluster {
             case .restarted, .resumed: nodeStates[node.index] = .running
             case .paused: nodeStates[node.index] = .paused
             }
+        }
+    }
+
+    /// Marks the overdue messages to these paused `nodes` as having waited at their receivers,
+    /// which the trace does not say.
+    private mutating func noteMessagesThatWaited(for nodes: NodeSet) {
+        for copies in transfers.values where nodes.contains(copies.message.destination) {
+            let due = expectedTransfer(of: copies.message).due
+            if due < now { watchLog.messages.noteWaiting(of: copies.message.number, since: due) }
         }
     }
 
@@ -185,6 +223,7 @@ struct RecordedCluster: WatchedCluster {
             acceptedCount: ledger.acceptedCount)
     }
 
+    /// Returns the spread of `value`. Holders that have not shown it to a client are only presumed.
     func spread(of value: ValueID) -> ValueSpread {
         var spread = measurements.ledger.spread(of: value)
         let witnesses = value.index < witnesses.count ? witnesses[value.index] : NodeSet()
@@ -194,58 +233,40 @@ struct RecordedCluster: WatchedCluster {
     }
 
     func snapshot(newest: Int) -> ClusterSnapshot {
-        // Only the live run knows the active faults, and only at its latest moment.
-        let isLatest = eventCount == recording.events.count
-        let shown = transfers.values.sorted { $0.message.number < $1.message.number }
-            .prefix(ClusterSnapshot.mostMessages)
         var snapshot = ClusterSnapshot(
             of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,
             newest: newest)
-        snapshot.add(
-            shown.map { expected($0.message) }, measurements.ledger)
-        snapshot.omittedMessageCount = transfers.count - shown.count
+
+        let oldestInFlight = transfers.values.sorted { $0.message.number < $1.message.number }
+            .prefix(ClusterSnapshot.mostMessages)
+        snapshot.add(oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
+        snapshot.omittedMessageCount = transfers.count - oldestInFlight.count
+
+        // The recording has the full list of active faults only for its latest moment.
+        let isLatest = eventCount == recording.events.count
         snapshot.faults = isLatest ? recording.faults : impairments
         snapshot.isHealable = isLatest && recording.isHealable
+
         (snapshot.neighbors, snapshot.observedOverlay) = links.shown(at: now)
         snapshot.ignoresTopology = recording.hasTopology && (hasIgnoredTopology || !links.areTold)
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
+
         snapshot.arrivedMessages = Array(arrivals.messages)
         snapshot.services = services.used
-        snapshot.serviceMessages = services.messages(at: now) { expected($0).due }
+        snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).due }
+
         if !recording.hasValues { snapshot.answers = answers }
         snapshot.hasHiddenValues = hasHiddenValues
         snapshot.areOutcomesKnown = areOutcomesKnown
         return snapshot
     }
 
-    /// Returns the message with the time at which it should arrive.
-    private func expected(_ message: Message) -> Transfer {
+    /// Returns the message with the time at which it should arrive, by the mean latency of its
+    /// link.
+    private func expectedTransfer(of message: Message) -> Transfer {
         let latency = current.network.latency(from: message.source, to: message.destination)
         let due = message.sentAt + latency.mean
         return Transfer(message: message, due: due, canBeCut: now < due)
-    }
-}
-
-/// The messages that have just arrived.
-struct RecentArrivals: Sendable {
-    private static let span = TimeSpan.milliseconds(250)
-    private static let mostMessages = 2_000
-
-    private(set) var messages: ArraySlice<InFlightMessage> = []
-
-    mutating func add(_ message: Message, at now: Instant) {
-        while let first = messages.first,
-            first.arrivesAt + Self.span < now || messages.count >= Self.mostMessages
-        {
-            messages.removeFirst()
-        }
-        messages.append(InFlightMessage(message, role: .redundant, arrivesAt: now))
-    }
-
-    /// Records that the latest message brought `node` a value.
-    mutating func noteUse(by node: NodeID) {
-        guard let last = messages.indices.last, messages[last].destination == node else { return }
-        messages[last].role = .useful
     }
 }

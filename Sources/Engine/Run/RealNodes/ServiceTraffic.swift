@@ -1,14 +1,21 @@
-/// The messages between real nodes and the services that they call, such as `lin-kv`.
+/// The messages between real nodes and the services that they call, such as the key-value store
+/// `lin-kv`. `RecordedCluster` follows them for its snapshots.
 struct ServiceTraffic: Sendable {
-    /// The services that have been called, in their fixed order.
+    /// The services that have been called, by ascending number, each with the nodes that use it.
     private(set) var used: [UsedService] = []
+    /// The messages in flight, by their numbers.
     private var open: [Int: Message] = [:]
     private var arrivals = RecentArrivals()
 
+    /// Records that a message to or from a service was sent.
     mutating func begin(_ message: Message) {
         open[message.number] = message
+
+        // Services have the numbers after those of the nodes.
         let service = max(message.source, message.destination)
         let node = min(message.source, message.destination)
+
+        // Find the service in the sorted list, or insert it there.
         let index = used.firstIndex { $0.service >= service } ?? used.count
         if index == used.count || used[index].service != service {
             used.insert(UsedService(service, users: NodeSet()), at: index)

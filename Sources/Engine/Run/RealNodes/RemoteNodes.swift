@@ -1,0 +1,45 @@
+/// The stand-in for real nodes inside a `LiveSimulation`.
+///
+/// Where a simulated node would handle an input, this type only collects it as a delivery, for the
+/// owner of the simulation to pass on. The nodes' values are known only from their messages and
+/// replies.
+struct RemoteNodes: ClusterNodes {
+    /// The number of nodes, without services.
+    let count: Int
+    /// The inputs that have become due, in order. `LiveSimulation.advance` takes them.
+    var deliveries: [LiveSimulation.Delivery] = []
+
+    init(count: Int) {
+        self.count = count
+    }
+
+    mutating func receive(
+        _ content: Message.Content, number: Int, from source: NodeID, by node: NodeID,
+        on host: inout some NodeHost
+    ) {
+        deliveries.append(.message(number: number, from: source, to: node))
+
+        // A node holds the values that it receives, but a service holds none.
+        guard node.index < count else { return }
+        for value in content.values { _ = host.learn(value, from: source) }
+    }
+
+    mutating func serve(_ operation: ClientOperation, on host: inout some NodeHost) {
+        deliveries.append(.request(operation))
+    }
+
+    mutating func carryOut(_ change: NodeChange, of nodes: NodeSet, in scenario: Scenario) {
+        deliveries.append(.change(nodes, change))
+    }
+
+    // Real nodes start by themselves, and have their own timers and protocol.
+
+    func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost) {}
+
+    func fire(_ timer: Int, of node: NodeID, at now: Instant, on host: inout some NodeHost) {}
+
+    func change(
+        _ node: NodeID, to newProtocol: BroadcastProtocol, at now: Instant,
+        on host: inout some NodeHost
+    ) {}
+}
