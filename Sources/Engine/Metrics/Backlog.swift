@@ -1,8 +1,10 @@
-/// The deliveries of some values to live nodes that have not happened.
+/// The deliveries that have not happened yet, for some values. A *delivery* is the arrival of one
+/// value at one live node. The dashboard shows these counts with its latency histogram.
 ///
-/// While a fault lasts, a delayed delivery counts as pending if the value is under way in its
-/// node's part of the cluster. The deliveries that are held up therefore match the nodes that the
-/// map shows beyond the cut.
+/// Each delivery is in one of three groups: `pending`, `heldUp` or `missing`. While a fault lasts,
+/// a delayed delivery counts as pending if the value is under way in its node's part of the
+/// cluster, and so can take a *detour*. The deliveries that are held up therefore match the nodes
+/// that the map shows beyond the cut.
 package struct Backlog: Hashable, Sendable {
     /// A number of deliveries, and of the values that are counted with them.
     package struct Count: Hashable, Sendable {
@@ -10,8 +12,8 @@ package struct Backlog: Hashable, Sendable {
         package var values = 0
     }
 
-    /// The deliveries that are under way, perhaps on a detour. A value counts here if that is true
-    /// of all.
+    /// The deliveries that are under way, perhaps on a detour. A value counts here if all of its
+    /// remaining deliveries do.
     package private(set) var pending = Count()
     /// The deliveries that a fault holds up, or has held up. They will be late.
     package private(set) var heldUp = Count()

@@ -1,4 +1,8 @@
 /// The visible state of a running cluster at one instant. It does not change as the run continues.
+///
+/// The dashboard draws from snapshots, which look the same for a simulated cluster and for *real
+/// nodes*, the programs under test. The initializer takes the basic facts; the cluster then sets
+/// the other properties that apply to it.
 public struct ClusterSnapshot: Hashable, Sendable {
     /// The simulated time of the snapshot.
     public var now: Instant
@@ -32,7 +36,9 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
     package var statistics: RunFigures
+    /// The reasons why live nodes lack values; set by `use(_:)`.
     package private(set) var valueStates = ValueStates()
+    /// The kinds of changes and faults that have occurred so far.
     package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
@@ -107,104 +113,22 @@ public struct ClusterSnapshot: Hashable, Sendable {
     }
 }
 
-/// A message in flight, with all properties of `Message`.
-@dynamicMemberLookup
-public struct InFlightMessage: Hashable, Sendable {
-    /// The usefulness of a message to its receiver at this moment.
-    public enum Role: Hashable, Sendable {
-        /// Carries a value that its receiver lacks.
-        case useful
-        /// Carries nothing that its receiver lacks.
-        case redundant
-        /// Carries a value that its receiver lacks, as part of anti-entropy or another repair.
-        case repair
-    }
-
-    /// The outcome for a message if the active faults last.
-    public enum Fate: Hashable, Sendable {
-        /// The message will arrive.
-        case arrives
-        /// The message waits, or will wait, for its receiver, which is paused.
-        case waits
-        /// The message will be lost, because its receiver is down.
-        case lost
-        /// A blocked link will stop the message.
-        case cut
-    }
-
-    /// The message.
-    public let message: Message
-    /// The usefulness of the message to its receiver.
-    public var role: Role
-    /// The arrival time if the message does arrive; in the past if it is waiting at its receiver.
-    public var arrivesAt: Instant
-    /// The outcome for the message if the active faults last.
-    public var fate: Fate
-    /// The time for which it waits in its sender's uplink.
-    package var queuingDelay = TimeSpan.zero
-
-    /// Creates a message in flight; by default it will arrive.
-    public init(_ message: Message, role: Role, arrivesAt: Instant, fate: Fate = .arrives) {
-        self.message = message
-        self.role = role
-        self.arrivesAt = arrivesAt
-        self.fate = fate
-    }
-
-    // These properties bypass key paths, which would dominate the time to draw many messages.
-
-    /// The number of messages sent before it in the run.
-    public var number: Int { message.number }
-    /// The sender.
-    public var source: NodeID { message.source }
-    /// The receiver.
-    public var destination: NodeID { message.destination }
-    /// The kind and the values of the message.
-    public var content: Message.Content { message.content }
-    /// The time at which the message was sent.
-    public var sentAt: Instant { message.sentAt }
-
-    /// Accesses a property of the underlying message.
-    public subscript<Member>(dynamicMember member: KeyPath<Message, Member>) -> Member {
-        message[keyPath: member]
-    }
-
-    /// True if the message will deliver `value` and is not redundant.
-    package func brings(_ value: ValueID) -> Bool {
-        role != .redundant && fate == .arrives && content.carries(value)
-    }
-
-    /// The time at which its first byte leaves the sender.
-    package var departure: Instant { message.sentAt + queuingDelay }
-
-    /// Returns the share of the message's latency that is over at `now`, 0...1. It is 0 while the
-    /// message waits in its sender's uplink.
-    public func progress(at now: Instant) -> Double {
-        let whole = (arrivesAt - departure).inSeconds
-        guard whole > 0 else { return 1 }
-        return min(1, max(0, (now - departure).inSeconds / whole))
-    }
-}
-
-/// A message between nodes that has not arrived.
-struct Transfer {
-    let message: Message
-    /// The time of arrival. For a message that waits for a paused node, this is when it reached the
-    /// node.
-    let due: Instant
-    /// True if a cut of its link would still stop the message.
-    let canBeCut: Bool
-}
-
 extension ClusterSnapshot {
-    /// Adds the messages in flight.
+    /// The number of the newest incomplete values that a message with several values is searched
+    /// for, to decide its role.
+    private static let mostSearchedValues = 1_000
+
+    /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
+    /// The roles depend on `valueStates`, so call `use(_:)` first.
     mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger) {
-        let incomplete = valueStates.incomplete.suffix(1_000)
+        let incomplete = valueStates.incomplete.suffix(Self.mostSearchedValues)
+
         // Keys are cheaper to sort than messages.
-        var keys = transfers.enumerated().map {
-            (due: $1.due, number: $1.message.number, index: $0)
+        var keys = transfers.enumerated().map { index, transfer in
+            (due: transfer.due, number: transfer.message.number, index: index)
         }
         keys.sort { $0.due == $1.due ? $0.number < $1.number : $0.due < $1.due }
+
         messages = keys.map { key in
             let transfer = transfers[key.index]
             return InFlightMessage(
@@ -213,6 +137,7 @@ extension ClusterSnapshot {
         }
     }
 
+    /// Returns the outcome for a message if the active faults last.
     private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
         let message = transfer.message
         if transfer.canBeCut
@@ -255,6 +180,8 @@ extension ClusterSnapshot {
         outdatedNodes = NodeSet()
         let missing = states.incomplete.filter { $0.state.isStranded || phase == .finished }
         guard !missing.isEmpty else { return }
+
+        // A live node is outdated unless it holds all of the missing values.
         let live = downNodes.complement(nodeCount: nodeStates.count)
         let informed = missing.reduce(live) { $0.intersection($1.holders) }
         outdatedNodes = live.intersection(informed.complement(nodeCount: scenario.nodeCount))

@@ -1,7 +1,9 @@
-/// The time, the rounds and the messages until a share of the live nodes held a value.
+/// The time, the rounds and the messages until a share of the live nodes held a value. Reports and
+/// metrics show it for 90 % and 95 %. `SpreadLedger` keeps a `Progress` for each value, and adds
+/// them up in a coverage.
 ///
-/// With several values, each is the mean over the values. It is infinite if any value never got
-/// that far, and nil if there is no value.
+/// With several values, each result is the mean over the values. It is infinite if any value never
+/// got that far, and nil if there is no value.
 package struct Coverage: Hashable, Sendable {
     /// A share of the live nodes, in per cent.
     package enum Level: Int, CaseIterable, Sendable {
@@ -14,7 +16,7 @@ package struct Coverage: Hashable, Sendable {
 
     /// The progress of one value towards a level.
     struct Progress: Sendable {
-        /// The time at which the value first reached the level.
+        /// The time at which the value first reached the level; `distantFuture` before.
         private(set) var reachedAt = Instant.distantFuture
         /// The messages that count towards the value, up to and including that time.
         private(set) var messageCount = 0
@@ -45,11 +47,13 @@ package struct Coverage: Hashable, Sendable {
         self.clock = clock
     }
 
+    /// The time from a value's acceptance until it reached the level.
     package var milliseconds: Double? { mean(of: totalMicroseconds / 1_000) }
 
     /// The number of rounds; nil also unless gossip runs in rounds.
     package var rounds: Double? { clock == nil ? nil : mean(of: totalRounds) }
 
+    /// The number of messages until a value reached the level.
     package var messages: Double? { mean(of: Double(totalMessageCount)) }
 
     /// Adds a value that was accepted at `start`.
@@ -66,39 +70,5 @@ package struct Coverage: Hashable, Sendable {
     private func mean(of total: Double) -> Double? {
         guard valueCount > 0 else { return nil }
         return reachedCount < valueCount ? .infinity : total / Double(valueCount)
-    }
-}
-
-/// The way in which a protocol's rounds are counted.
-struct RoundClock: Hashable, Sendable {
-    private let interval: TimeSpan
-    /// True if all nodes begin their rounds at the multiples of the interval.
-    private let isSynchronous: Bool
-
-    /// Creates the clock of `spreading`; nil unless its values spread in rounds alone.
-    init?(_ spreading: BroadcastProtocol) {
-        guard let interval = spreading.roundInterval else { return nil }
-        self.interval = interval
-        isSynchronous =
-            spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
-    }
-
-    /// Returns the number of rounds between two instants. Synchronous rounds are counted whole;
-    /// otherwise it is the time in intervals.
-    func rounds(from start: Instant, to end: Instant) -> Double {
-        guard isSynchronous else { return (end - start).inSeconds / interval.inSeconds }
-        return Double(end.round(of: interval) - start.round(of: interval))
-    }
-
-    /// Returns the number of the round that includes `instant`, counted from `start`, and the time
-    /// at which that round ends.
-    func round(at instant: Instant, since start: Instant) -> (number: Int, end: Instant) {
-        if isSynchronous {
-            let end = Instant.zero + interval * (instant.round(of: interval) + 1)
-            return (Int(rounds(from: start, to: instant)), end)
-        }
-        let length = interval.microseconds
-        let number = ((instant - start).microseconds + length - 1) / length
-        return (Int(number), start + interval * number)
     }
 }

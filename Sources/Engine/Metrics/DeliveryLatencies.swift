@@ -1,4 +1,5 @@
-/// The time from the acceptance of a value until its delivery, for each other node that it reaches.
+/// Computes the time from the acceptance of a value until its delivery, for each other node that it
+/// reaches. `Measurements` puts the results into the histograms of its periods.
 ///
 /// Only the first delivery to a node counts, so a value that it recovers after a crash does not.
 struct DeliveryLatencies: Sendable {
@@ -21,7 +22,8 @@ struct DeliveryLatencies: Sendable {
             return nil
         }
 
-        if node.index < forgotten.count {
+        let mayHaveCrashed = node.index < forgotten.count
+        if mayHaveCrashed {
             if forgotten[node.index].contains(value) { return nil }
             if faults.isDown(node, at: start) { catchUpCount += 1 }
         }

@@ -11,7 +11,8 @@
 /// * the node gets the value from a node that was late.
 ///
 /// A message that is under way when a cut begins may still arrive on time, and a fault that ends
-/// before the value comes near delays nothing. For one value, a node moves between these sets:
+/// before the value comes near delays nothing. So a node that is blocked until the fault ends can
+/// go two ways:
 ///
 ///                         ┌─ the value has waited at the fault ─▶ delayed ─ arrives ─▶ late
 ///     blocked ─ it ends ──┤
@@ -296,7 +297,8 @@ struct DeliveryLog: Sendable {
     /// * A dropped copy would have arrived earlier, or the value's `deadline` has passed.
     /// * A repair brings the value, after `repairsAreLateAfter`.
     /// * The sender was late itself.
-    /// * The node was blocked or delayed, unless the message was under way before the fault.
+    /// * The node was blocked or delayed. The exception is a message that was under way before the
+    ///   fault, if the node has been running since the message was sent.
     mutating func deliver(
         _ spread: ValueSpread, to node: NodeID, from source: NodeID?, at instant: Instant,
         _ faults: FaultLog

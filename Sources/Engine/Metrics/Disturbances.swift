@@ -1,4 +1,5 @@
 /// The kinds of changes and faults that have occurred in a run, whether or not they are over.
+/// `Measurements` records them, and they are part of the evidence by which a challenge is judged.
 package struct Disturbances: Hashable, Sendable {
     /// True if a setting was changed.
     package private(set) var hasChanges = false
@@ -11,6 +12,7 @@ package struct Disturbances: Hashable, Sendable {
     package private(set) var longestSeparation = TimeSpan.zero
     /// The latest of those separations; nil if there was none.
     package private(set) var latestSeparation: Range<Instant>?
+    /// The start of the present separation; nil if there is none.
     private var separatedSince: Instant?
 
     /// Creates the facts that a stored run keeps, by which challenges are judged.
@@ -28,6 +30,8 @@ package struct Disturbances: Hashable, Sendable {
         case .cut(let links):
             hasCutLinks = hasCutLinks || !links.isEmpty
             hasFaults = hasFaults || hasCutLinks
+
+            // The new set of blocked links replaces the previous cut.
             endSeparation(at: instant)
             if links.separatesNodes { separatedSince = instant }
         case .entered(let phase) where phase != .operating: endSeparation(at: instant)

@@ -1,8 +1,10 @@
 /// The messages that the network has duplicated, while any of their copies is in flight.
 ///
-/// Such a message was sent once, so it has one outcome, however many of its copies arrive.
+/// Such a message was sent once, so it has one outcome, such as useful or redundant, however many
+/// of its copies arrive. `Measurements` keeps the outcome here from one copy to the next.
 struct DuplicatedMessages: Sendable {
     private struct Copies: Sendable {
+        /// The number of copies in flight, which begins with the original.
         var inFlightCount = 1
         var outcome = MessageOutcome.undelivered
     }

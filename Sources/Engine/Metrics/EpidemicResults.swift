@@ -1,4 +1,5 @@
-/// The results of a run in the terms of epidemic protocols.
+/// The results of a run in the terms of epidemic protocols: the rounds that the values needed, and
+/// the share of the nodes that they reached. They are part of a `RunReport`.
 package struct EpidemicResults: Sendable {
     /// The mean number of rounds until all live nodes had a value, or until the protocol met its
     /// own goal; nil if that never happened, or if gossip does not run in rounds.
@@ -8,9 +9,9 @@ package struct EpidemicResults: Sendable {
     package var reachedShare: Double?
     /// The number of nodes that are down at the end.
     package var downCount = 0
-    /// The number of those that the results leave out: all of them in gossip in rounds and in a run
-    /// until convergence, and otherwise none.
+    /// The number of nodes that are down and that the results leave out. It equals `downCount` for
+    /// gossip in rounds and for a run until convergence, and is otherwise 0.
     package var excludedCount = 0
-    /// Nil unless the run waits for convergence and has ended.
+    /// The way in which the run ended; nil unless it waits for convergence and has ended.
     package var ending: RunEnding?
 }

@@ -1,4 +1,5 @@
 /// The spread of a suspicion about one node, and of its refutation, through the cluster.
+/// `SuspicionLog` keeps the latest rumours, and the dashboard draws them.
 package struct FailureRumor: Hashable, Sendable {
     /// The latest status that an observer has heard for the node.
     package struct Belief: Hashable, Sendable {
@@ -10,8 +11,9 @@ package struct FailureRumor: Hashable, Sendable {
     package let node: NodeID
     /// The time of its crash or pause or, if there was none, of the first suspicion.
     package let start: Instant
-    /// The node that first suspected it, and when; nil if no node has noticed the outage.
+    /// The node that first suspected it; nil if no node has noticed the outage.
     package let accuser: NodeID?
+    /// The time of that first suspicion; nil if no node has noticed the outage.
     package let alarm: Instant?
     /// Entry i is the latest belief of node i; nil if it has heard nothing.
     package internal(set) var beliefs: [Belief?]
@@ -21,7 +23,7 @@ package struct FailureRumor: Hashable, Sendable {
 
     /// Returns the number of nodes with this belief, excluding the nodes that are down in `states`.
     package func count(_ status: MemberStatus, _ states: [NodeState]) -> Int {
-        zip(beliefs, states).count { $0?.status == status && $1 != .down }
+        zip(beliefs, states).count { belief, state in belief?.status == status && state != .down }
     }
 }
 
@@ -29,7 +31,10 @@ extension FailureRumor {
     /// Creates a rumour that no node has heard yet. Without a `suspicion`, the outage is still
     /// undetected.
     init(_ node: NodeID, since start: Instant, suspicion: StatusChange? = nil, nodeCount: Int) {
-        (self.node, self.start, accuser, alarm) = (node, start, suspicion?.by, suspicion?.at)
+        self.node = node
+        self.start = start
+        accuser = suspicion?.by
+        alarm = suspicion?.at
         beliefs = Array(repeating: nil, count: nodeCount)
     }
 }

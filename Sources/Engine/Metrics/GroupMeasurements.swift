@@ -1,4 +1,11 @@
-/// The measurements of a run, also for each group of its latency map.
+/// The measurements of a run, also for each group of its latency map, such as a data centre.
+/// `Experiment` folds the events of a run into them, and reads the `report`.
+///
+/// For each group, they count the messages to every group, and measure two times:
+///
+/// * the latency of each value, until all live nodes of the group hold it;
+/// * the *catch-up* after a fault, until the group has the values that it missed. A catch-up starts
+///   when a cut heals, or when nodes restart or resume. A crash in the group cancels it.
 struct GroupMeasurements: Sendable {
     /// The catch-up of a group after a fault: the wait for the values that it missed.
     private struct Wait {
@@ -10,12 +17,14 @@ struct GroupMeasurements: Sendable {
 
     private(set) var measurements: Measurements
 
+    /// The assignment of the nodes to the groups.
     private let division: NamedGroups
     private var groups: [GroupReport.Group]
     /// The messages from group a to group b at a * groups.count + b.
     private var traffic: [GroupReport.Traffic]
     private var spreads = ValueTable<GroupSpread>()
     private var live: NodeSet
+    /// Entry i is the number of live nodes in group i.
     private var liveCounts: [Int32]
     /// The current catch-up of each group; nil if the group is not catching up.
     private var waits: [Wait?]
@@ -49,22 +58,27 @@ struct GroupMeasurements: Sendable {
             groups: groups, traffic: traffic, sharesNodesEvenly: division.areEven)
     }
 
+    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
+        // `crash` needs the holders from before the event, so it comes before `measurements.fold`.
         switch event {
         case .learned(let node, let value, let source):
             learn(value, at: node, isAccepted: source == nil, instant: instant)
         case .nodes(let nodes, .killed): crash(nodes, at: instant)
         default: break
         }
-        let byteCount = measurements.traffic.sentBytes
+
+        let earlierBytes = measurements.traffic.sentBytes
         measurements.fold(event, at: instant)
+
+        // The size of a message is the growth of the total, so it is only known now.
         switch event {
         case .sent(let message):
             let index =
                 division.group(of: message.source) * groups.count
                 + division.group(of: message.destination)
             traffic[index].messageCount += 1
-            traffic[index].byteCount += measurements.traffic.sentBytes - byteCount
+            traffic[index].byteCount += measurements.traffic.sentBytes - earlierBytes
         case .nodes(let nodes, .restarted):
             for node in nodes {
                 live.insert(node)
@@ -82,6 +96,7 @@ struct GroupMeasurements: Sendable {
 
     // MARK: Values
 
+    /// Records that `node` has learned `value`; from a client if `isAccepted`.
     private mutating func learn(
         _ value: ValueID, at node: NodeID, isAccepted: Bool, instant: Instant
     ) {
@@ -93,27 +108,33 @@ struct GroupMeasurements: Sendable {
             return spread.learn(in: group, of: liveCount, at: instant)
         }
         if let latency { groups[group].latencies.record(latency) }
+
+        // If the group is catching up and had missed this value, it now lacks one copy fewer.
         guard let wait = waits[group], let acceptedAt = spreads[value.index].acceptedAt,
             acceptedAt + gracePeriod <= wait.start
         else { return }
         waits[group]?.lackCount -= 1
-        if wait.lackCount == 1 { endWait(of: group, at: instant) }
+        let wasLastLack = wait.lackCount == 1
+        if wasLastLack { endWait(of: group, at: instant) }
     }
 
     // MARK: Faults
 
     /// Records a crash. A value that only the crashed nodes lacked is now complete in their group.
     private mutating func crash(_ nodes: NodeSet, at instant: Instant) {
-        var crashed = [Bool](repeating: false, count: groups.count)
+        var hasCrash = [Bool](repeating: false, count: groups.count)
         for node in nodes {
             live.remove(node)
             liveCounts[division.group(of: node)] -= 1
-            crashed[division.group(of: node)] = true
+            hasCrash[division.group(of: node)] = true
         }
+
         for value in spreads.indices where !spreads[value].isComplete {
-            let losers = measurements.ledger.holders(of: ValueID(value)).intersection(nodes)
-            for node in losers { spreads.update(value) { $0.forget(in: division.group(of: node)) } }
-            for group in groups.indices where crashed[group] {
+            let crashedHolders = measurements.ledger.holders(of: ValueID(value)).intersection(nodes)
+            for node in crashedHolders {
+                spreads.update(value) { $0.forget(in: division.group(of: node)) }
+            }
+            for group in groups.indices where hasCrash[group] {
                 let liveCount = liveCounts[group]
                 let latency = spreads.update(value) {
                     $0.complete(in: group, of: liveCount, at: instant)
@@ -121,8 +142,9 @@ struct GroupMeasurements: Sendable {
                 if let latency { groups[group].latencies.record(latency) }
             }
         }
+
         // A crash cancels the catch-up of its group.
-        for group in groups.indices where crashed[group] { waits[group] = nil }
+        for group in groups.indices where hasCrash[group] { waits[group] = nil }
     }
 
     /// Starts the catch-up of each group that has missed values.
@@ -146,6 +168,8 @@ struct GroupMeasurements: Sendable {
         acceptedBy instant: Instant
     ) -> [(valueCount: Int, lackCount: Int)] {
         var missed = Array(repeating: (valueCount: 0, lackCount: 0), count: groups.count)
+
+        // The latest value counted for each group, so that a value counts once for all its nodes.
         var lastValue = Array(repeating: -1, count: groups.count)
         for value in spreads.indices {
             guard let acceptedAt = spreads[value].acceptedAt, acceptedAt <= instant,

@@ -1,4 +1,5 @@
 /// The results of a run for each group of its latency map, such as a data centre.
+/// `GroupMeasurements` computes them.
 package struct GroupReport: Sendable {
     /// The results of one group.
     package struct Group: Sendable {

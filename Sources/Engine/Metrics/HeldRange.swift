@@ -1,4 +1,5 @@
-/// Consecutive values that the same nodes hold.
+/// Consecutive values that the same nodes hold. The dashboard gets the holders of many values as a
+/// list of such ranges, such as "0...41 at all nodes, 42...45 at n0 and n1".
 package struct HeldRange: Hashable, Sendable {
     /// The numbers of the values.
     package var values: ClosedRange<Int>
@@ -7,7 +8,9 @@ package struct HeldRange: Hashable, Sendable {
     package let presumedHolders: NodeSet
 
     package init(values: ClosedRange<Int>, holders: NodeSet, presumedHolders: NodeSet = NodeSet()) {
-        (self.values, self.holders, self.presumedHolders) = (values, holders, presumedHolders)
+        self.values = values
+        self.holders = holders
+        self.presumedHolders = presumedHolders
     }
 }
 

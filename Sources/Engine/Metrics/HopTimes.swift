@@ -1,4 +1,8 @@
-/// The parts of a hop, from the time at which a node learned a value until the next node did.
+/// The parts of a hop, from the time at which a node learned a value until the next node did. The
+/// `explain` command and the dashboard show them for the path of a value.
+///
+///     knownAt               sentAt                          arrivedAt
+///        ├ validation ┼ waiting ┼ queue ┼ upload ┼ flight ┼ pause ┤
 package struct HopTimes: Hashable, Sendable {
     /// A part of a hop. The cases are in the order of time, and their names are those shown.
     package enum Part: String, CaseIterable, Sendable {
@@ -25,17 +29,19 @@ package struct HopTimes: Hashable, Sendable {
         validationTime: TimeSpan
     ) {
         let validation = min(validationTime, sentAt - knownAt)
-        spans = [
-            validation, sentAt - knownAt - validation, transmission.queue, transmission.upload,
-            max(.zero, arrivedAt - sentAt - transmission.total), .zero,
-        ]
+        let waiting = sentAt - knownAt - validation
+        let flight = max(.zero, arrivedAt - sentAt - transmission.total)
+        let pause = TimeSpan.zero
+        spans = [validation, waiting, transmission.queue, transmission.upload, flight, pause]
     }
 
     /// Counts the flight beyond the link's `latency` as a pause, for a message that arrived when
     /// its receiver resumed.
     package mutating func countPause(beyond latency: TimeSpan) {
         let flight = min(latency, self[.flight])
-        spans.replaceSubrange((spans.count - 2)..., with: [flight, self[.flight] - flight])
+        let pause = self[.flight] - flight
+        // The flight and the pause are the last two parts.
+        spans.replaceSubrange((spans.count - 2)..., with: [flight, pause])
     }
 
     /// Creates the sums of the parts of `hops`.

@@ -1,7 +1,9 @@
-/// The messages and bytes that nodes have sent, by kind.
+/// The messages and bytes that nodes have sent, by kind. They are part of `TrafficCounts`, whose
+/// `byKind` gives the finished list.
 ///
-/// The kind of a message is its verb in lower case. Without a verb, it is `push` if it spreads
-/// values, and otherwise `anti-entropy`.
+/// The kind of a message is its *verb* in lower case: the name of a protocol's own message, such as
+/// Plumtree's `graft`. Without a verb, the kind is `push` if the message spreads values, and
+/// otherwise `anti-entropy`.
 package struct KindCounts: Hashable, Sendable {
     package struct Entry: Hashable, Sendable {
         package let kind: String
@@ -9,7 +11,9 @@ package struct KindCounts: Hashable, Sendable {
         package fileprivate(set) var byteCount = 0
 
         package init(kind: String, messageCount: Int = 0, byteCount: Int = 0) {
-            (self.kind, self.messageCount, self.byteCount) = (kind, messageCount, byteCount)
+            self.kind = kind
+            self.messageCount = messageCount
+            self.byteCount = byteCount
         }
 
         /// Returns the entry with the name that screens and reports give its kind under `rule`.
@@ -26,13 +30,15 @@ package struct KindCounts: Hashable, Sendable {
     /// The counts by verb, in the order of their first messages. Pushes without a verb are the rest
     /// of the traffic, so that counting them costs nothing.
     fileprivate var entries: [Entry] = []
-    /// The entry of the latest message.
+    /// The index in `entries` of the latest verb, which saves a search if the verb repeats. It is
+    /// only a cache, so equality and hashing ignore it.
     private var latest = 0
 
     package static func == (left: Self, right: Self) -> Bool { left.entries == right.entries }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(entries) }
 
+    /// Counts a sent message, unless it is a push without a verb.
     @inline(__always)
     mutating func count(_ content: Message.Content, bytes: Int) {
         if !content.controlMessages.isEmpty {
@@ -51,7 +57,7 @@ package struct KindCounts: Hashable, Sendable {
         entries[latest].byteCount += bytes
     }
 
-    /// Removes the counts of `part`, all of whose verbs these counts have.
+    /// Subtracts the counts of `part`. Each verb of `part` must also occur in these counts.
     mutating func subtract(_ part: KindCounts) {
         for entry in part.entries {
             guard let index = entries.firstIndex(where: { $0.kind == entry.kind }) else { continue }
@@ -69,12 +75,15 @@ extension TrafficCounts {
 
     /// The kinds of which messages were sent: `push` first, and the others by name.
     package var byKind: [KindCounts.Entry] {
+        // The pushes without a verb are not counted, so they are the total minus all entries.
         var all = [
             KindCounts.Entry(
                 kind: KindCounts.push,
                 messageCount: kinds.entries.reduce(serverSendCount) { $0 - $1.messageCount },
                 byteCount: kinds.entries.reduce(sentBytes) { $0 - $1.byteCount })
         ]
+
+        // Verbs that differ only in case are one kind.
         for entry in kinds.entries {
             let kind = entry.kind.lowercased()
             let index = all.firstIndex { $0.kind == kind } ?? all.count
@@ -82,7 +91,9 @@ extension TrafficCounts {
             all[index].messageCount += entry.messageCount
             all[index].byteCount += entry.byteCount
         }
-        return (all.prefix(1) + all.dropFirst().sorted { $0.kind < $1.kind })
-            .filter { $0.messageCount > 0 }
+
+        let pushes = all.prefix(1)
+        let others = all.dropFirst().sorted { $0.kind < $1.kind }
+        return (pushes + others).filter { $0.messageCount > 0 }
     }
 }

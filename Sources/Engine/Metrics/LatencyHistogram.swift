@@ -5,6 +5,12 @@
 /// 256 us then have buckets of one microsecond. A bucket is represented by the mean of its
 /// latencies, so equal latencies are reported exactly, as are the minimum and maximum. The design
 /// follows HdrHistogram (Tene).
+///
+///     latency in us    0..<256    256..<512    512..<1024
+///     bucket width     1          2            4
+///
+/// An *exact* histogram also keeps its first latencies in a sorted list, and takes its quantiles
+/// from that list until there are too many.
 public struct LatencyHistogram: Hashable, Sendable {
     /// Each power of two is divided into 2^`precision` buckets.
     private let precision: Int
@@ -57,7 +63,7 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// Adds a latency; 0 or more.
     public mutating func record(_ latency: TimeSpan) {
         record(latency, count: 1)
-        if sorted != nil { keep(latency) }
+        if sorted != nil { insertIntoSorted(latency) }
     }
 
     /// Adds a latency several times to a histogram that is not exact.
@@ -77,9 +83,12 @@ public struct LatencyHistogram: Hashable, Sendable {
         buckets.append(contentsOf: repeatElement(Bucket(), count: bucket + 1 - buckets.count))
     }
 
-    /// Returns the latencies of both histograms, which have one precision. The sum is not exact.
+    /// Returns the latencies of both histograms, which must have the same precision. The sum of two
+    /// histograms that are not empty is not exact.
     func adding(_ other: LatencyHistogram) -> LatencyHistogram {
         guard let minimum, let maximum else { return other }
+
+        // Add the shorter list of buckets to the longer.
         guard buckets.count <= other.buckets.count else { return other.adding(self) }
         var sum = other
         sum.sorted = nil
@@ -98,9 +107,16 @@ public struct LatencyHistogram: Hashable, Sendable {
         count == 0 ? nil : buckets.reduce(0) { $0 + Double($1.sum) } / Double(count * 1_000)
     }
 
-    private mutating func keep(_ latency: TimeSpan) {
-        guard count <= Self.exactLimit, var kept = sorted.take() else { return sorted = nil }
-        var (low, high) = (0, kept.count)
+    /// Adds a latency to `sorted`, or gives that list up beyond `exactLimit`.
+    private mutating func insertIntoSorted(_ latency: TimeSpan) {
+        guard count <= Self.exactLimit, var kept = sorted.take() else {
+            sorted = nil
+            return
+        }
+
+        // Binary search for the first latency that is greater.
+        var low = 0
+        var high = kept.count
         while low < high {
             let middle = (low + high) / 2
             if kept[middle] <= latency { low = middle + 1 } else { high = middle }
@@ -109,8 +125,8 @@ public struct LatencyHistogram: Hashable, Sendable {
         sorted = kept
     }
 
-    /// Returns the latency at `share` of the sorted list, by Maelstrom's rule: element min(n - 1,
-    /// floor(n * share)).
+    /// Returns the latency at `share` of the sorted list, by Maelstrom's rule: the element at index
+    /// min(n - 1, floor(n * share)).
     ///
     /// `share` is in 0...1. Returns nil if the histogram is empty. O(buckets).
     public func quantile(_ share: Double) -> TimeSpan? {
@@ -121,6 +137,7 @@ public struct LatencyHistogram: Hashable, Sendable {
         if let sorted { return sorted[rank] }
         if rank == 0 { return minimum }
         if rank == count - 1 { return maximum }
+
         var seen = 0
         for bucket in buckets {
             seen += bucket.count
@@ -139,46 +156,15 @@ public struct LatencyHistogram: Hashable, Sendable {
         return bars
     }
 
+    /// Returns the index of the bucket for a latency.
     @inline(__always)
     private func bucket(of microseconds: Int) -> Int {
-        guard microseconds &>> precision >= 2 else { return microseconds }
+        // Below 2^(precision + 1), each microsecond has its own bucket.
+        guard (microseconds &>> precision) >= 2 else { return microseconds }
+
+        // Above, buckets are 2^exponent wide: only the highest precision + 1 bits count.
         let exponent = Int.bitWidth - 1 - microseconds.leadingZeroBitCount - precision
-        return exponent &<< precision + (microseconds &>> exponent)
-    }
-}
-
-/// The quantiles of a sorted list that Maelstrom reports.
-public struct Quantiles<Element: Comparable & Sendable>: Sendable {
-    /// A share of the list and the element at that point.
-    public struct Entry: Sendable {
-        /// The share of the list before the element, 0...1.
-        public let share: Double
-        /// The element at that point.
-        public let value: Element
-    }
-
-    /// The shares that Maelstrom reports: 0, 0.5, 0.95, 0.99 and 1.
-    public static var shares: [Double] { [0, 0.5, 0.95, 0.99, 1] }
-
-    /// The entries at `shares`; empty if the list is empty.
-    public let entries: [Entry]
-
-    /// Creates the quantiles of `sorted`, which is ascending. The entry at share p is element min(n
-    /// - 1, floor(n * p)).
-    public init(sorted: [Element]) {
-        guard !sorted.isEmpty else {
-            entries = []
-            return
-        }
-        entries = Self.shares.map { share in
-            let rank = min(sorted.count - 1, Int(Double(sorted.count) * share))
-            return Entry(share: share, value: sorted[rank])
-        }
-    }
-
-    /// The element at `share`, which must be one of `shares`; nil if the list is empty.
-    public subscript(share: Double) -> Element? {
-        entries.first { $0.share == share }?.value
+        return (exponent &<< precision) + (microseconds &>> exponent)
     }
 }
 

@@ -1,4 +1,5 @@
-/// A node's membership list and local health.
+/// The state of one node's failure detector, which the dashboard shows for the selected node: its
+/// membership list, its local health, and its present probe.
 package struct MemberView: Hashable, Sendable {
     /// A member that is suspect or dead, or that has refuted a suspicion before.
     package struct Entry: Hashable, Sendable {
@@ -11,6 +12,7 @@ package struct MemberView: Hashable, Sendable {
 
     /// The number of nodes in its list, including itself.
     package let count: Int
+    /// The members that are suspect or dead, or that have refuted a suspicion.
     package let entries: [Entry]
     /// The local health score; 0 is healthy. Each point makes a probe one interval longer.
     package let healthScore: Int

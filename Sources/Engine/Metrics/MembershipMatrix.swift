@@ -1,4 +1,5 @@
-/// The status that each node's failure detector gives to each other node.
+/// The status that each node's failure detector gives to each other node, at one instant: alive,
+/// suspect or dead. The dashboard draws it, and `DetectorLog` computes metrics from samples of it.
 package struct MembershipMatrix: Hashable, Sendable {
     /// The membership list of one node.
     package struct Row: Hashable, Sendable {
@@ -6,11 +7,13 @@ package struct MembershipMatrix: Hashable, Sendable {
         package var dead: NodeSet
 
         package init(suspects: NodeSet = NodeSet(), dead: NodeSet = NodeSet()) {
-            (self.suspects, self.dead) = (suspects, dead)
+            self.suspects = suspects
+            self.dead = dead
         }
 
         package func status(of node: NodeID) -> MemberStatus {
-            dead.contains(node) ? .dead : suspects.contains(node) ? .suspect : .alive
+            if dead.contains(node) { return .dead }
+            return suspects.contains(node) ? .suspect : .alive
         }
     }
 
@@ -35,13 +38,16 @@ package struct MembershipMatrix: Hashable, Sendable {
 
     /// Creates the matrix. O(nodes²) in a split brain.
     package init(rows: [Row?], probes: [IndirectProbe] = []) {
-        (self.rows, self.probes) = (rows, probes)
+        self.rows = rows
+        self.probes = probes
+
         var doubts = Row()
         for case let row? in rows {
             if !row.suspects.isEmpty { doubts.suspects = doubts.suspects.union(row.suspects) }
             if !row.dead.isEmpty { doubts.dead = doubts.dead.union(row.dead) }
         }
         self.doubts = doubts
+
         let components = doubts.dead.isEmpty ? [] : Self.components(of: rows)
         sides = components.count > 1 ? components : []
     }
@@ -57,18 +63,20 @@ package struct MembershipMatrix: Hashable, Sendable {
     /// Returns the connected components of the live nodes, where two nodes are connected unless
     /// each has declared the other dead.
     private static func components(of rows: [Row?]) -> [[NodeID]] {
-        var rest = rows.indices.filter { rows[$0] != nil }.map(NodeID.init)
+        var unassigned = rows.indices.filter { rows[$0] != nil }.map(NodeID.init)
         var components: [[NodeID]] = []
-        while !rest.isEmpty {
-            var component = [rest.removeFirst()]
+        while !unassigned.isEmpty {
+            // A breadth-first search, in which `component[next...]` is the queue.
+            var component = [unassigned.removeFirst()]
             var next = 0
-            while next < component.count, !rest.isEmpty {
+            while next < component.count, !unassigned.isEmpty {
                 let node = component[next]
                 let dead = rows[node.index]?.dead ?? NodeSet()
-                rest.removeAll { other in
-                    if dead.contains(other), rows[other.index]?.dead.contains(node) == true {
-                        return false
-                    }
+                // Move the nodes that are connected to `node` into the component.
+                unassigned.removeAll { other in
+                    let areDeadToEachOther =
+                        dead.contains(other) && rows[other.index]?.dead.contains(node) == true
+                    if areDeadToEachOther { return false }
                     component.append(other)
                     return true
                 }

@@ -5,7 +5,8 @@ package struct ProbeTraffic: Hashable, Sendable {
     package let bytesPerSecond: Double
 }
 
-/// The detection times and false positives of a cluster's failure detector.
+/// The detection times and false positives of a cluster's failure detector. They are computed after
+/// a run, by comparing what the nodes believed with the actual outages, both in a `MembershipLog`.
 package struct MembershipReport: Sendable {
     /// The detection of a crash. Times are measured from the crash, and are nil if that stage was
     /// not reached.
@@ -20,6 +21,7 @@ package struct MembershipReport: Sendable {
         package internal(set) var half: TimeSpan?
         /// The time until 99 % of the live nodes knew of the crash.
         package internal(set) var nearly: TimeSpan?
+        /// The time until all live nodes knew of the crash.
         package internal(set) var all: TimeSpan?
     }
 
@@ -42,7 +44,8 @@ package struct MembershipReport: Sendable {
     package let falsePositives: [FalsePositive]
 
     init(_ log: MembershipLog, nodeCount: Int) {
-        let (updates, changes) = (log.updates, log.changes)
+        let updates = log.updates
+        let changes = log.changes
         let outages = OutageTimes(changes, nodeCount: nodeCount)
         crashes = changes.filter { $0.change == .killed }.flatMap { change in
             change.nodes.map { Self.crash(of: $0, at: change.at, updates, outages) }
@@ -50,34 +53,45 @@ package struct MembershipReport: Sendable {
         falsePositives = Self.falsePositives(in: updates, outages, nodeCount: nodeCount)
     }
 
+    /// Returns the detection of the crash of `node` at `start`.
     private static func crash(
         of node: NodeID, at start: Instant, _ updates: [StatusChange], _ outages: OutageTimes
     ) -> Crash {
+        // Only the suspicions and declarations of running nodes count, until the node restarts.
         let end = outages.restart(of: node, after: start)
         let detections = updates.filter {
             $0.node == node && $0.at >= start && $0.at < end && $0.status != .alive
                 && outages.state(of: $0.by, at: $0.at) == .running
         }
+
+        // The time that each observer took to declare the node dead, shortest first.
+        var firstDeclarations: [NodeID: Instant] = [:]
+        for update in detections where update.status == .dead {
+            if firstDeclarations[update.by] == nil { firstDeclarations[update.by] = update.at }
+        }
+        let times = firstDeclarations.values.sorted().map { $0 - start }
+
+        let observerCount = outages.runningCount(from: start, to: end)
+        func time(untilKnownTo share: Double) -> TimeSpan? {
+            let neededCount = Int((Double(observerCount) * share).rounded(.up))
+            guard neededCount > 0, neededCount <= times.count else { return nil }
+            return times[neededCount - 1]
+        }
+
         var crash = Crash(node: node, at: start)
         crash.suspected = detections.first.map { $0.at - start }
-        var deaths: [NodeID: Instant] = [:]
-        for item in detections where item.status == .dead && deaths[item.by] == nil {
-            deaths[item.by] = item.at
-        }
-        let times = deaths.values.sorted().map { $0 - start }
-        let observerCount = outages.runningCount(from: start, to: end)
-        let time = { (share: Double) -> TimeSpan? in
-            let wanted = Int((Double(observerCount) * share).rounded(.up))
-            return wanted > 0 && wanted <= times.count ? times[wanted - 1] : nil
-        }
         crash.declared = times.first
-        (crash.half, crash.nearly, crash.all) = (time(0.5), time(0.99), time(1))
+        crash.half = time(untilKnownTo: 0.5)
+        crash.nearly = time(untilKnownTo: 0.99)
+        crash.all = time(untilKnownTo: 1)
         return crash
     }
 
     /// The time that an update takes to reach every node.
     private static let disseminationTime = TimeSpan.seconds(1)
 
+    /// Returns the false positives, oldest first. A false positive opens when a node that is not
+    /// down is declared dead. It closes when all its believers consider the node alive again.
     private static func falsePositives(
         in updates: [StatusChange], _ outages: OutageTimes, nodeCount: Int
     ) -> [FalsePositive] {
@@ -89,6 +103,7 @@ package struct MembershipReport: Sendable {
             switch update.status {
             case .suspect: break
             case .dead:
+                // Another node believes an open false positive.
                 if var known = open[index] {
                     known.believers.insert(update.by)
                     alarms[known.alarmIndex].believerCount = max(
@@ -96,6 +111,8 @@ package struct MembershipReport: Sendable {
                     open[index] = known
                     continue
                 }
+
+                // Otherwise a new false positive opens, unless the node really is down.
                 let state = outages.state(of: update.node, at: update.at)
                 let previousState = outages.state(
                     of: update.node, at: update.at - disseminationTime)
@@ -118,13 +135,14 @@ package struct MembershipReport: Sendable {
     }
 }
 
-/// The states of nodes over a run.
+/// The actual states of nodes over a run: running, paused or down.
 private struct OutageTimes {
     private let changes: [OutageChange]
     private let nodeCount: Int
 
     init(_ changes: [OutageChange], nodeCount: Int) {
-        (self.changes, self.nodeCount) = (changes, nodeCount)
+        self.changes = changes
+        self.nodeCount = nodeCount
     }
 
     func state(of node: NodeID, at instant: Instant) -> NodeState {
@@ -136,12 +154,13 @@ private struct OutageTimes {
         }
     }
 
+    /// Returns the time of the node's next restart; `distantFuture` if there is none.
     func restart(of node: NodeID, after start: Instant) -> Instant {
         changes.first { $0.at > start && $0.change == .restarted && $0.nodes.contains(node) }?.at
             ?? .distantFuture
     }
 
-    /// Returns the number of nodes that ran all the time.
+    /// Returns the number of nodes that were running at `start`, and did not crash before `end`.
     func runningCount(from start: Instant, to end: Instant) -> Int {
         let stopped = changes.filter { $0.at > start && $0.at < end && $0.change == .killed }
             .reduce(NodeSet()) { $0.union($1.nodes) }

@@ -1,4 +1,5 @@
-/// The times during which nodes were paused or down.
+/// The times during which nodes were paused or down. A `ValueJourney` keeps this log, to tell
+/// whether an outage has delayed its value.
 public struct OutageLog: Hashable, Sendable {
     /// A period during which a node was paused or down.
     public struct Outage: Hashable, Sendable {
@@ -23,8 +24,9 @@ public struct OutageLog: Hashable, Sendable {
 
     /// Returns the outages of `node` that overlap the time from `start` to `end`, in order.
     public func outages(of node: NodeID, from start: Instant, to end: Instant) -> [Outage] {
-        (past.filter { $0.node == node } + [current[node.index]].compactMap(\.self))
-            .filter { $0.start <= end && $0.end ?? .distantFuture >= start }
+        var outages = past.filter { $0.node == node }
+        if let present = current[node.index] { outages.append(present) }
+        return outages.filter { $0.start <= end && ($0.end ?? .distantFuture) >= start }
     }
 
     /// The nodes that are down. O(nodes).
@@ -50,39 +52,6 @@ public struct OutageLog: Hashable, Sendable {
             current[node.index] = nil
             outage.end = instant
             if keepsPast { past.append(outage) }
-        }
-    }
-}
-
-/// The delays that clogs added to the messages of a run. Grows with the number of changes to the
-/// clogs.
-struct ClogLog: Sendable {
-    /// The clogs active from one message to the next change.
-    private struct Stretch: Sendable {
-        /// The number of the first message affected.
-        let start: Int
-        let clogs: [Fault]
-    }
-
-    private var stretches: [Stretch] = []
-
-    /// Records that `faults` are the active link faults from message `number` on.
-    mutating func change(to faults: [Fault], fromMessage number: Int) {
-        let clogs = faults.filter { if case .clog = $0 { true } else { false } }
-        guard clogs != stretches.last?.clogs ?? [] else { return }
-        stretches.append(Stretch(start: number, clogs: clogs))
-    }
-
-    /// Returns the delay that clogs added to message `number` from `source` to `destination`.
-    func delay(
-        ofMessage number: Int, from source: NodeID, to destination: NodeID
-    ) -> TimeSpan {
-        let clogs = stretches.last { $0.start <= number }?.clogs ?? []
-        return clogs.reduce(.zero) { sum, fault in
-            guard case .clog(let links, let span) = fault,
-                links.contains(from: source, to: destination)
-            else { return sum }
-            return sum + span
         }
     }
 }

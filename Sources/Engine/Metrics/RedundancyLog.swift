@@ -1,18 +1,22 @@
 /// The redundant copies of the newest values at each node: messages that brought the node a value
-/// that it already had.
+/// that it already had. `WatchLog` keeps them for the dashboard.
+///
+/// `countDelivery` first counts every copy as redundant, and `countUseful` takes a copy back when
+/// the node learns the value from it. The counts are in two rings, in which `begin` gives the
+/// place of the oldest value to a new value.
 struct RedundancyLog: Sendable {
     /// The largest cluster in which copies are counted for each node.
     private static let maxNodeCount = 1_024
     /// The number of counters that are kept, for all values and nodes together.
     private static let capacity = 32_768
-    /// The number of values that are looked up in a message with a node's whole set, and that
-    /// have `totals`.
+    /// The number of `newestValues`. Only these have `totals`, and are looked up in a message with
+    /// a node's whole set.
     private static let fullSetDepth = 32
 
     private let nodeCount: Int
     /// The number of values that are kept; 0 in a large cluster.
     private let valueCapacity: Int
-    /// A ring with `nodeCount` counters for each value. They wrap around.
+    /// A ring with a row of `nodeCount` counters for each value. A counter wraps on overflow.
     private var counts: [UInt16] = []
     /// A ring with the copies of each of the `newestValues` at all nodes together.
     private var totals = [Int](repeating: 0, count: fullSetDepth)
@@ -34,7 +38,8 @@ struct RedundancyLog: Sendable {
             totals[valueCount % Self.fullSetDepth] = 0
             guard valueCapacity > 0 else { continue }
 
-            let start = valueCount % valueCapacity * nodeCount
+            // Clear the value's row. Until the ring is full, `old` is empty and the row is added.
+            let start = (valueCount % valueCapacity) * nodeCount
             let old = start..<min(start + nodeCount, counts.count)
             counts.replaceSubrange(old, with: repeatElement(0, count: nodeCount))
         }
@@ -61,15 +66,15 @@ struct RedundancyLog: Sendable {
     @inline(__always)
     mutating func countUseful(_ value: ValueID, at node: NodeID) {
         addToTotal(-1, of: value)
-        guard let index = start(of: value).map({ $0 + node.index }), counts[index] > 0 else {
-            return
-        }
-        counts[index] -= 1
+        guard let start = start(of: value) else { return }
+        let index = start + node.index
+        if counts[index] > 0 { counts[index] -= 1 }
     }
 
     /// The redundant copies of `value`, by node; empty if they are not kept.
     subscript(value: ValueID) -> [Int] {
-        start(of: value).map { counts[$0..<$0 + nodeCount].map(Int.init) } ?? []
+        guard let start = start(of: value) else { return [] }
+        return counts[start..<start + nodeCount].map(Int.init)
     }
 
     /// Returns the redundant copies of one of the `newestValues` at all nodes.
@@ -92,6 +97,6 @@ struct RedundancyLog: Sendable {
         guard value.index < valueCount, value.index >= valueCount - valueCapacity else {
             return nil
         }
-        return value.index % valueCapacity * nodeCount
+        return (value.index % valueCapacity) * nodeCount
     }
 }

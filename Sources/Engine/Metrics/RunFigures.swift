@@ -1,4 +1,6 @@
-/// The statistics of a run since its last change.
+/// The statistics of a run since its last change of settings: its traffic, its latencies, and the
+/// values that have not reached every live node. `Measurements.statistics` computes them, and a
+/// `ClusterSnapshot` carries them to the dashboard. Below, "since then" means since that change.
 public struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
@@ -6,8 +8,9 @@ public struct RunFigures: Hashable, Sendable {
     /// The counts of messages and operations since then, without messages that only disseminate
     /// older values.
     public var traffic = TrafficCounts()
-    /// The numbers of messages between nodes and of operations that `traffic` leaves out.
+    /// The number of messages between nodes that `traffic` leaves out.
     var earlierMessageCount = 0
+    /// The number of client operations that `traffic` leaves out.
     var earlierOperationCount = 0
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that has got that far.

@@ -1,4 +1,6 @@
-/// The number of nodes that hold one value over time, with the messages until then.
+/// The number of nodes that hold one value over time, with the messages until then. A
+/// `ValueJourney` records the curve, and the `explain` command prints it. A node that holds the
+/// value is *informed*.
 ///
 /// Where gossip runs in rounds, it has a point for each round in which any of its numbers changed.
 /// Otherwise, it has a point for each instant at which the informed or the live nodes changed.
@@ -31,6 +33,7 @@ package struct SpreadCurve: Sendable {
     /// The points up to the last change of the informed or the live nodes, in order.
     package var points: [Point] { Array(allPoints.prefix(changedCount)) }
 
+    /// Records a change of the informed or the live nodes.
     mutating func record(informedCount: Int, liveCount: Int, at instant: Instant) {
         advance(to: instant)
         changedCount = allPoints.count
@@ -38,8 +41,10 @@ package struct SpreadCurve: Sendable {
         allPoints[changedCount - 1].liveCount = liveCount
     }
 
+    /// Counts a message towards the value.
     mutating func countSent(at instant: Instant) {
         messageCount += 1
+        // Without rounds, a message adds no point, and only updates a point of the same instant.
         if clock != nil || allPoints.last?.time == instant - start { advance(to: instant) }
     }
 
@@ -47,7 +52,8 @@ package struct SpreadCurve: Sendable {
     private mutating func advance(to instant: Instant) {
         let round = clock?.round(at: instant, since: start)
         let time = (round?.end ?? instant) - start
-        if case let last = allPoints.last, last?.time != time {
+        let last = allPoints.last
+        if last?.time != time {
             allPoints.append(
                 Point(
                     round: round?.number, time: time, informedCount: last?.informedCount ?? 0,

@@ -1,8 +1,11 @@
-/// A change in one node's view of another node's status.
+/// A change in a failure detector's belief: at the time `at`, the node `by` came to believe that
+/// `node` has `status`.
 struct StatusChange: Hashable, Sendable {
     let at: Instant
+    /// The observer.
     let by: NodeID
     let status: MemberStatus
+    /// The node that the belief is about.
     let node: NodeID
 }
 
@@ -13,7 +16,7 @@ struct OutageChange: Hashable, Sendable {
     let change: NodeChange
 }
 
-/// Every change of belief, and every actual outage, in order.
+/// Every change of belief, and every actual outage, in order. `MembershipReport` compares the two.
 ///
 /// Each fault can add entries quadratic in the cluster size, so only reports keep this log.
 struct MembershipLog: Sendable {

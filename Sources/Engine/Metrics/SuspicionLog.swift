@@ -1,10 +1,16 @@
-/// The latest suspicions and their spread. Its size does not depend on the length of the run.
+/// The latest suspicions of a failure detector and their spread, which `WatchLog` keeps for the
+/// dashboard. Its size does not depend on the length of the run.
+///
+/// An *alarm* begins when a node is first suspected or declared dead, and ends when another node
+/// accepts its *refutation*, the node's announcement that it is alive. An *outage* is an actual
+/// crash or pause, which may or may not be the cause of an alarm.
 struct SuspicionLog: Sendable {
     /// The latest outage and alarm of one node.
     private struct Record: Sendable {
         /// The start of its latest crash or pause, and whether that is over.
         var outage: (start: Instant, isOver: Bool)?
-        /// The time at which a node last accepted its refutation; nil during an alarm.
+        /// The time at which a node last accepted its refutation; nil during an alarm. It starts
+        /// far enough in the past for the first suspicion to begin an alarm.
         var alarmEnd: Instant? = .zero - SuspicionLog.refutationTime * 2
     }
 
@@ -13,31 +19,30 @@ struct SuspicionLog: Sendable {
     /// The time that a refutation takes to reach every node. Updates within this time belong to the
     /// same alarm.
     private static let refutationTime = TimeSpan.seconds(1)
+    /// The time from its start for which an outage that is over still explains a new alarm.
+    private static let causeWindow = TimeSpan.seconds(30)
 
     /// The latest alarms, oldest first.
     private(set) var alarms: [FailureRumor] = []
-    /// The latest node that crashed or paused, and when; nil once the outage has been detected.
+    /// The latest node that crashed or paused, and when; nil once the outage has been detected, or
+    /// once any node restarts or resumes.
     private(set) var unnoticedOutage: (node: NodeID, start: Instant)?
     private let nodeCount: Int
     private var records: [NodeID: Record] = [:]
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
+    /// Records that a node has changed its belief about another node.
     mutating func add(_ update: StatusChange) {
         let node = update.node
         let record = records[node] ?? Record()
-        if let end = record.alarmEnd, update.status != .alive, update.at - end > Self.refutationTime
-        {
-            // A pause may end before any node raises a suspicion.
-            let cause = record.outage.flatMap {
-                !$0.isOver || update.at - $0.start < .seconds(30) ? $0.start : nil
-            }
+        if Self.beginsAlarm(update, after: record) {
+            let start = Self.startOfOutage(causing: update, in: record) ?? update.at
             if alarms.count == Self.capacity { alarms.removeFirst() }
-            alarms.append(
-                FailureRumor(
-                    node, since: cause ?? update.at, suspicion: update, nodeCount: nodeCount))
+            alarms.append(FailureRumor(node, since: start, suspicion: update, nodeCount: nodeCount))
         }
         records[node, default: record].alarmEnd = update.status == .alive ? update.at : nil
+
         for index in alarms.indices where alarms[index].node == node {
             alarms[index].beliefs[update.by.index] = FailureRumor.Belief(
                 status: update.status, at: update.at)
@@ -45,13 +50,32 @@ struct SuspicionLog: Sendable {
         if unnoticedOutage?.node == node { unnoticedOutage = nil }
     }
 
+    /// Returns true if `update` doubts a node whose last alarm ended over `refutationTime` ago.
+    private static func beginsAlarm(_ update: StatusChange, after record: Record) -> Bool {
+        guard update.status != .alive, let alarmEnd = record.alarmEnd else { return false }
+        return update.at - alarmEnd > refutationTime
+    }
+
+    /// Returns the start of the outage that explains a suspicion; nil if there is none.
+    private static func startOfOutage(causing update: StatusChange, in record: Record) -> Instant? {
+        guard let outage = record.outage else { return nil }
+        // A pause may end before any node raises a suspicion.
+        let isCause = !outage.isOver || update.at - outage.start < causeWindow
+        return isCause ? outage.start : nil
+    }
+
+    /// Records that nodes have crashed, paused, restarted or resumed.
     mutating func add(_ change: OutageChange) {
         let isStart = change.change == .killed || change.change == .paused
-        let first = change.nodes.first { _ in isStart }
-        unnoticedOutage = first.map { ($0, change.at) }
+        if isStart, let first = change.nodes.first(where: { _ in true }) {
+            unnoticedOutage = (node: first, start: change.at)
+        } else {
+            unnoticedOutage = nil
+        }
+
         for node in change.nodes {
             if isStart {
-                records[node, default: Record()].outage = (change.at, false)
+                records[node, default: Record()].outage = (start: change.at, isOver: false)
             } else {
                 records[node]?.outage?.isOver = true
             }

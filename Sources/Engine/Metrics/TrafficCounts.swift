@@ -1,4 +1,7 @@
 /// The counts of messages and operations, by the rules of Maelstrom's network statistics.
+/// `Measurements` keeps them for the whole run, and `since` gives those of a part of it.
+///
+/// As in Maelstrom, a *server* is a node, and an *operation* is a client's request.
 public struct TrafficCounts: Hashable, Sendable {
     /// Messages sent between nodes, including acknowledgements, messages to the sender itself and
     /// messages lost or cut later.
@@ -100,7 +103,7 @@ public struct TrafficCounts: Hashable, Sendable {
     /// Adds a sent message between nodes with its bytes.
     mutating func countSent(_ content: Message.Content, bytes: Int) {
         // Huge sets of huge values could overflow the sum, which therefore stops at 4 EB.
-        let bytes = min(bytes, max(0, 1 << 62 - sentBytes))
+        let bytes = min(bytes, max(0, (1 << 62) - sentBytes))
         serverSendCount += 1
         outcomes.add(1, to: .undelivered)
         if content.kind != .dissemination { repairSendCount += 1 }
@@ -157,7 +160,8 @@ public struct TrafficCounts: Hashable, Sendable {
     }
 }
 
-/// Messages that carry only one new value, and what followed from them.
+/// Messages that carry only one new value, and what followed from them. `RelayBatches`, the
+/// simulator's fast path for floods, adds them up, and has them counted all at once.
 struct RelayCounts {
     /// The number of messages that arrived.
     var arrivedCount = 0
@@ -165,7 +169,7 @@ struct RelayCounts {
     var usefulCount = 0
     /// The number of messages that were sent.
     var sentCount = 0
-    /// The digits in the numbers of their senders and receivers.
+    /// The digits in the numbers of their senders and receivers, which add to their size in bytes.
     var digitCount = 0
 }
 
@@ -184,38 +188,4 @@ public struct NodeLoad: Hashable, Sendable {
 
     /// The number of messages sent and received.
     public var messageCount: Int { sentCount + receivedCount }
-}
-
-/// The messages sent in each quarter of a second, for the last 30 s.
-struct SendRate: Hashable, Sendable {
-    private static let quarter = TimeSpan.milliseconds(250)
-    private static let window = 120
-
-    /// The counts of earlier quarters, oldest first.
-    private var previous: [Int] = []
-    private var current = 0
-    private var currentEnd = Instant.zero + quarter
-
-    @inline(__always)
-    mutating func record(_ count: Int = 1, at instant: Instant) {
-        if instant >= currentEnd { advance(to: instant) }
-        current += count
-    }
-
-    /// Returns the counts of the quarters that were over at `instant`, oldest first.
-    func wholeQuarters(at instant: Instant) -> [Int] {
-        var rate = self
-        rate.advance(to: instant)
-        return rate.previous
-    }
-
-    private mutating func advance(to instant: Instant) {
-        guard instant >= currentEnd else { return }
-        let steps = (instant - currentEnd).microseconds / Self.quarter.microseconds + 1
-        previous.append(current)
-        previous += repeatElement(0, count: Int(min(steps - 1, Int64(Self.window))))
-        previous.removeFirst(max(0, previous.count - Self.window))
-        current = 0
-        currentEnd = currentEnd + Self.quarter * steps
-    }
 }

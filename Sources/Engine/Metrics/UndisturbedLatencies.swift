@@ -1,10 +1,13 @@
-/// The latencies so far of each incomplete value that has had no late delivery.
+/// The latencies so far of each incomplete value that has had no late delivery. A value is
+/// incomplete while a live node lacks it, and `DeliveryLog` decides which deliveries are late.
 ///
-/// The histogram before a cut shows only values that met no fault, so a value must be able to leave
-/// it if a fault catches the value midway. Its latencies are therefore kept until it is complete.
-/// That takes one allocation for each value, and none for a delivery.
+/// The dashboard's histogram of the time before a cut shows only values that met no fault. If a
+/// fault catches a value midway, its earlier deliveries must leave that histogram. `Measurements`
+/// therefore keeps them here, and takes them out once the value is complete. That takes one
+/// allocation for each value, and none for a delivery.
 struct UndisturbedLatencies: Sendable {
-    /// The number of newest values for which they are kept. Values that die out never complete.
+    /// The number of newest values whose latencies are kept. Without a limit, the latencies of a
+    /// value that dies out would stay for ever, since it never completes.
     private static let keptValueCount = 4_096
 
     private var table = ValueTable<[TimeSpan]?>()

@@ -1,5 +1,8 @@
-/// The messages with values in a node's uplink: those of its present busy period or, while it is
-/// idle, of the latest one.
+/// The messages with values in a node's uplink, as the dashboard lists them. The *uplink* is the
+/// node's outgoing connection, in which messages queue under a bandwidth limit.
+///
+/// The messages are those of the present *busy period*, a time without a break in sending, or of
+/// the latest such period while the uplink is idle. `UplinkLog` records them.
 package struct Uplink: Hashable, Sendable {
     /// The use of a copy to its receiver.
     package enum Status: Hashable, Sendable {
@@ -11,6 +14,7 @@ package struct Uplink: Hashable, Sendable {
         case useful
         /// The copy has arrived, and brought nothing new.
         case duplicate
+        /// The copy was dropped.
         case lost
     }
 
@@ -26,9 +30,9 @@ package struct Uplink: Hashable, Sendable {
         package let message: Message
         package let transmission: Transmission
         package internal(set) var status = Status.new
-        /// The first notice that has crossed the copy; nil if none has arrived.
+        /// The first notice that was sent before the copy arrived; nil if none has come in.
         package internal(set) var notice: Notice?
-        /// The time at which it has arrived or was lost.
+        /// The time at which it has arrived or was lost; `distantFuture` before.
         var finishedAt = Instant.distantFuture
 
         /// The times at which its first and its last byte leave.
@@ -50,7 +54,11 @@ package struct Uplink: Hashable, Sendable {
 
     /// Creates the uplink of a period, with the present holders of values in `ledger`.
     init(_ period: UplinkLog.BusyPeriod, ledger: SpreadLedger) {
-        (start, end, earlierCount) = (period.start, period.end, period.discardedCount)
+        start = period.start
+        end = period.end
+        earlierCount = period.discardedCount
+
+        // A copy that is under way has become useless if its receiver has all its values by now.
         copies = period.copies.prefix(Self.maxCopyCount).map { copy in
             let receiver = copy.message.destination
             let isKnown = { (value: ValueID) in ledger.holders(of: value).contains(receiver) }

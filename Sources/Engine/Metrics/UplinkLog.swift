@@ -1,5 +1,9 @@
-/// The latest busy period of each node's uplink, under a bandwidth limit. A period is kept after
-/// its end, because it is too short to read while it lasts.
+/// The latest busy period of each node's uplink: its outgoing connection, in which messages queue
+/// under a bandwidth limit. `WatchLog` keeps this log, and the dashboard shows a period as an
+/// `Uplink`. A period is kept after its end, because it is too short to read while it lasts.
+///
+/// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
+/// message with values is called a *copy*.
 struct UplinkLog: Sendable {
     /// The time from the first message in an idle uplink until the last has left.
     struct BusyPeriod: Sendable {
@@ -7,6 +11,7 @@ struct UplinkLog: Sendable {
         var end = Instant.zero
         /// Its messages with values, in sending order. The first may have been discarded.
         var copies: ArraySlice<Uplink.Copy> = []
+        /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
     }
 
@@ -37,23 +42,32 @@ struct UplinkLog: Sendable {
 
     /// Adds a message that is sent now. Only a message with values starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
+        // Every message becomes pending, with the `earlierCopyCount` that may be set below.
         var transmission = transmission
         defer { pending[message.number] = (message.source, transmission) }
         guard message.content.valueCount > 0 else { return }
-        let (node, now) = (message.source.index, message.sentAt)
+
+        // An idle uplink begins a new period.
+        let node = message.source.index
+        let now = message.sentAt
         while periods.count <= node { periods.append(BusyPeriod()) }
         if periods[node].end <= now { periods[node] = BusyPeriod(start: now) }
+
+        // In a long period, discard the oldest copies, if they have left.
         while periods[node].copies.count >= Self.keptCount,
             let first = periods[node].copies.first, first.end <= now
         {
             periods[node].copies.removeFirst()
             periods[node].discardedCount += 1
         }
+
+        // Number the copies of the same values that the node queues at one instant.
         if let last = periods[node].copies.last, last.message.sentAt == now,
             last.message.content.payload == message.content.payload
         {
             transmission.earlierCopyCount = last.transmission.earlierCopyCount + 1
         }
+
         periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
         periods[node].end = max(periods[node].end, now + transmission.total)
     }
@@ -85,8 +99,10 @@ struct UplinkLog: Sendable {
     /// had not arrived when it was sent.
     mutating func notice(_ message: Message, at now: Instant) {
         guard let control = message.content.controlMessage else { return }
-        let (peer, node) = (message.source, message.destination)
+        let peer = message.source
+        let node = message.destination
         guard node.index < periods.count, !control.named.isEmpty else { return }
+
         for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount)
         where periods[node.index].copies[index].message.destination == peer {
             let copy = periods[node.index].copies[index]

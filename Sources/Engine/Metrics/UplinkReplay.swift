@@ -1,4 +1,4 @@
-/// The messages that were in an uplink when another message joined it.
+/// The messages that were in an uplink, a node's outgoing queue, when another message joined it.
 package struct QueueAhead: Hashable, Sendable {
     /// The messages that carried the same value.
     package fileprivate(set) var copyCount = 0
@@ -8,17 +8,20 @@ package struct QueueAhead: Hashable, Sendable {
     package fileprivate(set) var otherBytes = 0
 }
 
-/// The uplinks of a run, computed from the messages that its trace lists as sent.
+/// The uplinks of a run, computed from the messages that its trace lists as sent. A `ValueJourney`
+/// uses them to tell how long its value was queued, and behind which messages.
 ///
 /// It uses the simulation's own `BandwidthLimiter`, so traces need not store the times for queueing
-/// and uploading.
+/// and uploading. There are two limits: one for all messages of a node, and one for each link.
 struct UplinkReplay: Sendable {
     private struct Entry: Sendable {
         let destination: NodeID
+        /// True if the message carries the value that the journey follows.
         let isCopy: Bool
         let byteCount: Int
-        /// The times at which its last byte has passed the node's limit, and both limits.
+        /// The time at which its last byte has passed the node's limit.
         let nodeEnd: Instant
+        /// The time at which its last byte has passed both limits.
         let end: Instant
     }
 
@@ -32,7 +35,8 @@ struct UplinkReplay: Sendable {
     /// Creates the idle uplinks of `scenario`; nil if its bandwidth is unlimited.
     init?(_ scenario: Scenario) {
         guard let limiter = BandwidthLimiter(scenario.network) else { return nil }
-        (self.limiter, valueSize) = (limiter, scenario.workload.valueSize)
+        self.limiter = limiter
+        valueSize = scenario.workload.valueSize
         var nodesAlone = scenario.network
         nodesAlone.linkBandwidth = nil
         nodeLimiter = BandwidthLimiter(nodesAlone)
@@ -43,6 +47,7 @@ struct UplinkReplay: Sendable {
     func queue(aheadOf message: Message) -> QueueAhead {
         var ahead = QueueAhead()
         for entry in queues[message.source.index] {
+            // A message on another link shares only the node's limit with this message.
             let end = entry.destination == message.destination ? entry.end : entry.nodeEnd
             guard end > message.sentAt else { continue }
             if entry.isCopy {
@@ -58,10 +63,14 @@ struct UplinkReplay: Sendable {
 
     /// Queues a message, and returns its time at the sender.
     mutating func send(_ message: Message, isCopy: Bool) -> Transmission {
-        let (source, destination, now) = (message.source, message.destination, message.sentAt)
+        let source = message.source
+        let destination = message.destination
+        let now = message.sentAt
         let size = message.content.byteCount(from: source, to: destination, valueSize: valueSize)
         let transmission = limiter.transmit(size, from: source, to: destination, at: now)
         let atNode = nodeLimiter?.transmit(size, from: source, to: destination, at: now)
+
+        // Forget the oldest messages, if they have left.
         while let first = queues[source.index].first, first.end <= now {
             queues[source.index].removeFirst()
         }

@@ -1,5 +1,8 @@
-/// The links between nodes whose code is unknown: the suggested topology or, if the nodes ignore
-/// it, the links that they actually use.
+/// The links to draw between nodes whose code is unknown: real programs, or a protocol file.
+///
+/// Such nodes are told a topology, but need not follow it. While all their messages do, that
+/// suggested topology is shown. After that, the links that the nodes have used are shown, as a
+/// known topology if they form one.
 struct UsedLinks: Sendable {
     /// The time without a new link after which a topology is recognized.
     private static let settlingTime = TimeSpan.seconds(1)
@@ -12,6 +15,7 @@ struct UsedLinks: Sendable {
     private var used: [NodeSet]
     /// True while all messages have followed the suggested topology.
     private(set) var areTold = true
+    /// The time at which the newest link was first used.
     private var latest = Instant.zero
 
     /// Creates the links of a cluster of `nodeCount` nodes. `overlay` is the suggested topology;
@@ -24,12 +28,14 @@ struct UsedLinks: Sendable {
 
     /// Records that `message` went over its link.
     mutating func use(_ message: Message, at now: Instant) {
-        let (source, destination) = (message.source, message.destination)
+        let source = message.source
+        let destination = message.destination
         guard source != destination, !used[source.index].contains(destination) else { return }
         used[source.index].insert(destination)
         used[destination.index].insert(source)
         latest = now
-        // Replies go back over the same link.
+
+        // Either direction of a suggested link counts, because replies go back over the same link.
         if !told[source.index].contains(destination) && !told[destination.index].contains(source) {
             areTold = false
         }
@@ -49,6 +55,8 @@ struct UsedLinks: Sendable {
         used.allSatisfy { $0.count == used.count - 1 } ? nil : overlay(at: now)
     }
 
+    /// Returns the topology that the used links form; nil if they form none, if a link is newer
+    /// than `settlingTime`, or if the cluster is too large.
     private func overlay(at now: Instant) -> Overlay? {
         guard used.count <= Self.maxNodes, now - latest >= Self.settlingTime else { return nil }
         return Overlay.formed(by: used)

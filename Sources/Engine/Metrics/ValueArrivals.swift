@@ -1,4 +1,7 @@
-/// The arrivals of one value at the nodes that learned it.
+/// The arrivals of one value at the nodes that learned it. The dashboard draws the value's
+/// broadcast tree from them, and `ArrivalLog` keeps them for the newest values.
+///
+/// Each arrival names its sender, so a path is found by going back from sender to sender.
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
     public struct Arrival: Hashable, Sendable {
@@ -8,11 +11,11 @@ public struct ValueArrivals: Hashable, Sendable {
         public let source: NodeID?
         /// The purpose of the message; nil for a client.
         public let kind: Message.Kind?
-        /// That of the `transmission`.
+        /// The `earlierCopyCount` of the `transmission`.
         private var earlierCopyCount: UInt16 = 0
         /// The time that the message was in flight, in microseconds; 71 minutes at most.
         private let transit: UInt32
-        /// The parts of that time at the sender, in microseconds.
+        /// The parts of that time that the message was queued and uploaded, in microseconds.
         private var queue: UInt32 = 0
         private var upload: UInt32 = 0
         /// The time of the event.
@@ -41,7 +44,9 @@ public struct ValueArrivals: Hashable, Sendable {
         /// Creates an arrival from a client.
         public init(node: NodeID, at instant: Instant) {
             self.node = node
-            (source, kind, transit) = (nil, nil, 0)
+            source = nil
+            kind = nil
+            transit = 0
             at = instant
         }
 
@@ -94,13 +99,18 @@ public struct ValueArrivals: Hashable, Sendable {
     package func path(
         to node: NodeID, validationTime: TimeSpan
     ) -> [(arrival: Arrival, times: HopTimes)] {
-        var (wanted, path): (NodeID?, [Arrival]) = (node, [])
-        for arrival in arrivals.reversed()
-        where arrival.node == wanted && arrival.at <= path.last?.sentAt ?? arrival.at {
-            path.append(arrival)
+        // Go back from `node` to the origin. After a crash, a sender may have several arrivals; the
+        // right one is its latest before it sent the message.
+        var wanted: NodeID? = node
+        var backwardPath: [Arrival] = []
+        for arrival in arrivals.reversed() where arrival.node == wanted {
+            if let sentAt = backwardPath.last?.sentAt, arrival.at > sentAt { continue }
+            backwardPath.append(arrival)
             wanted = arrival.source
         }
-        return zip(path.dropFirst(), path).reversed().map { start, end in
+
+        // Each hop leads from the arrival at its sender to the arrival at its receiver.
+        return zip(backwardPath.dropFirst(), backwardPath).reversed().map { start, end in
             let times = HopTimes(
                 knownAt: start.at, sentAt: end.sentAt ?? end.at, arrivedAt: end.at,
                 transmission: end.transmission,
@@ -111,9 +121,11 @@ public struct ValueArrivals: Hashable, Sendable {
 
     /// The number of hops on the path of the latest arrival. O(arrivals).
     package var lastHopCount: Int {
-        var (source, count) = (arrivals[arrivals.count - 1].source, 0)
+        var source = arrivals[arrivals.count - 1].source
+        var count = 0
         for arrival in arrivals.reversed() where arrival.node == source {
-            (source, count) = (arrival.source, count + 1)
+            source = arrival.source
+            count += 1
         }
         return count
     }
@@ -129,47 +141,4 @@ public struct ValueArrivals: Hashable, Sendable {
 
     /// The node that accepted it.
     public var origin: NodeID { arrivals[0].node }
-}
-
-/// The arrivals of the newest values of a run.
-struct ArrivalLog: Sendable {
-    /// The maximum number of arrivals kept. Beyond that, those of the oldest values are removed.
-    /// Rewinding the run recomputes them.
-    private static let capacity = 200_000
-
-    /// Entry i holds the arrivals of value i, in order.
-    private var arrivals: ArraySlice<[ValueArrivals.Arrival]> = []
-    private var count = 0
-
-    mutating func learn(_ value: ValueID, by arrival: ValueArrivals.Arrival) {
-        guard value.index >= arrivals.startIndex else { return }
-        while value.index >= arrivals.endIndex { arrivals.append([]) }
-        arrivals[value.index].append(arrival)
-        count += 1
-        while count > Self.capacity && arrivals.count > 1 {
-            count -= arrivals[arrivals.startIndex].count
-            // The slice would keep the memory until it next grows.
-            arrivals[arrivals.startIndex] = []
-            _ = arrivals.popFirst()
-        }
-    }
-
-    /// Returns the bytes of the arrivals that are not shared with `previous`, an earlier state.
-    /// O(values kept).
-    func bytes(notSharedWith previous: ArrivalLog) -> Int {
-        arrivals.indices.reduce(0) { bytes, index in
-            let previousCount =
-                index < previous.arrivals.endIndex ? previous.arrivals[index].count : 0
-            // Arrivals are only added.
-            if arrivals[index].count == previousCount { return bytes }
-            return bytes + arrivals[index].capacity * MemoryLayout<ValueArrivals.Arrival>.stride
-        }
-    }
-
-    /// The arrivals of `value`; nil if no node has learned it, or if they have been removed.
-    subscript(value: ValueID) -> ValueArrivals? {
-        let index = value.index
-        guard arrivals.indices.contains(index), !arrivals[index].isEmpty else { return nil }
-        return ValueArrivals(of: value, arrivals[index])
-    }
 }

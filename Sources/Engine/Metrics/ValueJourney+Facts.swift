@@ -1,3 +1,5 @@
+/// The records that a `ValueJourney` keeps about its one value. A `Carrier` is a message with that
+/// value.
 extension ValueJourney {
     /// The client's request to broadcast the value.
     public struct Broadcast: Hashable, Sendable {
@@ -74,84 +76,5 @@ extension ValueJourney {
         /// The messages with the value that did not reach the node, since it lost the value or
         /// since the start.
         public internal(set) var mishaps: [Mishap] = []
-    }
-}
-
-/// A message that carries the value in question, without its other content.
-public struct Carrier: Hashable, Sendable {
-    /// The message's number in the run; a duplicate has the same number.
-    public let number: Int
-    /// The sender.
-    public let source: NodeID
-    /// The receiver.
-    public let destination: NodeID
-    /// The purpose.
-    public let kind: Message.Kind
-    /// The time of sending.
-    public let sentAt: Instant
-    /// The circumstances of its sending, as far as the journey knows the scenario.
-    package internal(set) var departure = Departure()
-
-    /// The circumstances under which a node sent a message.
-    package struct Departure: Hashable, Sendable {
-        package var transmission = Transmission()
-        package var ahead = QueueAhead()
-        /// The time for which nodes then checked a value before they forwarded it.
-        package var validationTime = TimeSpan.zero
-        /// The name of the protocol's own exchange to which the message belongs: its
-        /// `partialRepair`, or the verb of a protocol file. Nil for dissemination and anti-entropy.
-        package var ownExchange: String?
-    }
-
-    init(_ message: Message) {
-        number = message.number
-        source = message.source
-        destination = message.destination
-        kind = message.content.kind
-        sentAt = message.sentAt
-    }
-}
-
-/// The counts of messages that carried one value, by outcome.
-public struct CarrierCounts: Hashable, Sendable {
-    /// Messages that were sent.
-    public internal(set) var sentCount = 0
-    /// The sent messages that belonged to anti-entropy or another repair.
-    public internal(set) var exchangeCount = 0
-    /// Those of them that belonged to the protocol's own exchanges, by name.
-    package internal(set) var ownExchangeCounts: [String: Int] = [:]
-    /// Duplicates made by the network.
-    public internal(set) var duplicateCount = 0
-    /// Copies that arrived.
-    public internal(set) var deliveredCount = 0
-    /// Copies that arrived at a node that lacked the value.
-    public internal(set) var usefulCount = 0
-    /// Copies that a blocked link stopped.
-    public internal(set) var cutCount = 0
-    /// Copies that the network lost.
-    public internal(set) var lostCount = 0
-    /// Copies whose receiver was down, or crashed before taking them.
-    public internal(set) var downCount = 0
-
-    /// Copies that arrived at a node that already held the value.
-    public var redundantCount: Int { deliveredCount - usefulCount }
-
-    /// Copies that are still in flight.
-    public var underWayCount: Int {
-        sentCount + duplicateCount - deliveredCount - cutCount - lostCount - downCount
-    }
-
-    mutating func countSent(_ carrier: Carrier) {
-        sentCount += 1
-        if carrier.kind != .dissemination { exchangeCount += 1 }
-        if let name = carrier.departure.ownExchange { ownExchangeCounts[name, default: 0] += 1 }
-    }
-
-    mutating func countDropped(_ reason: DropReason) {
-        switch reason {
-        case .cut: cutCount += 1
-        case .lost: lostCount += 1
-        case .down: downCount += 1
-        }
     }
 }

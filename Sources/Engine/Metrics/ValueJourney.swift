@@ -1,5 +1,10 @@
 /// The journey of one value, computed from a run's trace: when and from whom each node learned it,
-/// the outcome of the messages that carried it, and the reads that showed it or missed it.
+/// the outcome of the messages that carried it, and the reads that showed it or missed it. The
+/// `explain` command puts it into words.
+///
+/// `fold` takes the events of the run in order. A message with the value is a *carrier*. A node
+/// learns the value directly after the delivery that brought it, so `arrival` links the two events.
+/// Each `Learning` points to that of its sender, and so the learnings form the broadcast tree.
 ///
 /// Its size depends on the nodes, the faults, the events of the value and the queues of uplinks,
 /// but not on the other messages of the run.
@@ -50,34 +55,35 @@ public struct ValueJourney: Sendable {
     package private(set) var scenarioAtBroadcast: Scenario?
 
     /// Maelstrom's checker, which sees only this value.
-    private var checker: SetFullChecker
-    private var nodes: [NodeRecord]
-    private var holderCount = 0
+    private(set) var checker: SetFullChecker
+    private(set) var nodes: [NodeRecord]
+    private(set) var holderCount = 0
     private var liveCount: Int
     /// The last message with the value that arrived.
     private var arrival: Carrier?
-    private var clogs = ClogLog()
+    private(set) var clogs = ClogLog()
     /// The number of messages sent, with or without the value.
     private var sentCount = 0
     /// The newest value that a node has accepted.
     private var newestValue = ValueID(0)
     /// The scenario with its changes so far; nil if it is not known.
     private var scenario: Scenario?
+    /// The queues of messages at their senders; nil without a scenario or a bandwidth limit.
     private var uplinks: UplinkReplay?
     /// The departures of the messages with the value that are in flight, by their numbers.
     private var departures: [Int: Carrier.Departure] = [:]
 
     /// The state of one node.
-    private struct NodeRecord: Sendable {
+    struct NodeRecord: Sendable {
         /// The index in `learnings` of the latest event of this node; nil if it never learned the
         /// value.
         var learning: Int?
         /// The number of messages with the value that are in flight to the node, duplicates
         /// included.
         var underWayCount = 0
-        /// The time at which the node last took a message, and the first message that it took at
-        /// that time.
+        /// The time at which the node last took a message, with or without the value.
         var lastReceivedAt: Instant?
+        /// The first message that the node took at that time.
         var firstReceived: (number: Int, source: NodeID) = (-1, NodeID(0))
     }
 
@@ -93,13 +99,16 @@ public struct ValueJourney: Sendable {
     /// Creates the journey of `value` in a run of `scenario`, which gives carriers a `departure`.
     package init(of value: ValueID, in scenario: Scenario) {
         self.init(of: value, nodeCount: scenario.nodeCount)
-        (self.scenario, uplinks) = (scenario, UplinkReplay(scenario))
+        self.scenario = scenario
+        uplinks = UplinkReplay(scenario)
     }
 
+    /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
         if case .dropped = event, broadcast != nil { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
+
         switch event {
         case .sent(let message):
             send(message)
@@ -132,11 +141,13 @@ public struct ValueJourney: Sendable {
         }
     }
 
+    /// Applies a change of settings to `scenario`, if that is known.
     private mutating func apply(_ change: LiveChange) {
         guard var changed = scenario else { return }
         let old = changed.network
         change.apply(to: &changed)
         let new = changed.network
+
         // Like the network, start with idle uplinks under new limits.
         if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
             uplinks = UplinkReplay(changed)
@@ -148,12 +159,16 @@ public struct ValueJourney: Sendable {
 
     private mutating func send(_ message: Message) {
         sentCount += 1
-        if message.content.chargedValue ?? newestValue == value { curve?.countSent(at: now) }
+        let chargedValue = message.content.chargedValue ?? newestValue
+        if chargedValue == value { curve?.countSent(at: now) }
         hasSentValues = hasSentValues || message.content.valueCount > 0
+
         guard message.content.carries(value) else {
+            // Other messages take up the uplink too, and may delay a carrier.
             _ = uplinks?.send(message, isCopy: false)
             return
         }
+
         var carrier = Carrier(message)
         carrier.departure = depart(message)
         if carrier.departure != Carrier.Departure() {
@@ -164,13 +179,15 @@ public struct ValueJourney: Sendable {
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
     }
 
-    /// Puts a message with the value into its uplink.
+    /// Puts a message with the value into its uplink, and returns the circumstances of its sending.
     private mutating func depart(_ message: Message) -> Carrier.Departure {
         var departure = Carrier.Departure()
         guard let spreading = scenario?.broadcastProtocol else { return departure }
         departure.ahead = uplinks?.queue(aheadOf: message) ?? QueueAhead()
         departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
         departure.validationTime = spreading.validationTime
+
+        // Name the exchange, if the message belongs to one of the protocol's own.
         guard message.content.kind != .dissemination, let control = message.content.controlMessage
         else { return departure }
         if spreading.traits.file != nil {
@@ -186,10 +203,13 @@ public struct ValueJourney: Sendable {
         var carrier = Carrier(message)
         guard let departure = departures.removeValue(forKey: message.number) else { return carrier }
         carrier.departure = departure
-        // The network's duplicate of a message does not pass the uplink.
-        if now - message.sentAt < departure.transmission.total, duplicates.contains(message.number)
-        {
-            (carrier.departure.transmission, carrier.departure.ahead) = (.init(), .init())
+
+        // The network's duplicate of a message does not pass the uplink, so it may arrive before
+        // the original has left.
+        let isBeforeUploadEnds = now - message.sentAt < departure.transmission.total
+        if isBeforeUploadEnds, duplicates.contains(message.number) {
+            carrier.departure.transmission = Transmission()
+            carrier.departure.ahead = QueueAhead()
         }
         return carrier
     }
@@ -207,6 +227,7 @@ public struct ValueJourney: Sendable {
             nodes[node].lastReceivedAt = now
             nodes[node].firstReceived = (message.number, message.source)
         }
+
         guard message.content.carries(value) else { return }
         carriers.deliveredCount += 1
         nodes[node].underWayCount -= 1
@@ -223,28 +244,38 @@ public struct ValueJourney: Sendable {
 
     // MARK: Nodes
 
+    /// Records that `node` has learned the value: from `arrival` or, without a `source`, from a
+    /// client.
     private mutating func learn(at node: NodeID, from source: NodeID?) {
         let carrier = source == nil ? nil : arrival
         let parent = carrier.flatMap { index(ofLearningAt: $0.source, before: $0.sentAt) }
-        let record = nodes[node.index]
-        let (number, first) = record.firstReceived
-        let isFirst = record.lastReceivedAt != now || number == carrier?.number
-        let delay = clogs.delay(ofMessage: number, from: first, to: node)
+        let learning = Learning(
+            node: node, at: now, carrier: carrier, parent: parent,
+            hop: parent.map { learnings[$0].hop + 1 } ?? 0,
+            behind: forerunner(of: carrier, at: node))
         nodes[node.index].learning = learnings.count
-        learnings.append(
-            Learning(
-                node: node, at: now, carrier: carrier, parent: parent,
-                hop: parent.map { learnings[$0].hop + 1 } ?? 0,
-                behind: isFirst ? nil : Forerunner(source: first, delay: delay)))
+        learnings.append(learning)
+
         if carrier != nil { carriers.usefulCount += 1 }
         checker.learn(Self.onlyValue, at: node)
         holderCount += 1
+
         if curve == nil {
             let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
             curve = SpreadCurve(start: now, clock: clock)
         }
         extendCurve()
         if holderCount == liveCount { complete(by: learnings.count - 1, crashOf: NodeSet()) }
+    }
+
+    /// Returns the first message that `node` has taken at this instant; nil if that is `carrier`,
+    /// or if there is none.
+    private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
+        let record = nodes[node.index]
+        let first = record.firstReceived
+        guard record.lastReceivedAt == now, first.number != carrier?.number else { return nil }
+        let delay = clogs.delay(ofMessage: first.number, from: first.source, to: node)
+        return Forerunner(source: first.source, delay: delay)
     }
 
     /// Records that nodes crashed and lost the value.
@@ -264,6 +295,7 @@ public struct ValueJourney: Sendable {
         curve?.record(informedCount: holderCount, liveCount: liveCount, at: now)
     }
 
+    /// Records that every live node holds the value, unless that has happened before.
     private mutating func complete(by learning: Int?, crashOf crashed: NodeSet) {
         guard completion == nil else { return }
         completion = Completion(
@@ -279,6 +311,9 @@ public struct ValueJourney: Sendable {
 
     // MARK: Clients
 
+    // The checker sees the reads and this value's broadcast. For other operations it only advances
+    // its history, with `skip`.
+
     private mutating func invoke(_ operation: ClientOperation) {
         switch operation.action {
         case .read:
@@ -286,7 +321,7 @@ public struct ValueJourney: Sendable {
         case .broadcast(let broadcast):
             valueCount += 1
             guard broadcast == value else { return checker.skip() }
-            checker.invoke(Self.alone(operation), at: now)
+            checker.invoke(Self.renumberedForChecker(operation), at: now)
             scenarioAtBroadcast = scenario
             self.broadcast = Broadcast(node: operation.node, invokedAt: now)
         case .call:
@@ -300,14 +335,14 @@ public struct ValueJourney: Sendable {
             checker.complete(operation, at: now)
         case .broadcast(let completed):
             guard completed == value else { return checker.skip() }
-            checker.complete(Self.alone(operation), at: now)
+            checker.complete(Self.renumberedForChecker(operation), at: now)
         case .call:
             checker.skip()
         }
     }
 
     /// Returns the holders of the single value that the checker tracks.
-    private func holders(of value: ValueID) -> NodeSet {
+    func holders(of value: ValueID) -> NodeSet {
         NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
     }
 
@@ -315,7 +350,7 @@ public struct ValueJourney: Sendable {
     private static let onlyValue = ValueID(0)
 
     /// Returns the broadcast of the value with its number in the checker.
-    private static func alone(_ operation: ClientOperation) -> ClientOperation {
+    private static func renumberedForChecker(_ operation: ClientOperation) -> ClientOperation {
         ClientOperation(
             number: operation.number, node: operation.node, action: .broadcast(onlyValue))
     }
@@ -323,67 +358,5 @@ public struct ValueJourney: Sendable {
     private mutating func timeOut(_ operation: ClientOperation) {
         checker.skip()
         if operation.action == .broadcast(value) { broadcast?.gaveUpAt = now }
-    }
-}
-
-// MARK: Queries
-
-extension ValueJourney {
-    /// The number of nodes in the cluster.
-    public var nodeCount: Int { nodes.count }
-
-    /// The number of nodes that hold the value now.
-    public var heldCount: Int { holderCount }
-
-    /// True if `node` holds the value now.
-    public func isHeld(by node: NodeID) -> Bool {
-        nodes[node.index].learning.map { learnings[$0].forgottenAt == nil } ?? false
-    }
-
-    /// The reads that decide Maelstrom's verdict on the value.
-    public var reads: ValueReads {
-        checker.reads(holders: holders).first ?? .none
-    }
-
-    /// The time at which a node accepted the value from its client; nil before.
-    public var acceptedAt: Instant? { learnings.first?.at }
-
-    /// The time from accepting the value until every live node held it for the first time; nil
-    /// before.
-    public var propagation: TimeSpan? {
-        guard let acceptedAt, let completion else { return nil }
-        return completion.at - acceptedAt
-    }
-
-    /// Returns the events by which the value reached the node of `learnings[index]`, starting with
-    /// the node that accepted it.
-    public func path(to index: Int) -> [Learning] {
-        var path = [learnings[index]]
-        while let parent = path[path.count - 1].parent { path.append(learnings[parent]) }
-        return path.reversed()
-    }
-
-    /// Returns the time that clogs added to the latency of the message.
-    public func delay(of carrier: Carrier) -> TimeSpan {
-        clogs.delay(ofMessage: carrier.number, from: carrier.source, to: carrier.destination)
-    }
-
-    /// The nodes that lack the value now, ascending, with the reasons.
-    public var absences: [Absence] {
-        var absences = nodes.indices.filter { !isHeld(by: NodeID($0)) }.map { index in
-            Absence(
-                node: NodeID(index),
-                forgottenAt: nodes[index].learning.flatMap { learnings[$0].forgottenAt },
-                underWayCount: nodes[index].underWayCount)
-        }
-        var indexOfNode = [Int?](repeating: nil, count: nodes.count)
-        for (index, absence) in absences.enumerated() { indexOfNode[absence.node.index] = index }
-        for mishap in mishaps {
-            guard let index = indexOfNode[mishap.carrier.destination.index] else { continue }
-            if mishap.at >= absences[index].forgottenAt ?? .zero {
-                absences[index].mishaps.append(mishap)
-            }
-        }
-        return absences
     }
 }

@@ -1,5 +1,7 @@
-/// The reason why some live node lacks a value, or that none does.
+/// The reason why some live node lacks a value, or `complete` if none does. `ValueSurvey` decides
+/// the state, and views and reports put it into words. The *holders* are the nodes with the value.
 package enum ValueState: Hashable, Sendable {
+    /// Every live node holds it.
     case complete
     /// A message is bringing it to a node that lacks it, or is offering or requesting it.
     case inFlight
@@ -19,6 +21,7 @@ package enum ValueState: Hashable, Sendable {
     /// Its fate cannot be foreseen, as with real programs, or a protocol file with timers.
     case unknown
 
+    /// The kind of fault that blocks a value.
     package enum Obstacle: Hashable, Sendable {
         case cut
         case pause
@@ -34,7 +37,10 @@ package enum ValueState: Hashable, Sendable {
     }
 
     /// True if it is in flight or waiting.
-    package var isUnderWay: Bool { if case .waiting = self { true } else { self == .inFlight } }
+    package var isUnderWay: Bool {
+        if case .waiting = self { return true }
+        return self == .inFlight
+    }
 
     /// True if it is in flight, or is sent on as soon as a node has validated it.
     package var isMoving: Bool { self == .inFlight || self == .waiting(for: .validation) }
@@ -51,8 +57,11 @@ package enum ValueState: Hashable, Sendable {
 
     /// Returns the predicate of a sentence about `count` values: `wait for a batch`.
     package func predicate(count: Int = 1) -> String {
-        let (are, were, wait, have) =
-            count == 1 ? ("is", "was", "waits", "has") : ("are", "were", "wait", "have")
+        let are = count == 1 ? "is" : "are"
+        let were = count == 1 ? "was" : "were"
+        let wait = count == 1 ? "waits" : "wait"
+        let have = count == 1 ? "has" : "have"
+
         return switch self {
         case .complete: "\(have) reached all nodes"
         case .inFlight: "\(are) in flight"

@@ -1,6 +1,9 @@
 import Text
 
-/// The states of all accepted values at one instant.
+/// The states of all accepted values at one instant, as `ValueSurvey` has decided them.
+///
+/// Only *incomplete* values, which some live node lacks, have an entry. During a fault, a value can
+/// be under way in one part of the cluster and blocked for another; `parts` tells the two apart.
 package struct ValueStates: Hashable, Sendable {
     /// A value that some live node lacks.
     package struct Entry: Hashable, Sendable {
@@ -30,8 +33,9 @@ package struct ValueStates: Hashable, Sendable {
     package let incomplete: [Entry]
     /// The number of accepted values.
     package let acceptedCount: Int
-    /// The groups of live nodes that faults keep apart, each with the kind of fault.
+    /// The groups of live nodes that faults keep apart.
     var parts: [NodeSet] = []
+    /// Entry i is the kind of fault that keeps values from `parts[i]`.
     var obstacles: [ValueState.Obstacle] = []
 
     package init(_ incomplete: [Entry] = [], acceptedCount: Int = 0) {
@@ -45,18 +49,23 @@ package struct ValueStates: Hashable, Sendable {
         let entry = incomplete[index]
         guard let node else { return entry.state }
         if entry.holders.contains(node) { return .complete }
+
+        // A value that is under way elsewhere is blocked for a part that it has not reached.
         guard entry.state.isUnderWay, !entry.receivers.contains(node),
-            let part = parts.firstIndex(where: { $0.contains(node) }),
-            parts[part].intersection(entry.holders.union(entry.receivers)).isEmpty
+            let part = parts.firstIndex(where: { $0.contains(node) })
         else { return entry.state }
-        return .blocked(by: obstacles[part])
+        let reached = entry.holders.union(entry.receivers)
+        let isPartCutOff = parts[part].intersection(reached).isEmpty
+        return isPartCutOff ? .blocked(by: obstacles[part]) : entry.state
     }
 
     /// Returns the number of live nodes that faults keep from a value, which may still be spreading
     /// among the others.
     package func blockedCount(of entry: Entry) -> Int {
         let reached = entry.holders.union(entry.receivers)
-        return parts.reduce(0) { $0 + ($1.intersection(reached).isEmpty ? $1.count : 0) }
+        var count = 0
+        for part in parts where part.intersection(reached).isEmpty { count += part.count }
+        return count
     }
 
     /// Returns the live nodes that a value can still reach while the faults last; empty if it is
@@ -64,7 +73,9 @@ package struct ValueStates: Hashable, Sendable {
     func reachableNodes(of entry: Entry) -> NodeSet {
         guard entry.state.isUnderWay else { return NodeSet() }
         let reached = entry.holders.union(entry.receivers)
-        return parts.reduce(NodeSet()) { $1.intersection(reached).isEmpty ? $0 : $0.union($1) }
+        var nodes = NodeSet()
+        for part in parts where !part.intersection(reached).isEmpty { nodes = nodes.union(part) }
+        return nodes
     }
 
     /// Returns the values that a live node lacks, ascending.
@@ -89,7 +100,8 @@ package struct ValueStates: Hashable, Sendable {
 extension [ValueStates.Entry] {
     /// Returns the index of `value` among ascending entries. O(log count).
     func index(of value: ValueID) -> Int? {
-        var (low, high) = (0, count)
+        var low = 0
+        var high = count
         while low < high {
             let middle = (low + high) / 2
             if self[middle].value < value { low = middle + 1 } else { high = middle }

@@ -1,0 +1,41 @@
+/// The messages sent in each quarter of a second, for the last 30 s. `Measurements` keeps them for
+/// `RunFigures.sentPerQuarterSecond`.
+struct SendRate: Hashable, Sendable {
+    private static let quarter = TimeSpan.milliseconds(250)
+    /// The number of quarters that are kept.
+    private static let window = 120
+
+    /// The counts of earlier quarters, oldest first.
+    private var previous: [Int] = []
+    /// The count of the quarter that ends at `currentEnd`.
+    private var current = 0
+    private var currentEnd = Instant.zero + quarter
+
+    @inline(__always)
+    mutating func record(_ count: Int = 1, at instant: Instant) {
+        if instant >= currentEnd { advance(to: instant) }
+        current += count
+    }
+
+    /// Returns the counts of the quarters that were over at `instant`, oldest first.
+    func wholeQuarters(at instant: Instant) -> [Int] {
+        var rate = self
+        rate.advance(to: instant)
+        return rate.previous
+    }
+
+    /// Closes the quarters that are over at `instant`.
+    private mutating func advance(to instant: Instant) {
+        guard instant >= currentEnd else { return }
+
+        // The current quarter is over, and any further quarters that are over had no messages.
+        let steps = (instant - currentEnd).microseconds / Self.quarter.microseconds + 1
+        let emptyCount = Int(min(steps - 1, Int64(Self.window)))
+        previous.append(current)
+        previous += repeatElement(0, count: emptyCount)
+        previous.removeFirst(max(0, previous.count - Self.window))
+
+        current = 0
+        currentEnd = currentEnd + Self.quarter * steps
+    }
+}
