@@ -1,3 +1,5 @@
+/// Extra runs that measure a protocol's failure detector, which tells each node which other nodes
+/// are alive (the *membership*).
 extension Experiment {
     /// Runs only the failure detector, with the scenario's faults but no clients, and returns the
     /// report. Faults without an end last until the run is over.
@@ -21,13 +23,15 @@ extension Experiment {
         quiet = quiet.forMembership
         let length = scenario.membership.probeInterval * 30
         quiet.workload.timeLimit = length
+
         var cluster = SimulatedCluster(quiet, isMeasured: true)
         cluster.run(until: .distantFuture)
-        let seconds = Double(scenario.nodeCount) * length.inSeconds
+
+        let nodeSeconds = Double(scenario.nodeCount) * length.inSeconds
         let traffic = cluster.probeTraffic
         return ProbeTraffic(
-            packetsPerSecond: Double(traffic.packets) / seconds,
-            bytesPerSecond: Double(traffic.bytes) / seconds)
+            packetsPerSecond: Double(traffic.packets) / nodeSeconds,
+            bytesPerSecond: Double(traffic.bytes) / nodeSeconds)
     }
 }
 
@@ -40,6 +44,8 @@ extension Scenario {
         scenario.workload = Workload()
         scenario.workload.rate = 0
         scenario.workload.hasFinalReads = false
+
+        // The script must not undo this: its networks become ideal, and it leaves the load alone.
         scenario.script = script(transformedBy: { command in
             switch command {
             case .change(.network(var model)):
@@ -50,22 +56,34 @@ extension Scenario {
             }
         })
 
-        let lastFault = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
-        let last = max(lastFault, script?.steps.last?.instant.sinceStart ?? .zero)
-        // After a fault other than a crash, convergence may take a push/pull exchange or two
-        // rejoins: at the first rejoin, a node may only learn that it must refute its death.
-        let areCrashes =
-            faults.allSatisfy { fault in
-                if case .kill = fault.fault { fault.end == nil } else { false }
-            } && scriptedCommands.allSatisfy(\.command.needsNoRepair)
-        let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
-        let repair = areCrashes ? .zero : exchange + (membership.rejoinInterval ?? .zero) * 2
-        let timeout =
+        let detectionTime =
             membership.probeInterval * 10 + membership.minSuspicionTimeout(count: nodeCount) * 3
-        scenario.workload.timeLimit =
-            max(last, nemesis.families.isEmpty ? .zero : workload.timeLimit ?? .zero) + timeout
-            + repair
+        scenario.workload.timeLimit = lastDisturbanceTime + detectionTime + membershipRepairTime
         return scenario
+    }
+
+    /// The time from the start until the last fault begins or ends, or until the script's last
+    /// step. The random faults of a nemesis count as lasting until the time limit.
+    private var lastDisturbanceTime: TimeSpan {
+        let lastFault = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
+        let lastStep = script?.steps.last?.instant.sinceStart ?? .zero
+        let nemesisEnd = nemesis.families.isEmpty ? .zero : (workload.timeLimit ?? .zero)
+        return max(lastFault, lastStep, nemesisEnd)
+    }
+
+    /// The extra time that the member lists may need to agree again; zero if all scheduled faults
+    /// are lasting crashes.
+    ///
+    /// After any other fault, convergence may take a push/pull exchange or two rejoins: at the
+    /// first rejoin, a node may only learn that it must refute its death.
+    private var membershipRepairTime: TimeSpan {
+        let areLastingCrashes = faults.allSatisfy { fault in
+            if case .kill = fault.fault { fault.end == nil } else { false }
+        }
+        if areLastingCrashes, scriptedCommands.allSatisfy(\.command.needsNoRepair) { return .zero }
+
+        let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
+        return exchange + (membership.rejoinInterval ?? .zero) * 2
     }
 }
 

@@ -1,4 +1,7 @@
 /// A simulation that runs a scenario to its end and reports the results.
+///
+/// Nobody can intervene in it or rewind it; `WatchedRun` is the interactive counterpart. Each
+/// method simulates the scenario anew from its start.
 public struct Experiment: Sendable {
     let scenario: Scenario
 
@@ -23,8 +26,12 @@ public struct Experiment: Sendable {
         guard let map = scenario.network.latencyMap, map.groups.count > 1 else {
             return (run(while: isWanted), nil)
         }
+
+        // The cluster does not measure itself when it is traced, so `groups` measures the whole run
+        // too.
         var groups = GroupMeasurements(scenario, in: map.division)
         let cluster = run(while: isWanted) { groups.fold($0, at: $1) }
+
         let report = RunReport(
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
@@ -32,7 +39,8 @@ public struct Experiment: Sendable {
         return (report.addingConvergence(of: cluster, states, groups.measurements), groups.report)
     }
 
-    /// Repeats the same run and returns the journey of one value through it.
+    /// Repeats the same run and returns the journey of one value through it: how the value spread,
+    /// and why it is missing if some node lacks it.
     ///
     /// The journey's phase is `finished` only if the run was not stopped early.
     public func journey(
@@ -42,14 +50,17 @@ public struct Experiment: Sendable {
         let cluster = run(while: isWanted) { journey.fold($0, at: $1) }
         journey.digest = cluster.simulation.digest.value
         journey.scriptResult = cluster.scriptResult
-        guard let first = journey.learnings.first else { return journey }
+
+        // If any node has learned the value, find out in which state the value ended.
+        guard let acceptance = journey.learnings.first else { return journey }
         let spread = ValueSpread(
-            value: value, origin: first.node, acceptedAt: first.at,
+            value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
         let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
-        journey.state = ValueSurvey.states(
-            of: isComplete ? [] : [spread], among: 1, in: cluster, faults: journey.faults
-        ).state(of: value)
+        let incomplete = isComplete ? [] : [spread]
+        let states = ValueSurvey.states(
+            of: incomplete, among: 1, in: cluster, faults: journey.faults)
+        journey.state = states.state(of: value)
         if !isComplete { journey.lateTimer = cluster.lateTimer }
         return journey
     }
@@ -62,13 +73,16 @@ public struct Experiment: Sendable {
         guard let length = scenario.length?.microseconds else {
             preconditionFailure("an experiment needs a workload with a time limit")
         }
-        // Short enough to call `isWanted` often in a large cluster, and long enough to keep a short
-        // run fast.
-        let stretch = TimeSpan(microseconds: min(length / 1_000 + 1, 100_000))
+
+        // The run advances in slices: a thousandth of its length, but at most 100 ms. That is short
+        // enough to call `isWanted` often in a large cluster, and long enough to keep a short run
+        // fast.
+        let slice = TimeSpan(microseconds: min(length / 1_000 + 1, 100_000))
+
         var cluster = SimulatedCluster(scenario, isMeasured: receiver == nil)
         var end = Instant.zero
         while cluster.phase != .finished {
-            end = end + stretch
+            end = end + slice
             if let receiver { cluster.run(until: end, receiver) } else { cluster.run(until: end) }
             let progress = RunProgress(
                 share: scenario.share(overAt: cluster.now), eventCount: cluster.eventCount)
@@ -87,8 +101,8 @@ public struct RunProgress: Hashable, Sendable {
 }
 
 extension Scenario {
-    /// False with `--rate 0`, unless the run spreads a single value until it converges, or its
-    /// script broadcasts.
+    /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
+    /// value until it converges, or its script broadcasts.
     package var hasClients: Bool {
         workload.rate > 0 || endsAtConvergence
             || script?.steps.contains(where: \.command.isBroadcast) == true

@@ -1,4 +1,8 @@
-/// Two scenarios under the same seeds, compared seed by seed.
+/// The results of a *race*: two scenarios, the contenders `a` and `b`, run under the same seeds and
+/// compared seed by seed.
+///
+/// The two runs under one seed are a `Heat`. A `Comparison` summarizes one metric over all heats,
+/// and the `verdict` says which side is cheaper and which is faster.
 public struct RaceReport: Sendable {
     /// One of the two scenarios of a race.
     public enum Side: String, CaseIterable, Hashable, Sendable {
@@ -120,8 +124,11 @@ public struct RaceReport: Sendable {
     /// The metrics that decide the race. Clients that send values at an interval do not read, so
     /// that their operations are no measure of cost.
     package var criteria: (cost: Metric, speed: Metric) {
-        a.scenario.workload.valueInterval == nil
-            ? (.messagesPerOperation, .latency(1)) : (.bytes, .deliveryMean)
+        if a.scenario.workload.valueInterval == nil {
+            (cost: .messagesPerOperation, speed: .latency(1))
+        } else {
+            (cost: .bytes, speed: .deliveryMean)
+        }
     }
 
     /// The side whose values reach clearly fewer nodes; nil if both reach about as many.
@@ -130,16 +137,19 @@ public struct RaceReport: Sendable {
         guard let a = reach.a.mean, let b = reach.b.mean, !Metric.isSameReach(a, b) else {
             return nil
         }
-        // After an early end, a side may lack only the values that are still under way.
         let side: Side = a < b ? .a : .b
-        return heats.allSatisfy { $0[side].endsEarly && !$0[side].hasFailed } ? nil : side
+
+        // After an early end, a side may lack only the values that are still under way.
+        let wasOnlyCutShort = heats.allSatisfy { $0[side].endsEarly && !$0[side].hasFailed }
+        return wasOnlyCutShort ? nil : side
     }
 
     /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes
     /// is never better, because that alone saves time and messages.
     package func better(in metric: Metric) -> Side? {
         guard metric != .reachedShare else { return lessReaching?.other }
-        return comparison(by: metric).lower.flatMap { $0 == lessReaching ? nil : $0 }
+        guard let lower = comparison(by: metric).lower, lower != lessReaching else { return nil }
+        return lower
     }
 
     /// The verdict on the heats so far.
@@ -150,59 +160,5 @@ public struct RaceReport: Sendable {
             cheaper: better(in: criteria.cost), faster: better(in: criteria.speed))
         verdict.areLatenciesKnown = latencies.difference.mean != nil
         return verdict
-    }
-}
-
-/// The winner of a race, and the reasons.
-public struct RaceVerdict: Hashable, Sendable {
-    /// The sides whose values all reached every node.
-    public let complete: [RaceReport.Side]
-    /// The side with fewer messages per operation; nil if the difference is not significant.
-    public let cheaper: RaceReport.Side?
-    /// The side with the lower maximum latency; nil if the difference is not significant.
-    public let faster: RaceReport.Side?
-    /// False if there is no latency to compare. Fewer messages alone do not win a race.
-    package var areLatenciesKnown = true
-
-    public init(
-        complete: [RaceReport.Side], cheaper: RaceReport.Side?, faster: RaceReport.Side?
-    ) {
-        self.complete = complete
-        self.cheaper = cheaper
-        self.faster = faster
-    }
-
-    /// The only complete side. If both are complete, the side that is better in messages or latency
-    /// and worse in neither; nil if there is none.
-    public var winner: RaceReport.Side? {
-        guard complete.count == 2 else { return complete.first }
-        guard areLatenciesKnown else { return nil }
-        if let cheaper, let faster, cheaper != faster { return nil }
-        return cheaper ?? faster
-    }
-
-    /// Returns the reasons, such as `heap wins: it needs fewer messages and is faster`; nil if no
-    /// difference is shown.
-    ///
-    /// `verb` follows the winner's name, such as `wins`; nil to leave it out. `cost` and `speed`
-    /// describe the better side or, if neither is better, both sides.
-    public func text(
-        names: [String], verb: String?, cost: (better: String, equal: String),
-        speed: (better: String, equal: String)
-    ) -> String? {
-        let name = { (side: RaceReport.Side) in names[side == .a ? 0 : 1] }
-        guard let first = cheaper ?? faster else { return nil }
-        if let faster, faster != first {
-            return "\(name(first)) \(cost.better), but \(name(faster)) \(speed.better)"
-        }
-        let reasons =
-            if cheaper == nil {
-                "\(speed.better); \(cost.equal)"
-            } else if faster == nil {
-                "\(cost.better); \(speed.equal)"
-            } else {
-                "\(cost.better) and \(speed.better)"
-            }
-        return name(first) + (verb.map { " \($0): it " } ?? " ") + reasons
     }
 }

@@ -1,4 +1,9 @@
-/// The results that a series or sweep keeps of each run.
+/// The results that a series, a sweep or a race keeps of each run: a small summary of its
+/// `RunReport`.
+///
+/// An outcome is either made from a report or read from a file of earlier runs. A file stores less
+/// than a report has, and older files store even less, so several properties say what they hold in
+/// that case.
 public struct RunOutcome: Hashable, Sendable {
     /// The seed of the run.
     public let seed: UInt64
@@ -7,14 +12,15 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if every value reached every node and Maelstrom would accept the run. An early end
     /// does not make a run invalid.
     public let isValid: Bool
-    /// The report's `endsEarly`.
+    /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
     /// True if the run ended early, and a missing value had already stopped spreading.
     package var hasStoppedValues = false
+
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
-    /// The quantities that were measured for goals, beyond the stored metrics, by their keys. A
+    /// The quantities that were measured for goals, beyond the stored metrics, by `Quantity.key`. A
     /// value is nil if there was nothing to measure.
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
@@ -26,9 +32,11 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// The changes and faults of the run; nil if it comes from a file without them.
     package var disturbances: Disturbances?
-    /// True if the report had a `forcedHealing`. Files do not store this.
+    /// True if some values reached all nodes only after the run had ended the remaining faults.
+    /// Files do not store this.
     package private(set) var neededForcedHealing = false
-    /// The report's `hasOnlyFinalReads`. Files do not store this.
+    /// True if the stable latencies are zero merely because no client read before the end. Files do
+    /// not store this.
     package private(set) var hasOnlyFinalReads = false
     /// The commands for single messages that were never sent. Files do not store them.
     package private(set) var unusedCommands: [MessageCommand] = []
@@ -37,7 +45,9 @@ public struct RunOutcome: Hashable, Sendable {
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
-        (self.seed, self.digest, self.isValid) = (seed, digest, isValid)
+        self.seed = seed
+        self.digest = digest
+        self.isValid = isValid
         values = Metric.stored.map(value)
     }
 
@@ -64,6 +74,7 @@ public struct RunOutcome: Hashable, Sendable {
     package func value(of quantity: Quantity) -> Double? {
         quantity.value { operand in
             if !readings.isEmpty, let reading = readings[operand.key] { return reading }
+            // The stored metrics describe only the end of the run.
             return operand.instant == nil ? operand.metric.value(in: self) : nil
         }
     }

@@ -1,4 +1,11 @@
-/// The results of one run.
+/// The results of one run, from which the programs print their reports and compute most metrics.
+///
+/// A report is built in two steps. The initializer takes what follows from the trace, which real
+/// nodes have too. For a simulated run, `addingConvergence` then adds what only the simulation
+/// knows, such as why a value is missing.
+///
+/// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
+/// clients' reads, and `propagation` as it really happened.
 public struct RunReport: Sendable {
     /// The scenario that was run.
     public let scenario: Scenario
@@ -57,8 +64,12 @@ public struct RunReport: Sendable {
     package let deliveries: LatencyHistogram
     /// The number of deliveries that never happened, among the nodes by which the run is judged.
     let missedDeliveryCount: Int
+    /// The kinds of changes and faults that have occurred.
     let disturbances: Disturbances
+    /// The number of nodes, without those that have been down since before the first value.
     let nodeCount: Int
+    /// The share of the deliveries that took place, among the nodes that were up when a value was
+    /// accepted; nil if none was due.
     package let deliveredShare: Double?
     /// The values that a live node lacks, by their states; empty for real nodes.
     package private(set) var missingValues: [ValueStates.Group] = []
@@ -71,6 +82,7 @@ public struct RunReport: Sendable {
     let missingCount: Int
     /// The cost of the values that have spread; nil unless the run is watched.
     var valueCost: ValueCost?
+    /// The results for `coverage(_:)`: until 90 % and 95 % of the live nodes had a value.
     private let coverages: (ninety: Coverage, ninetyFive: Coverage)
 
     /// The spread of a run's values, taken from its trace.
@@ -118,9 +130,16 @@ public struct RunReport: Sendable {
         self.digest = digest
         isInterrupted = phase != .finished
         duration = now.sinceStart
+
         traffic = measurements.traffic
         deliveries = measurements.periods.deliveries
         self.workload = workload ?? measurements.workload
+        disturbances = measurements.disturbances
+        nodeCount = measurements.participantCount
+        deliveredShare = measurements.deliveredShare
+
+        // The ledger knows which nodes hold each value. A value is complete if all the nodes by
+        // which the run is judged hold it.
         missingCount = ledger.incompleteCount(among: 0..<Int.max)
         slowestValue = ledger.slowestValue
         let latencies = ledger.latencies
@@ -131,19 +150,21 @@ public struct RunReport: Sendable {
             latencies: Quantiles(sorted: latencies), latencyCount: latencies.count,
             waits: Quantiles(sorted: ledger.waits(forNearlyAll: false, never: .never)),
             nearlyAllLatencies: Quantiles(sorted: ledger.waits(forNearlyAll: true, never: .never)))
-        disturbances = measurements.disturbances
-        nodeCount = measurements.participantCount
-        deliveredShare = measurements.deliveredShare
-        let dueCount =
-            (propagation.completeCount + propagation.incomplete.count) * (judgedCount - 1)
+
+        // Each value is due at all those nodes except its origin.
+        let acceptedCount = propagation.completeCount + propagation.incomplete.count
+        let dueCount = acceptedCount * (judgedCount - 1)
         missedDeliveryCount =
             propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
+
         let spreading = scenario.broadcastProtocol
         let clock = RoundClock(spreading)
         coverages = ledger.coverages(on: clock)
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
+
+        // Gossip in rounds and runs until convergence measure their reach among the live nodes.
         if scenario.endsAtConvergence || spreading.roundInterval != nil {
             epidemic.excludedCount = epidemic.downCount
         }
@@ -159,6 +180,8 @@ public struct RunReport: Sendable {
         }
     }
 
+    // MARK: Results of a simulation
+
     /// Returns the report with the results that only the simulation of `cluster` knows. A run that
     /// does not measure itself needs `measurements`.
     func addingConvergence(
@@ -167,35 +190,55 @@ public struct RunReport: Sendable {
         var report = self
         report.scriptResult = cluster.scriptResult
         report.eventCount = cluster.eventCount
-        report.missingValues = states.groups
-        let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
-        report.missingExample = (report.isPartial ? nil : workload.lost.first) ?? entry?.value
-        let simulation = cluster.simulation
-        if let monitor = simulation.convergence.monitor {
-            var monitored = simulation.monitored(cluster.nodes)
-            monitored.broadcastCount = traffic.broadcastCount
-            monitored.disseminationCount = traffic.serverSendCount - traffic.repairSendCount
-            report.protocolReport = monitor.report(on: monitored)
-            report.protocolReport.name = monitored.broadcastProtocol.rule.name
-        }
-        report.hasQueuedValues = !propagation.incomplete.isEmpty && simulation.hasQueuedValues
-        if !propagation.incomplete.isEmpty { report.lateTimer = cluster.lateTimer }
-        if let instant = simulation.convergence.forcedHealing {
-            let count = (measurements ?? simulation.measurements).ledger.overdueCount(at: instant)
-            if count > 0 { report.forcedHealing = (instant, count) }
-        }
-        if let progress = report.protocolReport.progress {
-            report.epidemic.rounds = progress.rounds.map(Double.init)
-        }
-        if scenario.endsAtConvergence && !report.isPartial {
-            report.epidemic.ending =
-                simulation.convergence.ending ?? report.endingAtLimit(of: cluster)
-            // All live nodes may have had the value before one of them restarted.
-            if scenario.judgesLiveNodes, !propagation.incomplete.isEmpty {
-                report.epidemic.rounds = nil
-            }
+
+        // `addEnding` reads the results of the two steps before it.
+        report.addMissingValues(states, in: cluster)
+        report.addProtocolReport(of: cluster)
+        report.addEnding(of: cluster)
+
+        if let instant = cluster.simulation.convergence.forcedHealing {
+            let ledger = (measurements ?? cluster.simulation.measurements).ledger
+            let overdueCount = ledger.overdueCount(at: instant)
+            if overdueCount > 0 { report.forcedHealing = (instant, overdueCount) }
         }
         return report
+    }
+
+    /// Adds the values that are missing, and the facts that may explain why.
+    private mutating func addMissingValues(_ states: ValueStates, in cluster: SimulatedCluster) {
+        missingValues = states.groups
+
+        let lostValue = isPartial ? nil : workload.lost.first
+        let entry = states.incomplete.first(where: \.state.isStranded) ?? states.incomplete.first
+        missingExample = lostValue ?? entry?.value
+
+        let hasIncompleteValues = !propagation.incomplete.isEmpty
+        hasQueuedValues = hasIncompleteValues && cluster.simulation.hasQueuedValues
+        if hasIncompleteValues { lateTimer = cluster.lateTimer }
+    }
+
+    /// Adds what the protocol reports about itself, if it has a monitor that inspects its nodes.
+    private mutating func addProtocolReport(of cluster: SimulatedCluster) {
+        guard let monitor = cluster.simulation.convergence.monitor else { return }
+
+        var monitored = cluster.simulation.monitored(cluster.nodes)
+        monitored.broadcastCount = traffic.broadcastCount
+        monitored.disseminationCount = traffic.serverSendCount - traffic.repairSendCount
+        protocolReport = monitor.report(on: monitored)
+        protocolReport.name = monitored.broadcastProtocol.rule.name
+    }
+
+    /// Adds the rounds that the protocol has counted, and the reason why a run until convergence
+    /// has ended.
+    private mutating func addEnding(of cluster: SimulatedCluster) {
+        if let progress = protocolReport.progress {
+            epidemic.rounds = progress.rounds.map(Double.init)
+        }
+
+        guard scenario.endsAtConvergence, !isPartial else { return }
+        epidemic.ending = cluster.simulation.convergence.ending ?? endingAtLimit(of: cluster)
+        // All live nodes may have had the value before one of them restarted.
+        if scenario.judgesLiveNodes, !propagation.incomplete.isEmpty { epidemic.rounds = nil }
     }
 
     /// Returns the ending of a run that went on until its time limit, for example because redundant
@@ -204,8 +247,9 @@ public struct RunReport: Sendable {
         let spreading = cluster.simulation.current.broadcastProtocol
         guard scenario.judgesLiveNodes, spreading.traits.goal == nil else { return .limit }
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
-        return !spreading.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
-            ? .diedOut : .limit
+
+        let hasDiedOut = !spreading.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
+        return hasDiedOut ? .diedOut : .limit
     }
 }
 

@@ -1,4 +1,8 @@
-/// The results of several scenarios, each under several seeds.
+/// The results of a *sweep*: several scenarios, each run under several seeds.
+///
+/// Each scenario with its runs is a `Combination`. The report compares the combinations on two
+/// `axes`, by default latency and messages per operation, and finds the best trade-offs (`front`)
+/// and the cheapest combination that meets a challenge (`cheapest`).
 public struct SweepReport: Sendable {
     /// A scenario and its runs, which differ only in their seeds.
     public struct Combination: Sendable {
@@ -41,9 +45,14 @@ public struct SweepReport: Sendable {
             isSound && measuredCount(by: axes) == outcomes.count
         }
 
+        /// Returns the value of `quantity`, whose operands may be settings or results of the run;
+        /// nil if it is unknown or not finite.
         private func value(of quantity: Quantity, in outcome: RunOutcome) -> Double? {
-            quantity.value { $0.metric.setting(in: scenario) ?? outcome.value(of: $0) }
-                .flatMap { $0.isFinite ? $0 : nil }
+            let value = quantity.value { operand in
+                operand.metric.setting(in: scenario) ?? outcome.value(of: operand)
+            }
+            guard let value, value.isFinite else { return nil }
+            return value
         }
 
         package func result(in challenge: BroadcastChallenge) -> ChallengeResult {
@@ -66,12 +75,15 @@ public struct SweepReport: Sendable {
         package let x: Quantity
         package let y: Quantity
 
-        package init(x: Quantity, y: Quantity) { (self.x, self.y) = (x, y) }
+        package init(x: Quantity, y: Quantity) {
+            self.x = x
+            self.y = y
+        }
     }
 
     /// The combinations, in the order of reports.
     public let combinations: [Combination]
-    /// The axes in place of messages per operation against `latency`; nil for those.
+    /// The axes that the user has chosen; nil for the default `axes`.
     package var chosenAxes: Axes?
     /// The challenges that were named for the combinations, by their scenarios with seed 0.
     package var chosenChallenges: [Scenario: BroadcastChallenge] = [:]
@@ -91,7 +103,8 @@ public struct SweepReport: Sendable {
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
     }
 
-    /// The challenges in which the combinations are judged.
+    /// The challenges in which the combinations are judged: the chosen challenges. If the sweep has
+    /// the load of 3d and 3e, and no other challenge was chosen, it is judged in both.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
         let haveLimits = chosen.allSatisfy { $0.limits != nil }
@@ -110,6 +123,7 @@ public struct SweepReport: Sendable {
         isChallenge ? .stable(1) : .latency(1)
     }
 
+    /// The chosen axes, or else `latency` as x and messages per operation as y.
     package var axes: Axes {
         chosenAxes ?? Axes(x: Quantity(latency), y: Quantity(.messagesPerOperation))
     }
@@ -130,13 +144,16 @@ public struct SweepReport: Sendable {
             else { return nil }
             return FrontPoint(index: index, x: x, y: y)
         }
+
+        // In order of x, a point is on the front if it is lower than the front's last point, or
+        // coincides with it.
         var front: [FrontPoint] = []
         for point in points.sorted(by: FrontPoint.comesFirst) {
-            guard let last = front.last else {
-                front.append(point)
-                continue
+            if let last = front.last {
+                let isSamePlace = point.x == last.x && point.y == last.y
+                guard point.y < last.y || isSamePlace else { continue }
             }
-            if point.y < last.y || (point.x, point.y) == (last.x, last.y) { front.append(point) }
+            front.append(point)
         }
         return front.map(\.index)
     }
@@ -158,14 +175,18 @@ public struct SweepReport: Sendable {
     }
 
     private func cheapest(where isEligible: (Combination) -> Bool) -> Combination? {
-        combinations.filter(isEligible)
-            .compactMap { combination in
-                combination.outcomes.mean(of: .messagesPerOperation).mean.map { (combination, $0) }
+        var candidates: [(combination: Combination, cost: Double)] = []
+        for combination in combinations where isEligible(combination) {
+            guard let cost = combination.outcomes.mean(of: .messagesPerOperation).mean else {
+                continue
             }
-            .min { $0.1 < $1.1 }?.0
+            candidates.append((combination, cost))
+        }
+        return candidates.min { $0.cost < $1.cost }?.combination
     }
 }
 
+/// The means of the combination at `index` on both axes.
 private struct FrontPoint {
     let index: Int
     let x: Double

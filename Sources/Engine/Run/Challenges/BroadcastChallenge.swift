@@ -1,4 +1,8 @@
-/// One of the broadcast challenges 3a to 3e, which simulated and real nodes can both take.
+/// One of the broadcast challenges 3a to 3e of Gossip Glomers, which simulated and real nodes can
+/// both take.
+///
+/// It describes the required run: its size, load and faults, and any limits on messages and
+/// latency. `result(of:)` judges runs against it, by `ChallengeRules`.
 package struct BroadcastChallenge: Hashable, Sendable {
     package let name: String
     package let nodeCount: Int
@@ -29,20 +33,24 @@ package struct BroadcastChallenge: Hashable, Sendable {
     package static func judging(_ scenario: Scenario, chosen: BroadcastChallenge?)
         -> [BroadcastChallenge]
     {
-        chosen.map { [$0] } ?? (ChallengeLimits.areMeant(for: scenario) ? withLimits : [])
+        if let chosen { return [chosen] }
+        return ChallengeLimits.areMeant(for: scenario) ? withLimits : []
     }
 
     /// Gives `scenario` the challenge's size, clients, latency and partitions.
     package func apply(to scenario: inout Scenario) {
-        let usual = Scenario()
-        (scenario.nodeCount, scenario.workload, scenario.network) = (
-            nodeCount, usual.workload, usual.network
-        )
-        (scenario.workload.rate, scenario.recovery) = (rate, usual.recovery)
+        let defaults = Scenario()
+        scenario.workload = defaults.workload
+        scenario.network = defaults.network
+        scenario.recovery = defaults.recovery
+
+        scenario.nodeCount = nodeCount
+        scenario.workload.rate = rate
         scenario.network.latency.meanMilliseconds = latency
         scenario.nemesis.families = hasPartitions ? [.partition] : []
     }
 
+    /// Judges each of `runs`, and returns the verdicts.
     package func result(of runs: [ChallengeEvidence]) -> ChallengeResult {
         ChallengeResult(name: name, limits: limits, verdicts: runs.map(rules.verdict))
     }

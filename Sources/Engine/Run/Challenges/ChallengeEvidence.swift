@@ -1,4 +1,9 @@
-/// The facts about a run by which a challenge is judged.
+/// The facts about a run by which a challenge is judged. Reports, stored outcomes, dashboard
+/// snapshots and tests of real nodes are all converted to this form, so that `ChallengeRules`
+/// judges them alike.
+///
+/// A *failure* is a condition that the run has missed. A *gap* is a reason why the run cannot show
+/// whether it meets a condition.
 package struct ChallengeEvidence {
     let scenario: Scenario
     /// The changes and faults that have occurred.
@@ -7,7 +12,8 @@ package struct ChallengeEvidence {
     private(set) var measure: (Metric) -> Double?
     /// The delays of the machine that ran real nodes; nil in a simulation, or if they are unknown.
     package var lateness: Lateness?
-    /// The time that the longest path spends on links, on however idle a machine; nil if unknown.
+    /// The time that the longest path spends on links, which an idle machine could not shorten; nil
+    /// if it is unknown.
     package var longestPathTime: TimeSpan?
     /// The failures and gaps that do not follow from the scenario or the metrics.
     package var failures: [ChallengeVerdict.Failure] = []
@@ -31,14 +37,6 @@ package struct ChallengeEvidence {
         }
     }
 
-    /// Returns true unless a busy machine may be the only reason for `excess`.
-    func proves(_ excess: ChallengeLimits.Excess) -> Bool {
-        guard let lateness, let duration = scenario.workload.timeLimit else { return true }
-        let isPathTooLong =
-            excess.metric == .stable(1) && longestPathTime?.inMilliseconds ?? 0 > excess.limit
-        return isPathTooLong || !lateness.canExplain(excess, in: duration)
-    }
-
     /// Creates the evidence of one run in a series, a sweep or a race. `scenario` may have any
     /// seed.
     package init(_ outcome: RunOutcome, of scenario: Scenario) {
@@ -48,6 +46,7 @@ package struct ChallengeEvidence {
         self.init(scenario, disturbances, isValid: isValid) { $0.value(in: outcome) }
     }
 
+    /// Creates the evidence of a single run. A partial run counts as unfinished.
     package init(_ report: RunReport) {
         let isValid: Bool? = report.isPartial ? nil : report.isValid
         self.init(report.scenario, report.disturbances, isValid: isValid) { $0.value(in: report) }
@@ -56,15 +55,30 @@ package struct ChallengeEvidence {
     /// Creates the evidence so far. Until the end, it has the metrics since the last change.
     package init(_ snapshot: ClusterSnapshot) {
         let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
-        self.init(snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil) { _ in
-            nil
+        self.init(
+            snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil,
+            measuring: { _ in nil })
+
+        // The snapshot's statistics begin at the last change, so they cannot judge a whole run that
+        // had changes.
+        let statistics = snapshot.statistics
+        let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
+        if statistics.stable.count > 0, !isFinishedWithChanges {
+            measure = { $0.value(in: statistics) ?? 0 }
         }
 
-        let statistics = snapshot.statistics
-        let isMixed = isFinished && snapshot.disturbances.hasChanges
-        if statistics.stable.count > 0, !isMixed { measure = { $0.value(in: statistics) ?? 0 } }
+        // Before the end, a missing value is a failure only once it has stopped spreading.
         if snapshot.missingValues.contains(where: { isFinished || $0.state.hasStopped }) {
             failures = [.missingValues]
         }
+    }
+
+    /// Returns true unless a busy machine may be the only reason for `excess`, a missed limit.
+    func proves(_ excess: ChallengeLimits.Excess) -> Bool {
+        guard let lateness, let duration = scenario.workload.timeLimit else { return true }
+
+        let isMaxLatency = excess.metric == .stable(1)
+        let isPathTooLong = isMaxLatency && (longestPathTime?.inMilliseconds ?? 0) > excess.limit
+        return isPathTooLong || !lateness.canExplain(excess, in: duration)
     }
 }

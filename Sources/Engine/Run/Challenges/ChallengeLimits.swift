@@ -1,6 +1,8 @@
-/// The limits of one of the two efficiency challenges, 3d and 3e, of the broadcast workload.
+/// The limits of one of the two efficiency challenges, 3d and 3e, of Gossip Glomers.
 ///
-/// They are for 25 nodes, 100 ms and 100 op/s. The latencies are Maelstrom's stable latencies.
+/// They are for 25 nodes, links of 100 ms and 100 operations per second. The latencies are *stable
+/// latencies*: Maelstrom's estimates, from the clients' reads, of the time until all nodes have a
+/// value.
 public struct ChallengeLimits: Hashable, Sendable {
     /// A statistic of a run that is not below its limit.
     public struct Excess: Hashable, Sendable {
@@ -60,38 +62,5 @@ public struct ChallengeLimits: Hashable, Sendable {
     /// True if `scenario` has the cluster and the load for which the limits are meant.
     public static func areMeant(for scenario: Scenario) -> Bool {
         challenge3d.rules.gapsInLoad(of: scenario).isEmpty
-    }
-}
-
-/// The messages per operation of an efficient hub on the challenge's cluster: 25 nodes, 100 ms
-/// apart, 100 operations per second. It is a model of three ways to use a hub, not a lower bound.
-///
-/// The curve uses the propagation latency, whereas a sweep on this cluster plots the stable
-/// latency, which the challenges limit. That favours the measured points by up to one hop.
-public enum ReferenceCurve {
-    /// The shortest possible latency, one hop.
-    public static let shortestLatency = TimeSpan.milliseconds(100)
-
-    private static let twoHops = 0.2
-
-    /// Returns the messages per operation if every value reaches every node within `latency`; nil
-    /// below `shortestLatency`. Never increases with `latency`.
-    public static func messagesPerOperation(within latency: TimeSpan) -> Double? {
-        guard latency >= shortestLatency else { return nil }
-        let seconds = latency.inSeconds
-        let direct = direct(within: min(seconds, twoHops))
-        return seconds < twoHops ? direct : min(direct, byHub(within: seconds))
-    }
-
-    /// Returns the cost with one hop: the origin sends to all nodes when its timer fires.
-    private static func direct(within seconds: Double) -> Double { 6 / (seconds - 0.1 + 0.5) }
-
-    /// Returns the cost with two hops, through a hub whose timer starts with the first waiting
-    /// value. The other nodes send to it at once or, if that is cheaper, in batches too.
-    private static func byHub(within seconds: Double) -> Double {
-        let slack = seconds - twoHops
-        // The time at which the sum of both costs is lowest.
-        let spokes = min(slack, max(0, (2 * slack + 2 * 0.02 - 1) / 4))
-        return 0.48 / (1 + 2 * spokes) + 0.24 / (slack - spokes + 0.02)
     }
 }

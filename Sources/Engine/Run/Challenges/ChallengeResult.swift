@@ -1,7 +1,8 @@
-/// The verdicts on one or more runs of the same design in a challenge.
+/// The verdicts on one or more runs of the same design in a challenge, such as one run per seed.
 package struct ChallengeResult: Hashable, Sendable {
     /// The name of the challenge: `3d`.
     package let name: String
+    /// The challenge's limits on messages and latency; nil if it has none.
     package let limits: ChallengeLimits?
     package let verdicts: [ChallengeVerdict]
 
@@ -11,14 +12,20 @@ package struct ChallengeResult: Hashable, Sendable {
         self.verdicts = verdicts
     }
 
-    /// The verdict on all runs together, which is the worst. Random partitions spare some seeds,
-    /// and such runs do not count against those that have passed.
+    /// The verdict on all runs together, which is the worst: not passed, then not judged, then
+    /// passed.
+    ///
+    /// There is one exception. Random partitions spare some seeds, and a run that lacks only a
+    /// partition does not count against the runs that have passed.
     package var verdict: ChallengeVerdict {
         if let failed = verdicts.first(where: { !$0.failures.isEmpty }) { return failed }
-        if let open = verdicts.first(where: { $0 != .passed && $0.gaps != [.noPartitions] }) {
-            return open
-        }
-        return passedCount > 0 ? .passed : verdicts.first ?? .notJudged([.unfinished])
+
+        let notJudged = verdicts.first { $0 != .passed && $0.gaps != [.noPartitions] }
+        if let notJudged { return notJudged }
+
+        if passedCount > 0 { return .passed }
+        // Every run lacks a partition, or there are no runs.
+        return verdicts.first ?? .notJudged([.unfinished])
     }
 
     package var passedCount: Int { verdicts.count { $0 == .passed } }

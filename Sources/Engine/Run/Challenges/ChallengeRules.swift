@@ -1,5 +1,8 @@
 /// The conditions of a challenge. Every program takes its verdict from `verdict(on:)`.
 ///
+/// The rules compare a run with the run that the challenge requires. Each difference that keeps the
+/// run from being judged, such as too few nodes, is a *gap*. A missed condition is a *failure*.
+///
 /// A challenge with limits needs exactly its size, load and duration, because the metrics depend on
 /// them. Any other challenge is also passed by a larger, busier or longer run.
 package struct ChallengeRules: Sendable {
@@ -18,44 +21,69 @@ package struct ChallengeRules: Sendable {
         self.limits = limits
     }
 
+    /// Returns the verdict: not passed if there is any failure, or else not judged if there is any
+    /// gap, or else passed.
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         var failures = run.failures
         var gaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
-        let areLimitsMeant = (gaps + run.gaps).allSatisfy { $0 == .unfinished }
-        let gapsInTime = gapsInTime(of: run.scenario)
+        // The limits mean nothing under another load or with faults. They do apply to a run that is
+        // unfinished or has the gaps below, which can therefore fail, but not pass.
+        let doLimitsApply = (gaps + run.gaps).allSatisfy { $0 == .unfinished }
+
         if run.disturbances.hasChanges { gaps.append(.changed) }
-        gaps += gapsInTime
-        if let limits, areLimitsMeant {
-            // Periodic messages in the recovery period weigh more in a shorter run.
-            let isCostComparable = gapsInTime.isEmpty || run.gaps.contains(.unfinished)
-            let comparable = { (metric: Metric) in
-                isCostComparable || metric.isTime ? run.measure(metric) : nil
-            }
-            let excesses = limits.excesses(measuring: comparable)
-            let proven = excesses.filter(run.proves)
-            failures += proven.map { .excess($0) }
-            if let lateness = run.lateness {
-                let possible = limits.excesses(measuring: { metric in
-                    comparable(metric).map { $0 + lateness.hidden.amount(of: metric) }
-                })
-                let hidden = possible.map(\.metric).filter { !excesses.map(\.metric).contains($0) }
-                if proven != excesses {
-                    gaps.append(.busyMachine(lateness, excesses.filter { !proven.contains($0) }))
-                } else if !hidden.isEmpty {
-                    gaps.append(.doubtfulPass(lateness, hidden))
-                }
-            }
-            if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
-                gaps.append(.unmeasured)
-            }
+        let timeGaps = gapsInTime(of: run.scenario)
+        gaps += timeGaps
+
+        if let limits, doLimitsApply {
+            let findings = check(limits, in: run, hasRequiredTimes: timeGaps.isEmpty)
+            failures += findings.failures
+            gaps += findings.gaps
         }
         gaps += run.gaps
+
         if !failures.isEmpty {
             return .notPassed(failures, doubt: gaps.first(where: \.isBusyMachine))
         }
         return gaps.isEmpty ? .passed : .notJudged(gaps)
     }
 
+    /// Compares the metrics of `run` with `limits`. A missed limit is a failure, unless a busy
+    /// machine may have caused it.
+    private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
+        -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
+    {
+        // Periodic messages in the recovery period weigh more in a shorter run.
+        let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
+        func comparableValue(of metric: Metric) -> Double? {
+            isCostComparable || metric.isTime ? run.measure(metric) : nil
+        }
+        let excesses = limits.excesses(measuring: comparableValue)
+        let proven = excesses.filter(run.proves)
+
+        // A busy machine can cause a miss, and it can also hide one.
+        var gaps: [Gap] = []
+        if let lateness = run.lateness {
+            let unproven = excesses.filter { !proven.contains($0) }
+            let worstCase = limits.excesses(measuring: { metric in
+                comparableValue(of: metric).map { $0 + lateness.hidden.amount(of: metric) }
+            })
+            let missedMetrics = excesses.map(\.metric)
+            let doubtfulMetrics = worstCase.map(\.metric).filter { !missedMetrics.contains($0) }
+
+            if !unproven.isEmpty {
+                gaps.append(.busyMachine(lateness, unproven))
+            } else if !doubtfulMetrics.isEmpty {
+                gaps.append(.doubtfulPass(lateness, doubtfulMetrics))
+            }
+        }
+
+        if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
+            gaps.append(.unmeasured)
+        }
+        return (proven.map { .excess($0) }, gaps)
+    }
+
+    /// Returns true if `value` is at least `required` or, in a challenge with limits, equal to it.
     private func suffices<Value: Comparable>(_ value: Value, for required: Value) -> Bool {
         limits == nil ? value >= required : value == required
     }
@@ -67,6 +95,7 @@ package struct ChallengeRules: Sendable {
         if !suffices(scenario.nodeCount, for: required.nodeCount) {
             gaps.append(.nodeCount(scenario.nodeCount, required: required.nodeCount))
         }
+
         if scenario.endsAtConvergence {
             gaps.append(.option("until-converged"))
         } else if workload.isPaced {
@@ -74,11 +103,15 @@ package struct ChallengeRules: Sendable {
         } else if !suffices(workload.rate, for: required.workload.rate) {
             gaps.append(.rate(workload.rate, required: required.workload.rate))
         }
-        let perNode = (required.workload.clientCount ?? required.nodeCount) / required.nodeCount
-        if !suffices(workload.clientCount ?? scenario.nodeCount, for: perNode * scenario.nodeCount)
-        {
+
+        let requiredClientsPerNode =
+            (required.workload.clientCount ?? required.nodeCount) / required.nodeCount
+        let clientCount = workload.clientCount ?? scenario.nodeCount
+        if !suffices(clientCount, for: requiredClientsPerNode * scenario.nodeCount) {
             gaps.append(.option("concurrency"))
         }
+
+        // Only a challenge with limits prescribes the latency of the links.
         let network = scenario.network
         if limits != nil, network.latency != required.network.latency || !network.hasEqualLinks {
             let hasOtherDistribution =
@@ -88,19 +121,24 @@ package struct ChallengeRules: Sendable {
         return gaps
     }
 
+    /// Returns the differences in the clients' working time, and in the quiet time before the final
+    /// reads.
     private func gapsInTime(of scenario: Scenario) -> [Gap] {
         var gaps: [Gap] = []
         let duration = scenario.workload.timeLimit.map { $0 - scenario.workload.warmUp }
         if let limit = required.workload.timeLimit, !suffices(duration ?? .zero, for: limit) {
             gaps.append(.duration(duration, required: limit))
         }
-        // A shorter recovery period is the harder test.
+
+        // The arguments are swapped, because a shorter recovery period is the harder test.
         if !suffices(required.recovery, for: scenario.recovery) {
             gaps.append(.recovery(scenario.recovery, required: required.recovery))
         }
         return gaps
     }
 
+    /// Returns a gap if a challenge with limits has met faults, or if a challenge with partitions
+    /// has not been tested by one.
     private func gapsInFaults(of run: ChallengeEvidence) -> [Gap] {
         let scenario = run.scenario
         if limits != nil {
@@ -108,6 +146,7 @@ package struct ChallengeRules: Sendable {
                 scenario.hasFaults || scenario.network.loss > 0 || run.disturbances.hasFaults
             return hasFaults ? [.faults] : []
         }
+
         let isRequired = required.nemesis.families.contains(.partition)
         let isTested =
             scenario.nemesis.families.contains(.partition)

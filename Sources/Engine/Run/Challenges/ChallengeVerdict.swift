@@ -2,18 +2,21 @@
 package enum ChallengeVerdict: Hashable, Sendable {
     /// Every condition was checked, and met.
     case passed
-    /// A condition was missed. `doubt` has the other limits that a busy machine left open.
+    /// A condition was missed. `doubt` names further limits that could not be judged, because the
+    /// machine that ran real nodes was busy.
     case notPassed([Failure], doubt: Gap? = nil)
     /// Nothing failed, but the run could not check every condition.
     case notJudged([Gap])
 
     /// A condition that the run has missed.
     package enum Failure: Hashable, Sendable {
+        /// The run is not valid.
         case invalid
         /// The nodes have a proven mistake, although the run is valid.
         case defect
         /// Some node will never get a value.
         case missingValues
+        /// A metric is not below its limit.
         case excess(ChallengeLimits.Excess)
     }
 
@@ -38,7 +41,9 @@ package enum ChallengeVerdict: Hashable, Sendable {
         /// The limits of these metrics were kept, but the machine was late by enough to hide a
         /// miss.
         case doubtfulPass(Lateness, [Metric])
+        /// A metric with a limit has no value.
         case unmeasured
+        /// The run has not reached its end.
         case unfinished
 
         /// True if an idle machine would close the gap.
@@ -49,8 +54,10 @@ package enum ChallengeVerdict: Hashable, Sendable {
         }
     }
 
+    /// The conditions that were missed; empty unless the verdict is `notPassed`.
     package var failures: [Failure] { if case .notPassed(let all, _) = self { all } else { [] } }
 
+    /// The reasons for `notJudged`; empty for any other verdict.
     package var gaps: [Gap] { if case .notJudged(let all) = self { all } else { [] } }
 
     /// The limits that the run has missed.

@@ -1,4 +1,8 @@
 /// The time that a run of real nodes has lost, because its machine was busy or suspended.
+///
+/// Lost time distorts a challenge's metrics in both directions. It can make a good design miss a
+/// limit (`canExplain`), and it can hide a miss (`hidden`). In either case, `ChallengeRules` leaves
+/// the limit unjudged.
 package struct Lateness: Hashable, Sendable {
     /// The amounts by which the lost time may have lowered the measurements.
     package struct HiddenAmounts: Hashable, Sendable {
@@ -36,15 +40,18 @@ package struct Lateness: Hashable, Sendable {
     /// Returns true if a run of this `duration` might have kept the limit on an idle machine.
     package func canExplain(_ excess: ChallengeLimits.Excess, in duration: TimeSpan) -> Bool {
         // Only the tester's delays are measured, and the nodes suffer as much again.
-        let factor = 2.0
-        let share = total.inSeconds / duration.inSeconds
+        let testerAndNodes = 2.0
+        let lostShare = total.inSeconds / duration.inSeconds
+
+        // The most that the lost time may have added to the metric. The challenges limit three:
+        // the maximum latency, the messages per operation, and the median latency.
         let allowance =
             switch excess.metric {
-            case .stable(1): factor * peak.inMilliseconds
+            case .stable(1): testerAndNodes * peak.inMilliseconds
             // Timers and retries keep sending during the time that is lost.
             case .messagesPerOperation:
-                min(share * excess.limit, timedMessagesPerOperation ?? .infinity)
-            default: factor * share * excess.value
+                min(lostShare * excess.limit, timedMessagesPerOperation ?? .infinity)
+            default: testerAndNodes * lostShare * excess.value
             }
         return excess.value - allowance < excess.limit
     }

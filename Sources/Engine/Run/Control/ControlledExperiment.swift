@@ -87,6 +87,9 @@ package struct ControlledExperiment: Sendable {
         return result
     }
 
+    /// Returns true if the runs need more steps: to apply a command, to finish the values up to
+    /// `now`, or to complete the *forecast*, the values whose messages are counted ahead of the
+    /// clock.
     private func isBehind(_ now: Instant, countsMessages: Bool) -> Bool {
         guard !runs.isCutShort else { return false }
         return runs.commandCount < commands.count || runs.settledUntil <= now
@@ -103,8 +106,8 @@ package struct ControlledExperiment: Sendable {
 
         // After a rewind, the tally contains values that have not finished yet. An empty tally does
         // not know its first value.
-        let kept = tally.take().flatMap { $0.sampleCount > 0 && $0.end <= now ? $0 : nil }
-        var sum = kept ?? Tally(result: emptyResult(in: run))
+        if let old = tally, old.sampleCount == 0 || old.end > now { tally = nil }
+        var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
         for sample in runs.samples[sum.sampleCount...] {
             guard sample.end <= now else { break }
@@ -117,10 +120,11 @@ package struct ControlledExperiment: Sendable {
     }
 
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
-        let first = runs.samples.first.flatMap { $0.start <= run.now ? $0 : nil }
-        return ControlledResult(
-            of: change, in: run.currentScenario,
-            firstValue: first?.records.changed[0].value.index ?? 0)
+        var firstValue = 0
+        if let first = runs.samples.first, first.start <= run.now {
+            firstValue = first.records.changed[0].value.index
+        }
+        return ControlledResult(of: change, in: run.currentScenario, firstValue: firstValue)
     }
 
     /// Returns the messages of the forecast, or of the first `sampleCount` samples if those are
@@ -136,15 +140,17 @@ package struct ControlledExperiment: Sendable {
 
     // MARK: Checkpoints
 
-    /// Follows the commands of `history` from now on, and discards what others have led to.
+    /// Follows the commands of `history` from now on. If they differ from the commands so far,
+    /// after a new command or a rewind, the runs return to a state before the first difference.
     private mutating func adoptCommands(of history: RunHistory) {
         let present = history.appliedEntries
         let sharedCount = zip(commands, present).prefix { $0 == $1 }.count
-        let others = commands.dropFirst(sharedCount) + present.dropFirst(sharedCount)
-        guard let divergence = others.map(\.moment.instant).min() else { return }
+        let differing = commands.dropFirst(sharedCount) + present.dropFirst(sharedCount)
+        guard let divergence = differing.map(\.moment.instant).min() else { return }
 
         commands = Array(present)
         tally = nil
+
         guard runs.horizon >= divergence else { return }
         checkpoints.removeAll { $0.horizon >= divergence }
         runs = checkpoints.last ?? PairedRun(of: change, in: history)

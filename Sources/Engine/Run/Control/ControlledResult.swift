@@ -1,4 +1,9 @@
-/// The same values with and without a change, as of one moment.
+/// The result of a `ControlledExperiment` as of one moment, which the dashboard draws as a
+/// comparison: the latencies and costs of the same values with and without a change of settings.
+///
+/// The *baseline* side has the old setting. The *changed* side has the new setting, and is a copy
+/// of the *live run* that the user watches. Both are simulated ahead of the clock, but the changed
+/// side shows only the deliveries that the user has seen.
 package struct ControlledResult: Hashable, Sendable {
     /// The figures of one side.
     package struct Figures: Hashable, Sendable {
@@ -73,8 +78,10 @@ package struct ControlledResult: Hashable, Sendable {
 }
 
 extension ControlledResult.Figures {
+    /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
+        // True if the last delivery that the value ever makes has happened.
         let isOver = record.progressAt <= now
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }

@@ -1,4 +1,9 @@
-/// One side of a controlled experiment: a cluster that nobody watches, and its values' records.
+/// One side of a `ControlledExperiment`, with or without the changed setting: a cluster that nobody
+/// watches, and a `ValueRecord` for each of its values.
+///
+/// `PairedRun` drives two arms. It advances each with `run`, calls `surveyIdleValues` to give up
+/// values that no longer spread, and removes finished records with `takeRecords` once `hasSettled`
+/// is true.
 struct ExperimentArm: Sendable {
     /// The time without a delivery after which a value is examined.
     private static let idleTime = TimeSpan.milliseconds(500)
@@ -32,10 +37,11 @@ struct ExperimentArm: Sendable {
 
     /// Handles some of the events up to `instant`. Returns true if none is left.
     mutating func run(until instant: Instant) -> Bool {
+        // This count grows whenever a fault begins or ends.
         let faultCount = cluster.simulation.effort.faultCount
         var remainingCount = stepLength
         while remainingCount > 0, cluster.step(until: instant) {
-            // The values after a fault meet other conditions.
+            // Stop after a fault, so that the conditions are updated before the next value.
             let isFault = cluster.simulation.effort.faultCount != faultCount
             remainingCount = isFault ? 0 : remainingCount - 1
         }
@@ -44,11 +50,13 @@ struct ExperimentArm: Sendable {
         if recorder.conditions.hasFault || cluster.simulation.effort.faultCount != faultCount {
             updateConditions()
         }
+
         guard remainingCount > 0 else { return false }
         cluster.moveClock(to: instant)
         return true
     }
 
+    /// Carries out a command. A command for a single message counts as a fault.
     mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
         readTrace()
@@ -60,6 +68,7 @@ struct ExperimentArm: Sendable {
         for next in cluster.takeTrace() { recorder.fold(next.event, at: next.instant) }
     }
 
+    /// Tells the recorder what a new value would meet now.
     private mutating func updateConditions() {
         let spreading = cluster.simulation.current.broadcastProtocol
         recorder.conditions = ValueRecorder.Conditions(
@@ -70,15 +79,17 @@ struct ExperimentArm: Sendable {
             isStream: cluster.simulation.current.workload.isStream)
     }
 
-    /// Gives an outcome to the values that have stopped short of some node by `now`.
+    /// Gives up the values that have made no progress for `idleTime`: as stopped if they cannot get
+    /// any further, or as stalled once their `timeout` has passed.
     mutating func surveyIdleValues(at now: Instant) {
         let isFinished = cluster.simulation.phase == .finished
-        let idle = recorder.records.filter {
-            $0.outcome == .spreading && now >= $0.progressAt + Self.idleTime
-                && ($0.acceptedAt != nil || isFinished)
+        let idle = recorder.records.filter { record in
+            let isIdle = record.outcome == .spreading && now >= record.progressAt + Self.idleTime
+            return isIdle && (record.acceptedAt != nil || isFinished)
         }
         guard !idle.isEmpty else { return }
 
+        // Ask the simulation whether each value is still under way.
         let spreads = idle.map {
             ValueSpread(
                 value: $0.value, origin: $0.origin, acceptedAt: $0.requestedAt,
@@ -90,7 +101,8 @@ struct ExperimentArm: Sendable {
         for record in idle {
             guard let index = recorder.index(of: record.value) else { continue }
             let state = states.state(of: record.value)
-            let hasStopped = isFinished || !(state.isUnderWay || state == .unknown)
+            let mayContinue = state.isUnderWay || state == .unknown
+            let hasStopped = isFinished || !mayContinue
             guard hasStopped || now >= record.progressAt + timeout(in: state) else { continue }
 
             recorder.records[index].outcome = hasStopped ? .stopped : .stalled

@@ -1,5 +1,7 @@
-/// The two sides of a controlled experiment, simulated side by side in small steps: a copy of the
-/// live run as the changed side, and the control run as the baseline.
+/// The two sides of a `ControlledExperiment`, which measures the effect of a changed setting. The
+/// *changed* side is a copy of the live run that the user watches, and the *baseline* keeps the old
+/// setting. They are simulated side by side in small steps, and after each *slice* of simulated
+/// time, the values that have finished on both sides become `samples`.
 ///
 /// Both get the same commands, except for the change. From the change on, the baseline has no
 /// clients of its own: it gets each request of the changed side, at the same time and the same
@@ -17,6 +19,7 @@ struct PairedRun: Sendable {
     /// Values that began together, with their final records on both sides. They enter a comparison
     /// together, so that it never has half a burst.
     struct Sample: Sendable {
+        /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
         /// The cost of these and all earlier values, except those of the warm-up.
         let totals: Pair<SpreadingCost>
@@ -33,12 +36,12 @@ struct PairedRun: Sendable {
     /// The values and the work, in events and messages, after which the comparison stays as it is.
     /// They bound its memory, and the time that it takes after a seek.
     private static let limit = (valueCount: 2_000, work: 4_000_000)
-    /// The same for the values whose messages are counted ahead of the clock. Under the article's
-    /// load, they span one whole interval of the usual anti-entropy.
+    /// The same limits for the *forecast*: the first values, whose messages are counted ahead of
+    /// the clock. Under the article's load, they span one whole interval of the usual anti-entropy.
     private static let forecastLimit = (valueCount: 250, work: 40_000)
 
     let change: SettingChange
-    // These are no `Pair`, or an unoptimized build would copy both clusters to read one.
+    // The sides are not in a `Pair`, or an unoptimized build would copy both clusters to read one.
     @Indirect private(set) var baseline: ExperimentArm
     @Indirect private(set) var changed: ExperimentArm
     /// The number of the history's commands that have been applied.
@@ -62,6 +65,7 @@ struct PairedRun: Sendable {
     private(set) var hasForecast = false
     /// The number of values in `samples`.
     private var valueCount = 0
+    /// The `work` from which `limit` and `forecastLimit` count.
     private var workAtChange = 0
     private var workAtForecastStart = 0
 
@@ -72,7 +76,9 @@ struct PairedRun: Sendable {
         let checkpoint = history.checkpoint(beforeCommand: change.commands.lowerBound)
         let isNewRun = change.commands.isEmpty
 
-        // Copies of a protocol file's node would compete for one object in the Python process.
+        // Both sides continue from the checkpoint if they can, and otherwise run from the start. A
+        // protocol file cannot continue: copies of its node would compete for one object in the
+        // Python process.
         var start = Instant.zero
         if !isNewRun, scenario.broadcastProtocol.traits.file == nil,
             let watched = checkpoint.run.cluster as? SimulatedCluster
@@ -141,6 +147,8 @@ struct PairedRun: Sendable {
 
     // MARK: Commands
 
+    /// Applies the next command of the history. Before the change, both sides get it unaltered. The
+    /// last command of the change starts the recording.
     private mutating func apply(_ command: LiveCommand) {
         let isBeforeChange = commandCount < change.commands.lowerBound
         commandCount += 1
@@ -185,6 +193,7 @@ struct PairedRun: Sendable {
         }
     }
 
+    /// Starts the comparison. From now on, the baseline gets its requests from the changed side.
     private mutating func beginRecording() {
         baseline.cluster.dismissClients()
         changed.recorder.isRecording = true
@@ -194,13 +203,18 @@ struct PairedRun: Sendable {
 
     // MARK: Samples
 
+    /// Takes the samples that have finished in this slice, and moves the horizon to the next slice.
     private mutating func endSlice() {
         let now = horizon
         horizon = now + Self.slice
         guard changed.cluster.simulation.failure == nil, baseline.cluster.simulation.failure == nil
-        else { return isCutShort = true }
+        else {
+            isCutShort = true
+            return
+        }
         guard changed.recorder.isRecording else { return }
 
+        // The baseline's requests only repeat those of the changed side, so nobody takes them.
         baseline.recorder.requests = []
         changed.surveyIdleValues(at: now)
         baseline.surveyIdleValues(at: now)
@@ -211,9 +225,11 @@ struct PairedRun: Sendable {
         hasForecast = !isWithinForecast || (oldest == nil && !expectsRequests)
     }
 
+    /// True if the forecast has room for more values and more work.
     private var isWithinForecast: Bool {
         mutating get {
-            samples.last?.totals.changed.valueCount ?? 0 < Self.forecastLimit.valueCount
+            let countedValues = samples.last?.totals.changed.valueCount ?? 0
+            return countedValues < Self.forecastLimit.valueCount
                 && work - workAtForecastStart < Self.forecastLimit.work
         }
     }
@@ -255,6 +271,7 @@ struct PairedRun: Sendable {
         guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
         else { return false }
 
+        // Omit the sample if it has met a fault on either side, or if the baseline lacks a value.
         let records = Pair(
             baseline: baseline.takeRecords(count), changed: changed.takeRecords(count))
         let isDisturbed = records.both.joined().contains { $0.outcome == .disturbed }
@@ -263,6 +280,7 @@ struct PairedRun: Sendable {
             return true
         }
 
+        // The messages of the warm-up do not count, and do not use up the forecast.
         var totals = samples.last?.totals ?? Pair { _ in SpreadingCost() }
         if isInWarmUp(start) {
             workAtForecastStart = work

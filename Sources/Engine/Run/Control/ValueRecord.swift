@@ -1,7 +1,13 @@
-/// The course and the cost of one value on one side of a controlled experiment.
+/// The course and the cost of one value on one side of a `ControlledExperiment`, which runs the
+/// same values with and without a change of settings.
+///
+/// `ValueRecorder` creates the record at the client's request, and adds each delivery. The outcome
+/// starts as `spreading` and changes at most once. A value that has stopped or stalled is *given
+/// up*: its record gets no further deliveries.
 struct ValueRecord: Hashable, Sendable {
     enum Outcome {
         case spreading
+        /// It has reached all `receiverCount` nodes.
         case complete
         /// It will reach no further node.
         case stopped
@@ -20,29 +26,33 @@ struct ValueRecord: Hashable, Sendable {
     /// The time at which it was found to have stopped or stalled; nil for any other outcome.
     var givenUpAt: Instant?
 
-    /// Nil until the origin has taken the request.
+    /// The time at which the origin took the request; nil until then.
     var acceptedAt: Instant?
     /// The latencies of its deliveries, ascending.
     var latencies: [TimeSpan] = []
-    /// Maelstrom's estimate of the last of them, once the value is complete.
+    /// Maelstrom's estimate of the last latency, from the clients' reads, once the value is
+    /// complete.
     var stableLatency = TimeSpan.zero
     /// The nodes whose path from the origin includes a message of anti-entropy.
     var reachedByGossip = NodeSet()
-    /// True if the latest node to get the value is one of them.
+    /// True if the latest node to get the value is in `reachedByGossip`.
     var isLastByGossip = false
     var cost = SpreadingCost(valueCount: 1)
 
     /// The time at which it reached its latest node.
     var progressAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
 
-    /// Returns true if the value was given up by `now`, and yet has moved on in the live run, whose
-    /// values have these `states`.
+    /// Returns true if the value was given up by `now`, and yet has moved on in the run that the
+    /// user watches, whose values have these `states`.
     func isOutdated(by states: ValueStates, at now: Instant) -> Bool {
         guard let givenUpAt, givenUpAt <= now, acceptedAt != nil else { return false }
+
+        // A value that is no longer incomplete has reached all live nodes after all.
         guard let index = states.incomplete.index(of: value) else { return true }
 
         let entry = states.incomplete[index]
-        let hasNewHolders = entry.holders.count > 1 + latencies.count
+        let recordedHolderCount = 1 + latencies.count  // the origin and the receivers
+        let hasNewHolders = entry.holders.count > recordedHolderCount
         return hasNewHolders || (outcome == .stopped && entry.state.isUnderWay)
     }
 }
@@ -53,6 +63,7 @@ package struct SpreadingCost: Hashable, Sendable {
     package internal(set) var valueCount = 0
     /// All messages between nodes, including those of anti-entropy.
     var messageCount = 0
+    /// The broadcasts and reads of clients.
     var operationCount = 0
 
     package var messagesPerValue: Double { Double(messageCount) / Double(max(1, valueCount)) }

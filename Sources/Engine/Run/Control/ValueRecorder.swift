@@ -1,4 +1,9 @@
-/// Folds a trace into a `ValueRecord` for each value that is broadcast while it records.
+/// Reads the trace of one side of a `ControlledExperiment`, and keeps a `ValueRecord` for each
+/// value that is broadcast while `isRecording`.
+///
+/// Its owner, an `ExperimentArm`, passes every event to `fold` and keeps `conditions` up to date.
+/// Finished `records` and the clients' `requests` are taken from the front of their lists. In this
+/// type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
 struct ValueRecorder: Sendable {
     /// The state of the cluster that a new value meets.
     struct Conditions: Sendable {
@@ -19,9 +24,11 @@ struct ValueRecorder: Sendable {
     /// The requests that the owner has not taken yet, without the final reads.
     var requests: [(instant: Instant, operation: ClientOperation)] = []
 
+    /// Maelstrom's checker, which estimates a value's stable latency from the clients' reads.
     private var checker: SetFullChecker
     private var haveClientsStopped: Bool
-    /// True if the latest message, which brought the values learned next, was anti-entropy.
+    /// True if the latest delivered message was anti-entropy. In the trace, a delivery is followed
+    /// by the values that the receiver learns from it.
     private var isCarrierGossip = false
 
     /// Creates a recorder that continues a run in `phase`, whose reads so far are in `checker`.
@@ -30,9 +37,10 @@ struct ValueRecorder: Sendable {
         haveClientsStopped = phase != .operating
     }
 
+    /// Updates the records with the next event of the trace.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
-        case .sent(let message): count(message.content)
+        case .sent(let message): charge(message.content)
         case .delivered(let message): isCarrierGossip = isGossip(message.content)
         case .learned(let node, let value, let source):
             checker.learn(value, at: node)
@@ -63,6 +71,8 @@ struct ValueRecorder: Sendable {
         return index >= 0 && index < count ? index : nil
     }
 
+    /// Records a client's request. A broadcast begins a new record, and any request counts as an
+    /// operation of the newest value.
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
         if case .broadcast(let value) = operation.action {
             let states = conditions.nodeStates
@@ -80,10 +90,12 @@ struct ValueRecorder: Sendable {
         if !records.isEmpty { records[records.count - 1].cost.operationCount += 1 }
     }
 
+    /// Records that `node` has learned `value`. The first such node is the origin.
     private mutating func learn(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
         guard let index = index(of: value), case .spreading = records[index].outcome else { return }
+
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
             let isByGossip =
@@ -99,7 +111,8 @@ struct ValueRecorder: Sendable {
         records[index].stableLatency = checker.stableLatency(ofComplete: value)
     }
 
-    private mutating func count(_ content: Message.Content) {
+    /// Adds a message to the cost of the value that it disseminates, or else of the newest value.
+    private mutating func charge(_ content: Message.Content) {
         let newest = records.count - 1
         guard newest >= 0 else { return }
 
@@ -113,9 +126,12 @@ struct ValueRecorder: Sendable {
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 
+    /// Returns true if a message belongs to the anti-entropy that runs beside the dissemination.
     private mutating func isGossip(_ content: Message.Content) -> Bool {
         if case .dissemination = content.kind { return false }
         guard let gossip = conditions.gossip else { return false }
-        return content.controlMessage == nil || (gossip.usesVectors && content.purpose() == .repair)
+        if content.controlMessage == nil { return true }
+        // Of a protocol's own control messages, only the repairs by version vectors count.
+        return gossip.usesVectors && content.purpose() == .repair
     }
 }

@@ -1,6 +1,8 @@
 /// A condition that is judged over many runs, as with `--goal`.
 package typealias Goal = Condition
 
+/// The judging of a condition over runs with several seeds. Each side then has an estimate with a
+/// confidence interval, and `limitRatio` says how near the estimates are to meeting the goal.
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
@@ -19,23 +21,30 @@ extension Condition {
     }
 
     /// Returns a ratio that is at most 1 if the goal is met, and grows with the distance from it.
-    /// It is infinite if a quantity was not measured in every run.
+    /// It is infinite if a quantity was not measured in every run. For `max <= 500`, a value of 400
+    /// gives 0.8, and a value of 750 gives 1.5.
     ///
     /// It uses the worse end of the 95 % confidence interval, so that favourable seeds do not
     /// decide the result; with `isOptimistic`, the better end. `=` and `~` use the estimate itself.
     package func limitRatio(isOptimistic: Bool = false, of estimate: (Quantity) -> MeanEstimate)
         -> Double
     {
-        let own = estimate(quantity)
-        let other =
+        let left = estimate(quantity)
+        let right =
             switch bound {
             case .number(let number): [number].estimate
             case .quantity(let other): estimate(other)
             }
-        guard own.count > 0, other.count > 0 else { return .infinity }
-        let (mean, limit) = (own.mean ?? .infinity, other.mean ?? .infinity)
-        let (low, high) = (own.interval?.lowerBound ?? mean, own.interval?.upperBound ?? mean)
-        let (value, ratio): (Double, Double)
+        guard left.count > 0, right.count > 0 else { return .infinity }
+
+        // An estimate that has values but no mean is infinite.
+        let mean = left.mean ?? .infinity
+        let limit = right.mean ?? .infinity
+        let low = left.interval?.lowerBound ?? mean
+        let high = left.interval?.upperBound ?? mean
+
+        let value: Double
+        let ratio: Double
         switch relation {
         case .atMost, .below:
             value = isOptimistic ? low : high
@@ -43,9 +52,16 @@ extension Condition {
         case .atLeast, .above:
             value = isOptimistic ? high : low
             ratio = limit / max(0, value)
-        case .equal: (value, ratio) = (mean, 1 + abs(mean - limit) / max(1, limit))
-        case .near: (value, ratio) = (mean, abs(mean - limit) / (abs(limit) / 10))
+        case .equal:
+            value = mean
+            ratio = 1 + abs(mean - limit) / max(1, limit)
+        case .near:
+            value = mean
+            ratio = abs(mean - limit) / (abs(limit) / 10)
         }
+
+        // The relation decides on which side of 1 the result is. The ratio alone would not do: it
+        // is 1 for `500 < 500`, and NaN for `0 <= 0`.
         let holds = relation.holds(value, limit)
         guard !ratio.isNaN else { return holds ? 0 : .infinity }
         return holds ? min(ratio, 1) : max(ratio, Double(1).nextUp)
@@ -58,13 +74,18 @@ extension Condition {
 }
 
 extension Quantity {
-    /// Returns the typical value over `outcomes`: the median of a time (p95 of `detect`), or else
-    /// the mean. It is
-    /// empty unless every run has a value, and has no mean if that would be infinite.
+    /// Returns the typical value over `outcomes`: the p95 of `detect`, the median of any other
+    /// time, or else the mean.
+    ///
+    /// The estimate is empty unless every run has a value, and has no mean if that would be
+    /// infinite.
     package func estimate(in outcomes: [RunOutcome]) -> MeanEstimate {
-        let values = outcomes.compactMap { run in value { run.value(of: run.judged($0)) } }
+        let values = outcomes.compactMap { run in
+            value { operand in run.value(of: run.judged(operand)) }
+        }
         guard values.count == outcomes.count else { return MeanEstimate(of: []) }
-        guard metric != .detection else { return MeanEstimate(detectionTimes: values) }
+
+        if metric == .detection { return MeanEstimate(detectionTimes: values) }
         return metric.isTime ? MeanEstimate(medianOf: values) : values.estimate
     }
 }
@@ -72,21 +93,28 @@ extension Quantity {
 extension MeanEstimate {
     /// Creates the p95 of the times until all nodes knew of a crash; 0 if there are none.
     package init(detectionTimes times: [Double]) {
-        self.init(medianOf: [times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]])
+        let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
+        // The median of a single element is that element, without an interval.
+        self.init(medianOf: [p95])
     }
 }
 
 extension [Double] {
     /// The estimate of the mean, which has no mean if an element is infinite.
     fileprivate var estimate: MeanEstimate {
-        contains(.infinity)
-            ? MeanEstimate(medianOf: map { _ in .infinity }) : MeanEstimate(of: self)
+        guard contains(.infinity) else { return MeanEstimate(of: self) }
+        // An infinite median gives an estimate with the right count and no mean.
+        return MeanEstimate(medianOf: map { _ in .infinity })
     }
 }
 
 extension [Goal] {
     /// The quantities of all goals, each once.
     package var quantities: [Quantity] {
-        flatMap(\.quantities).reduce([]) { $0.contains($1) ? $0 : $0 + [$1] }
+        var distinct: [Quantity] = []
+        for quantity in flatMap(\.quantities) where !distinct.contains(quantity) {
+            distinct.append(quantity)
+        }
+        return distinct
     }
 }

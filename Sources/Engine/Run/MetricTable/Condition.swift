@@ -1,26 +1,9 @@
-/// A metric of one cluster at one time: `max`, `reached of pull at 1.5`. In arithmetic, such as
-/// `max of a / max of b`, each operand has its own cluster and time.
-package struct Quantity: Hashable, Sendable {
-    package let metric: Metric
-    /// The index of the cluster.
-    package let scene: Int
-    /// The time; nil for the end.
-    package let instant: Instant?
-    /// The quantity as the user wrote it.
-    package let text: String
-
-    package init(_ metric: Metric, scene: Int = 0, at instant: Instant? = nil, text: String? = nil)
-    {
-        (self.metric, self.scene, self.instant) = (metric, scene, instant)
-        self.text = text ?? metric.name
-    }
-}
-
-/// The values of quantities in a run. A quantity with nothing to measure has no entry.
-package typealias Readings = [Quantity: Double]
-
 /// A comparison of a quantity with a number or with another quantity: `diameter <= 4`.
+///
+/// Lessons check conditions against the `Readings` of a run. Sweeps and `advise` judge them over
+/// many runs, and call them a `Goal`.
 package struct Condition: Hashable, Sendable {
+    /// The comparison, with the symbol that the user writes as its raw value.
     package enum Relation: String, Sendable {
         case atMost = "<="
         case atLeast = ">="
@@ -39,7 +22,7 @@ package struct Condition: Hashable, Sendable {
             case .below: value < limit && !isEqual
             case .above: value > limit && !isEqual
             case .equal: isEqual
-            case .near: isEqual || limit.isFinite && abs(value - limit) <= abs(limit) / 10
+            case .near: isEqual || (limit.isFinite && abs(value - limit) <= abs(limit) / 10)
             }
         }
     }
@@ -57,9 +40,13 @@ package struct Condition: Hashable, Sendable {
     package let line: Int
 
     package init(_ quantity: Quantity, _ relation: Relation, _ bound: Bound, line: Int = 0) {
-        (self.quantity, self.relation, self.bound, self.line) = (quantity, relation, bound, line)
+        self.quantity = quantity
+        self.relation = relation
+        self.bound = bound
+        self.line = line
     }
 
+    /// The quantities on both sides, which must be measured to check the condition.
     package var quantities: [Quantity] {
         if case .quantity(let other) = bound { [quantity, other] } else { [quantity] }
     }
@@ -72,6 +59,7 @@ package struct Condition: Hashable, Sendable {
         }
     }
 
+    /// Returns true if the condition is met; false also if a side has no reading.
     package func holds(in readings: Readings) -> Bool {
         guard let value = readings[quantity], let limit = limit(in: readings) else { return false }
         return relation.holds(value, limit)
@@ -82,6 +70,8 @@ package struct Condition: Hashable, Sendable {
         guard let value = readings[quantity], let limit = limit(in: readings) else {
             return .infinity
         }
+
+        // Subtracting two equal infinities would give NaN.
         let difference = value == limit ? 0 : value - limit
         return switch relation {
         case .atMost, .below: difference

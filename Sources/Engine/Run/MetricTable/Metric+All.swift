@@ -1,4 +1,14 @@
-/// The table of metrics. A row that code refers to has a name of its own.
+/// The table of metrics. To add a metric, add a row to one of the groups in `all`; lessons and
+/// goals can then use it. A row that code refers to has a name of its own.
+///
+///     Metric(
+///         "bytes", .bytes, "bytes",                       name, unit, title
+///         path: ["net", "servers", "byte-count"],         its place in the JSON report, if any
+///         "The bytes of all messages …",                  the definition in the guide
+///         .statistics { Double($0.traffic.sentBytes) })   the formula
+///
+/// A quantile is given as a `share`: 0 for the minimum, 0.5 for the median, and 1 for the maximum.
+/// `Quantiles.shares` lists those that have rows, and begins with the minimum.
 extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
@@ -314,6 +324,7 @@ extension Double {
         }
     }
 
+    /// The quantile in the name of a metric: like `percentileLabel`, but `median` for 0.5.
     var quantileName: String { self == 0.5 ? "median" : percentileLabel }
 
     /// The quantile as a key in JSON: `0`, `0.95`, `1`.
@@ -323,6 +334,7 @@ extension Double {
 extension TimeSpan? {
     /// The milliseconds; infinity if there is no time, or if it is `never`.
     fileprivate var millisecondsOrNever: Double {
-        flatMap { $0 == .never ? nil : $0.inMilliseconds } ?? .infinity
+        guard let time = self, time != .never else { return .infinity }
+        return time.inMilliseconds
     }
 }

@@ -1,4 +1,6 @@
-/// The rows about the time, the rounds and the messages until most nodes have a value.
+/// The rows of the table of metrics about *coverage*: the time, the rounds and the messages until a
+/// share of the live nodes, the level, has a value. For example, `time-to-90` is the time until 90
+/// % have it.
 extension Metric {
     /// The rows of all levels, which stored runs have since version 0.11.0. Their order is part of
     /// the formats.
@@ -21,6 +23,7 @@ extension Metric {
         row("messages", .count, to: level) { $0.messages }
     }
 
+    /// Returns the metric `noun-to-percent`, which reads `value` from a report's coverage.
     private static func row(
         _ noun: String, _ unit: MetricUnit, to level: Coverage.Level,
         _ value: @escaping @Sendable (Coverage) -> Double?

@@ -1,4 +1,8 @@
-/// The rows about single deliveries and single kinds of messages.
+/// The rows of the table of metrics about deliveries (the arrival of one value at one node), about
+/// redundant copies, and about each kind of message.
+///
+/// A row lists its name, unit, title, path in the JSON report, definition for the guide, and
+/// formula.
 extension Metric {
     static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
 
@@ -34,20 +38,24 @@ extension Metric {
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
             + "the values that are still spreading, the clients' newest value, and their copies.",
         .statistics { run in
-            let count =
-                run.valueCost?.redundantCount ?? Double(run.traffic.redundantCopies)
-                / Double(run.traffic.broadcastCount)
-            return count.isFinite && run.nodeCount > 0 ? count / Double(run.nodeCount) : nil
+            // Until some value has settled, or if costs are not counted, use all values.
+            let copiesPerValue =
+                run.valueCost?.redundantCount
+                ?? (Double(run.traffic.redundantCopies) / Double(run.traffic.broadcastCount))
+            guard copiesPerValue.isFinite, run.nodeCount > 0 else { return nil }
+            return copiesPerValue / Double(run.nodeCount)
         })
 
     /// The member of a report under which each kind of message has its counts.
     package static let kindsPath = ["net", "servers", "by-kind"]
 
-    /// The kinds of messages that have rows: those without a verb, and the declared verbs.
+    /// The kinds of messages that have rows: push, anti-entropy, and the *verbs*, which are the
+    /// types of messages that the protocols declare.
     private static let kinds =
         [KindCounts.push, KindCounts.antiEntropy]
         + DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
 
+    /// The number of messages of each kind, followed by the bytes of each kind.
     static let ofKinds: [Metric] =
         kinds.map { kind in
             Metric(

@@ -1,4 +1,8 @@
-/// Metrics that are not in the table: the value of a setting, and arithmetic on other metrics.
+/// Metrics that are not in the table `Metric.all`, but are made from what the user writes in a goal
+/// or a lesson: the value of a setting, and arithmetic on other metrics.
+///
+/// A metric with arithmetic is *derived*. It is not measured itself: its operands are measured, and
+/// its value is computed from their readings.
 extension Metric {
     /// Returns the metric whose value is that of a setting at the start of the run.
     package static func setting(
@@ -26,15 +30,23 @@ extension Quantity {
 
     /// Returns the value, given those of the `operands`; nil if one of them is not known.
     package func value(from reading: (Quantity) -> Double?) -> Double? {
-        guard case .derived(let operands, let value) = metric.formula else { return reading(self) }
-        return value(operands.reduce(into: Readings()) { $0[$1] = reading($1) })
+        guard case .derived(let operands, let compute) = metric.formula else {
+            return reading(self)
+        }
+
+        var readings = Readings()
+        for operand in operands { readings[operand] = reading(operand) }
+        return compute(readings)
     }
 }
 
 extension Readings {
     /// Returns the readings with the values of `quantities`, whose operands have been measured.
     package func deriving(_ quantities: [Quantity]) -> Readings {
-        quantities.reduce(into: self) { all, quantity in all[quantity] = quantity.value { self[$0] }
+        var all = self
+        for quantity in quantities {
+            all[quantity] = quantity.value { operand in self[operand] }
         }
+        return all
     }
 }

@@ -1,6 +1,9 @@
-/// Keeps goals and races from rewarding a setting for reaching few nodes.
+/// Keeps goals and races from rewarding a setting for its low *reach*, the share of the nodes that
+/// its values get to.
 ///
-/// Most latencies cover only what has arrived. In a goal, a delivery that never happens is late.
+/// Most latencies cover only the deliveries that have happened, so a protocol that reaches just the
+/// nearest nodes would look fast. In an invalid run, a goal therefore reads a variant of the
+/// latency in which a missing delivery is infinitely late.
 extension Metric {
     /// Returns true if two shares of the nodes differ by at most 1 %.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
@@ -9,11 +12,11 @@ extension Metric {
 
     /// True if a goal on the metric says how many nodes a value must reach.
     package var boundsReach: Bool {
-        let shares = Quantiles<Int>.shares.dropFirst()
-        let quantiles: [(Double) -> Metric] = [Self.untilAll, Self.untilNearlyAll]
-        return Self.ofReach.contains(self) || Self.withMisses[self] != nil
-            || Self.coverageColumns.contains(self)
-            || quantiles.contains { shares.map($0).contains(self) }
+        if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
+        if Self.withMisses[self] != nil { return true }
+        return Quantiles<Int>.shares.dropFirst().contains { share in
+            self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
+        }
     }
 
     /// The latencies that leave out missing deliveries, each with a metric that counts them as
@@ -24,26 +27,41 @@ extension Metric {
             metrics[metric] = Metric(
                 "\(metric.name) with misses", metric.unit, metric.title, "", .report(value))
         }
+
         add(deliveryMean) { $0.missedDeliveryCount > 0 ? .infinity : deliveryMean.value(in: $0) }
-        add(rounds) { untilAll(1).value(in: $0) == .infinity ? .infinity : rounds.value(in: $0) }
+        add(rounds) { $0.isNeverComplete(at: 1) ? .infinity : rounds.value(in: $0) }
+
+        // All quantiles but the minimum.
         for share in Quantiles<Int>.shares.dropFirst() {
             metrics[latency(share)] = untilAll(share)
             add(stable(share)) {
-                untilAll(share).value(in: $0) == .infinity ? .infinity : stable(share).value(in: $0)
+                $0.isNeverComplete(at: share) ? .infinity : stable(share).value(in: $0)
             }
-            add(delivery(share)) { report in
-                let count = Double(report.deliveries.count)
-                let rank = share * (count + Double(report.missedDeliveryCount))
-                guard count > 0, rank <= count else { return .infinity }
-                return report.deliveries.quantile(rank / count)?.inMilliseconds
-            }
+            add(delivery(share)) { $0.deliveryLatencyWithMisses(at: share) }
         }
         return metrics
     }()
 }
 
+extension RunReport {
+    /// Returns true if the quantile `share` of the values' times to all nodes is "never".
+    fileprivate func isNeverComplete(at share: Double) -> Bool {
+        Metric.untilAll(share).value(in: self) == .infinity
+    }
+
+    /// Returns the quantile `share` of the latencies of all due deliveries, in milliseconds. The
+    /// missed deliveries rank last, so it is infinite if the quantile falls among them.
+    fileprivate func deliveryLatencyWithMisses(at share: Double) -> Double? {
+        let madeCount = Double(deliveries.count)
+        let rank = share * (madeCount + Double(missedDeliveryCount))
+        guard madeCount > 0, rank <= madeCount else { return .infinity }
+        return deliveries.quantile(rank / madeCount)?.inMilliseconds
+    }
+}
+
 extension RunOutcome {
-    /// Returns the quantity that a goal reads in place of `operand`.
+    /// Returns the quantity that a goal reads in place of `operand`. For a latency at the end of an
+    /// invalid run, that is the variant with the missing deliveries; otherwise it is `operand`.
     package func judged(_ operand: Quantity) -> Quantity {
         guard !isValid, operand.instant == nil, let metric = Metric.withMisses[operand.metric]
         else { return operand }

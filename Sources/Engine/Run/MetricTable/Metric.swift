@@ -1,15 +1,20 @@
 /// A number that describes a run, such as `max` or `diameter`: a row of the table `Metric.all`.
 ///
 /// Screens, reports, sweeps, goals and lessons all take a metric's name, unit and value from here.
+/// The value can be read from a `RunReport`, the dashboard's `RunFigures`, a stored `RunOutcome` or
+/// a `RunSample`. Which of them has it depends on the metric's `Formula`. Metrics are equal if
+/// their names are.
 package struct Metric: Hashable, Sendable {
     /// The function of a metric, by the data that it needs. It returns nil if there is nothing to
     /// measure, and infinity for never.
     enum Formula: Sendable {
         /// From data that both the dashboard's snapshots and reports have.
         case statistics(@Sendable (any RunStatistics) -> Double?)
+        /// From data that only a report has.
         case report(@Sendable (RunReport) -> Double?)
         /// From the state of the cluster.
         case sample(@Sendable (RunSample) -> Double?)
+        /// From the settings alone.
         case scenario(@Sendable (Scenario) -> Double?)
         /// From the values of other quantities, none of which is derived itself.
         case derived([Quantity], @Sendable (Readings) -> Double?)
@@ -17,11 +22,13 @@ package struct Metric: Hashable, Sendable {
 
     /// The thing that is measured.
     package enum Subject: Sendable {
+        /// The values and messages of a run.
         case run
         /// The messages of single values, which only a watched run counts.
         case valueCosts
         /// A run with a failure detector, whose member lists must be sampled.
         case detector
+        /// The topology.
         case graph
         /// The moves of an attempt at a puzzle.
         case moves
@@ -33,7 +40,7 @@ package struct Metric: Hashable, Sendable {
     package let unit: MetricUnit
     /// The name in words, without the unit.
     package let title: String
-    /// The explanation in the guide. Neighbours in the table may share one.
+    /// The explanation in the guide. Adjacent rows of the table may share one.
     package let definition: String
     package let subject: Subject
     /// The keys that lead to the value in a run's JSON report; empty if it is not there.
@@ -44,8 +51,12 @@ package struct Metric: Hashable, Sendable {
         _ name: String, _ unit: MetricUnit, _ title: String, of subject: Subject = .run,
         path: [String] = [], _ definition: String, _ formula: Formula
     ) {
-        (self.name, self.unit, self.title) = (name, unit, title)
-        (self.definition, self.subject, self.path) = (definition, subject, path)
+        self.name = name
+        self.unit = unit
+        self.title = title
+        self.definition = definition
+        self.subject = subject
+        self.path = path
         self.formula = formula
     }
 
@@ -62,7 +73,8 @@ package struct Metric: Hashable, Sendable {
 
     /// The title with its unit, for a row or a column: `max latency, ms`.
     package var heading: String {
-        isTime ? "\(title), ms" : unit == .share ? "\(title), %" : title
+        if isTime { return "\(title), ms" }
+        return unit == .share ? "\(title), %" : title
     }
 
     /// The factor that turns a value into the unit of `heading`.
@@ -94,11 +106,17 @@ package struct Metric: Hashable, Sendable {
 
     /// Returns the stored value of a finished run; nil also if it does not follow from the report.
     package func value(in outcome: RunOutcome) -> Double? {
-        guard self != .residue else { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
-        guard !path.isEmpty else { return outcome.protocolMetrics[name] }
-        return Self.storedIndices[name].flatMap { outcome.values[$0] }
+        // `residue` is not stored, but follows from a metric that is.
+        if self == .residue { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
+
+        // Of the metrics without a path, an outcome has only the protocol's own.
+        if path.isEmpty { return outcome.protocolMetrics[name] }
+
+        guard let index = Self.storedIndices[name] else { return nil }
+        return outcome.values[index]
     }
 
+    /// The index of each stored metric in `RunOutcome.values`, by its name.
     private static let storedIndices: [String: Int] = stored.enumerated().reduce(into: [:]) {
         $0[$1.element.name] = $1.offset
     }
@@ -112,5 +130,4 @@ extension ClusterSnapshot {
     package func settled(_ metric: Metric) -> Double? {
         statistics.valueCost == nil ? nil : self[metric]
     }
-
 }

@@ -6,13 +6,18 @@ package struct MoveCounts: Hashable, Sendable {
     let crashes: Int
 
     package init(addedLinks: Int = 0, removedLinks: Int = 0, drops: Int = 0, crashes: Int = 0) {
-        (self.addedLinks, self.removedLinks) = (addedLinks, removedLinks)
-        (self.drops, self.crashes) = (drops, crashes)
+        self.addedLinks = addedLinks
+        self.removedLinks = removedLinks
+        self.drops = drops
+        self.crashes = crashes
     }
 }
 
-/// A run at one moment, in which every metric can be measured. Each part is computed on first use,
-/// and adds to the work of `run`.
+/// A run at one moment, in which every metric can be measured: `sample[.messages]`. Lessons and
+/// goals need it for metrics that no report has, such as `reached` or `diameter`.
+///
+/// Each part is computed on first use, and adds to the work that `run` counts. A caller that limits
+/// the work must therefore continue with the sample's `run`.
 package final class RunSample {
     package private(set) var run: MeteredRun
     let moves: MoveCounts
@@ -24,17 +29,19 @@ package final class RunSample {
     lazy var graph: GraphStatistics = run.graphStatistics()
     /// The lengths of the shortest paths; nil if the graph is not connected.
     lazy var hops: HopStatistics? = run.hopStatistics()
+    /// The metrics measured so far; an entry is nil if there was nothing to measure.
     private var values: [Metric: Double?] = [:]
 
     package init(of run: MeteredRun, moves: MoveCounts = MoveCounts()) {
-        (self.run, self.moves) = (run, moves)
+        self.run = run
+        self.moves = moves
     }
 
     /// The value of `metric`; nil if there is nothing to measure.
     package subscript(metric: Metric) -> Double? {
         if let known = values[metric] { return known }
         let value =
-            if case .sample(let value) = metric.formula { value(self) } else {
+            if case .sample(let measure) = metric.formula { measure(self) } else {
                 metric.value(in: report)
             }
         values.updateValue(value, forKey: metric)
@@ -49,17 +56,22 @@ extension Experiment {
         -> Readings?
     {
         var run = MeteredRun(scenario, measuring: quantities.map(\.metric))
-        let step =
-            run.samplesMembers ? MeteredRun.samplingInterval(at: scenario.workload.rate) : nil
-        // No command changes the graph, so it needs no run.
-        let stop = { (quantity: Quantity) -> Instant in
-            quantity.metric.dependsOnRun ? quantity.instant ?? .distantFuture : .zero
+        let slice: TimeSpan =
+            run.samplesMembers
+            ? MeteredRun.samplingInterval(at: scenario.workload.rate) : .milliseconds(100)
+
+        func readingTime(of quantity: Quantity) -> Instant {
+            // No command changes the graph, so it needs no run.
+            guard quantity.metric.dependsOnRun else { return .zero }
+            return quantity.instant ?? .distantFuture
         }
+
+        // A single run serves all quantities, by stopping for each in order of time.
         var readings = Readings()
-        for quantity in quantities.sorted(by: { stop($0) < stop($1) }) {
-            let end = stop(quantity)
+        for quantity in quantities.sorted(by: { readingTime(of: $0) < readingTime(of: $1) }) {
+            let end = readingTime(of: quantity)
             repeat {
-                let next = min(end, run.now + (step ?? .milliseconds(100)))
+                let next = min(end, run.now + slice)
                 guard isWanted() else { return nil }
                 _ = run.run(until: next, workLimit: .max)
                 run.sampleMembers()

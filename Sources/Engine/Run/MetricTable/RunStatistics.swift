@@ -1,6 +1,8 @@
-/// The data from which metrics are computed both on the dashboard and in a report.
+/// The data that the dashboard and a report have in common, so that a `Metric` needs only one
+/// formula for both.
 ///
-/// A report covers the whole run, and the dashboard's `RunFigures` the part since the last change.
+/// A `RunReport` covers the whole run, and the dashboard's `RunFigures` the part since the last
+/// change of settings. A quantile is given as a `share`: 0.5 for the median, and 1 for the maximum.
 protocol RunStatistics {
     var traffic: TrafficCounts { get }
     /// The number of nodes, without those that never ran.
