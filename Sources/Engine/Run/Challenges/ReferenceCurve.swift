@@ -21,9 +21,9 @@ public enum ReferenceCurve {
 
     /// Returns the cost with one hop: the origin sends to all nodes when its timer fires.
     ///
-    /// Half of the operations are broadcasts, so each node gets a value every 0.5 s on average. It
-    /// then waits for `seconds - 0.1`, and sends 24 messages. 25 nodes × 24 messages / 100
-    /// operations is the 6.
+    /// Half of the operations are broadcasts, so a node gets a new value after 0.5 s on average. It
+    /// then waits for `seconds - 0.1`, and sends 24 messages. The cost is 25 nodes × 24 messages
+    /// per such cycle / 100 operations per second.
     private static func direct(within seconds: Double) -> Double { 6 / (seconds - 0.1 + 0.5) }
 
     /// Returns the cost with two hops, through a hub whose timer starts with the first waiting
