@@ -1,12 +1,17 @@
-/// The bandwidth limits of nodes and links. Messages are sent one after the other, each with a
-/// transmission delay proportional to its size.
+/// The bandwidth limits of nodes and links, which `Network` applies before a message's latency
+/// begins. Messages are sent one after the other, each with a transmission delay proportional to
+/// its size.
+///
+/// No queue is stored, only the time until which each node and each link is busy. At 8,000 bit/s,
+/// two messages of 1,000 bytes that a node sends at once have left it after 1 s and after 2 s.
 struct BandwidthLimiter: Sendable {
     /// Bits per second that a node can send to all others together; nil for no limit.
-    private let ofNode: Int?
+    private let nodeBandwidth: Int?
     /// Bits per second from one node to another; nil for no limit.
-    private let ofLink: Int?
+    private let linkBandwidth: Int?
     /// The time at which each node finishes sending its queued messages, in nanoseconds.
     private var nodeEnds: [Int] = []
+    /// The same for each link that has carried a message.
     private var linkEnds: [Link: Int] = [:]
 
     /// Three years in nanoseconds. No run lasts that long, and the limit keeps sums from
@@ -21,31 +26,39 @@ struct BandwidthLimiter: Sendable {
     /// Creates the limiter of an idle network; nil if the network has no bandwidth limits.
     init?(_ model: NetworkModel) {
         guard model.nodeBandwidth != nil || model.linkBandwidth != nil else { return nil }
-        (ofNode, ofLink) = (model.nodeBandwidth, model.linkBandwidth)
+        nodeBandwidth = model.nodeBandwidth
+        linkBandwidth = model.linkBandwidth
     }
 
     /// Queues a message, and returns its time at the sender. O(1).
     mutating func transmit(
         _ byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
     ) -> Transmission {
+        // These times are in nanoseconds. `end` becomes the time at which the last byte has left.
         let now = Int(now.microseconds) * 1_000
         var end = now
-        if let ofNode {
+
+        if let nodeBandwidth {
             while nodeEnds.count <= source.index { nodeEnds.append(0) }
-            end = max(now, nodeEnds[source.index]) + Self.duration(of: byteCount, at: ofNode)
+            end = max(now, nodeEnds[source.index]) + Self.duration(of: byteCount, at: nodeBandwidth)
             end = min(end, now + Self.longestDelay)
             nodeEnds[source.index] = end
         }
-        if let ofLink {
+
+        if let linkBandwidth {
             let link = Link(source: source, destination: destination)
-            let duration = Self.duration(of: byteCount, at: ofLink)
+            let duration = Self.duration(of: byteCount, at: linkBandwidth)
             // The link carries the first bytes while the node still sends the last ones.
             end = max(end, max(now, linkEnds[link] ?? 0) + duration)
             end = min(end, now + Self.longestDelay)
             linkEnds[link] = end
         }
-        let own = Self.duration(of: byteCount, at: min(ofNode ?? .max, ofLink ?? .max))
-        let (total, upload) = (Int64((end - now + 999) / 1_000), Int64((own + 999) / 1_000))
+
+        // The upload is the time that the message would take alone, and the rest is queuing. Both
+        // `total` and `upload` are rounded up to microseconds.
+        let bottleneck = min(nodeBandwidth ?? .max, linkBandwidth ?? .max)
+        let total = Int64((end - now + 999) / 1_000)
+        let upload = Int64((Self.duration(of: byteCount, at: bottleneck) + 999) / 1_000)
         return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
@@ -58,6 +71,7 @@ struct BandwidthLimiter: Sendable {
 
     /// Returns the transmission time in nanoseconds.
     private static func duration(of byteCount: Int, at bitsPerSecond: Int) -> Int {
+        // 8 bits per byte, times 10^9 nanoseconds per second.
         let (product, overflows) = byteCount.multipliedReportingOverflow(by: 8_000_000_000)
         let time =
             overflows

@@ -2,7 +2,10 @@
 ///
 /// Most destinations of a partition are cut off from the same sources, so each destination refers
 /// to one of a few shared source sets. Memory grows with the number of different sets, not with the
-/// number of links.
+/// number of links. For example, if n0 and n1 are cut off from n2 and n3:
+///
+///     destination       n0        n1        n2        n3
+///     blocked sources   {n2, n3}  {n2, n3}  {n0, n1}  {n0, n1}
 public struct BlockedLinks: Hashable, Sendable {
     /// The sets of blocked sources. A destination that is in its own set still reaches itself.
     private(set) var sourceSets: [NodeSet] = []
@@ -77,16 +80,27 @@ extension BlockedLinks {
     public init(_ group: LinkGroup, nodeCount: Int) {
         let sources = group.sources.nodes(nodeCount: nodeCount)
         let destinations = group.destinations.nodes(nodeCount: nodeCount)
+
+        // A destination is cut off from the sources and, if the cut is mutual, a source from the
+        // destinations. A node that is both is then cut off from both sets.
         let sets = [sources, destinations, sources.union(destinations)]
         let counts = sets.map(\.count)
         let indices = (0..<nodeCount).map(NodeID.init).map { node -> Int32 in
-            let hearsSources = destinations.contains(node)
-            let hearsDestinations = group.isMutual && sources.contains(node)
-            guard hearsSources || hearsDestinations else { return -1 }
-            let index = hearsSources && hearsDestinations ? 2 : hearsSources ? 0 : 1
-            let others = counts[index] - (sets[index].contains(node) ? 1 : 0)
-            return others > 0 ? Int32(index) : -1
+            let blocksSources = destinations.contains(node)
+            let blocksDestinations = group.isMutual && sources.contains(node)
+            let index: Int
+            switch (blocksSources, blocksDestinations) {
+            case (true, false): index = 0
+            case (false, true): index = 1
+            case (true, true): index = 2
+            case (false, false): return -1
+            }
+
+            // A node's link to itself is never blocked, so the set must contain another node.
+            let otherCount = counts[index] - (sets[index].contains(node) ? 1 : 0)
+            return otherCount > 0 ? Int32(index) : -1
         }
+
         guard indices.contains(where: { $0 >= 0 }) else { return }
         sourceSets = sets
         sourceSetIndex = indices
@@ -111,11 +125,14 @@ extension BlockedLinks {
             let left: Int32
             let right: Int32
         }
+
         var merged = BlockedLinks()
+        // Each pair of source sets is united once. Where neither operand has a set, there is none.
         var indexOfPair = [IndexPair(left: -1, right: -1): Int32(-1)]
         merged.sourceSetIndex = zip(sourceSetIndex, other.sourceSetIndex).map { left, right in
             let pair = IndexPair(left: left, right: right)
             if let index = indexOfPair[pair] { return index }
+
             let leftSet = left < 0 ? NodeSet() : sourceSets[Int(left)]
             let rightSet = right < 0 ? NodeSet() : other.sourceSets[Int(right)]
             let index = Int32(merged.sourceSets.count)
@@ -126,6 +143,7 @@ extension BlockedLinks {
         return merged
     }
 
+    /// Computes `sideOfNode` from the source sets.
     private mutating func findSides() {
         let sides = PartitionSideSearch(sourceSets: sourceSets, sourceSetIndex: sourceSetIndex)
             .sides

@@ -1,4 +1,7 @@
 /// Groups of nodes, such as data centres, and the mean latency between each pair of groups.
+///
+/// A `NetworkModel` with a map takes the mean of each link from the groups of its two nodes. The
+/// map is a square matrix, with a row for each sending group and a column for each receiving group.
 public struct LatencyMap: Hashable, Sendable {
     /// The name of the map, taken from its file.
     public let name: String
@@ -26,15 +29,18 @@ public struct LatencyMap: Hashable, Sendable {
         self.means = Array(means.joined())
     }
 
-    /// Returns the map for `nodeCount` nodes, split evenly among the groups in order.
+    /// Returns the map for `nodeCount` nodes, split evenly among the groups in order. If there are
+    /// fewer nodes than groups, the last groups are left out.
     public func divided(among nodeCount: Int) -> LatencyMap {
         let count = min(groups.count, nodeCount)
+        let keptMeans = (0..<count).map { row in
+            let rowStart = row * groups.count
+            return Array(means[rowStart..<rowStart + count])
+        }
+
         var map = LatencyMap(
             name: name, groups: Array(groups.prefix(count)),
-            groupOfNode: NamedGroups.evenly(count, among: nodeCount),
-            means: (0..<count).map { row in
-                Array(means[row * groups.count..<row * groups.count + count])
-            })
+            groupOfNode: NamedGroups.evenly(count, among: nodeCount), means: keptMeans)
         map.isRoundTrip = isRoundTrip
         map.warning = warning
         return map
@@ -74,13 +80,14 @@ public struct LatencyMap: Hashable, Sendable {
 
     /// Returns the mean latency of messages from `source` to `destination`, in milliseconds.
     ///
-    /// A service counts as a member of the calling node's group.
+    /// A service, such as a key-value store, is numbered after the nodes. It counts as a member of
+    /// the calling node's group.
     public func meanMilliseconds(from source: NodeID, to destination: NodeID) -> Int {
-        let node = min(source, destination)
-        let areNodes = max(source, destination).index < nodeCount
-        let (from, to) = areNodes ? (source, destination) : (node, node)
-        return oneWay(
-            means[division.group(of: from) * division.names.count + division.group(of: to)])
+        let involvesService = max(source, destination).index >= nodeCount
+        let caller = min(source, destination)
+        let row = division.group(of: involvesService ? caller : source)
+        let column = division.group(of: involvesService ? caller : destination)
+        return oneWay(means[row * division.names.count + column])
     }
 }
 

@@ -1,7 +1,8 @@
-/// A latency for each link of a graph, as its file gives them.
+/// A latency for each link of a graph, as the graph's file gives them: either directly, or through
+/// the places of the nodes on the Earth. A `NetworkModel` uses them in place of its single mean.
 ///
-/// They belong to the network, so they stay when the topology changes, and they cover any two
-/// nodes.
+/// They belong to the network, so they stay when the topology changes, and they also cover pairs of
+/// nodes that the file does not link.
 package struct LinkLatencies: Hashable, Sendable {
     /// One direction of a link.
     package struct Arc: Hashable, Sendable {
@@ -9,10 +10,12 @@ package struct LinkLatencies: Hashable, Sendable {
         package let latency: TimeSpan
 
         package init(target: NodeID, latency: TimeSpan) {
-            (self.target, self.latency) = (target, latency)
+            self.target = target
+            self.latency = latency
         }
     }
 
+    /// The data from which the latencies are computed.
     package enum Basis: Hashable, Sendable {
         /// Entry i holds the arcs from node i, by ascending target. A message between other nodes
         /// takes the fastest path over the arcs.
@@ -32,7 +35,10 @@ package struct LinkLatencies: Hashable, Sendable {
     package let givenRange: ClosedRange<TimeSpan>
 
     package init(name: String, file: String, basis: Basis, range: ClosedRange<TimeSpan>) {
-        (self.name, self.file, self.basis, givenRange) = (name, file, basis, range)
+        self.name = name
+        self.file = file
+        self.basis = basis
+        givenRange = range
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
@@ -51,26 +57,33 @@ package struct LinkLatencies: Hashable, Sendable {
 
     private func oneWay(_ latency: TimeSpan) -> TimeSpan { isRoundTrip ? latency / 2 : latency }
 
-    /// Returns the latency from `source` to `destination`; nil if no path leads there. A service
-    /// is next to the node that calls it.
+    /// Returns the latency from `source` to `destination`; nil if no path leads there. A service,
+    /// which is numbered after the nodes, is next to the node that calls it.
     func latency(from source: NodeID, to destination: NodeID, routes: inout RouteCache) -> TimeSpan?
     {
-        guard source != destination, max(source, destination).index < nodeCount else {
-            return .zero
-        }
+        let involvesService = max(source, destination).index >= nodeCount
+        if source == destination || involvesService { return .zero }
+
         switch basis {
         case .places(let places):
             return places[source.index].latency(to: places[destination.index])
         case .arcs(let arcs):
-            let list = arcs[source.index]
-            var (low, high) = (0, list.count)
-            while low < high {
-                let middle = (low + high) / 2
-                if list[middle].target < destination { low = middle + 1 } else { high = middle }
-            }
-            let isLinked = low < list.count && list[low].target == destination
-            return (isLinked ? list[low].latency : routes.time(from: source, to: destination, arcs))
-                .map(oneWay)
+            let given =
+                Self.directLatency(to: destination, among: arcs[source.index])
+                ?? routes.time(from: source, to: destination, arcs)
+            return given.map(oneWay)
         }
+    }
+
+    /// Returns the latency of the arc to `target`, by binary search; nil if there is no such arc.
+    private static func directLatency(to target: NodeID, among arcs: [Arc]) -> TimeSpan? {
+        var low = 0
+        var high = arcs.count
+        while low < high {
+            let middle = (low + high) / 2
+            if arcs[middle].target < target { low = middle + 1 } else { high = middle }
+        }
+        guard low < arcs.count, arcs[low].target == target else { return nil }
+        return arcs[low].latency
     }
 }

@@ -1,4 +1,8 @@
 /// The network between the nodes: latency, loss, blocked and impaired links.
+///
+/// It holds no messages. `Simulation` asks it for the fate of each message: how long the message
+/// waits for bandwidth (`transmit`), when it is due (`dueTime`), whether a fault loses, delays or
+/// duplicates it (`impair`), and whether its link is blocked (`isCut`).
 struct Network: Sendable {
     /// The links that are blocked now.
     var blockedLinks = BlockedLinks.none {
@@ -8,7 +12,8 @@ struct Network: Sendable {
     var impairments: [LinkImpairment] = [] {
         didSet { updateCachedValues() }
     }
-    /// True if a command waits for a message, so that each message must be looked at.
+    /// True if a user's command waits to drop, delay or duplicate a message, so that each message
+    /// must be looked at.
     var isIntercepted = false {
         didSet { updateCachedValues() }
     }
@@ -53,7 +58,7 @@ struct Network: Sendable {
         constantLatency = model.constantLatency
         loss = Probability(model.loss)
         hasFaults = !blockedLinks.isEmpty || !impairments.isEmpty || isIntercepted
-        uniformLatency = hasFaults || hasLimits || model.loss > 0 ? nil : constantLatency
+        uniformLatency = (hasFaults || hasLimits || model.loss > 0) ? nil : constantLatency
     }
 
     /// True if bandwidth is limited, so that messages have a transmission delay.
@@ -124,9 +129,8 @@ extension Network {
     mutating func impair(from source: NodeID, to destination: NodeID) -> MessageImpairment {
         var impairment = MessageImpairment()
         var isDuplicated = false
-        for link in impairments
-        where link.links.contains(from: source, to: destination) {
-            switch link.kind {
+        for active in impairments where active.links.contains(from: source, to: destination) {
+            switch active.kind {
             case .loss(let chance):
                 if chance.happens(using: &impairmentRandom) { impairment.isLost = true }
             case .duplication(let chance):
@@ -135,6 +139,7 @@ extension Network {
                 impairment.delay = impairment.delay + delay
             }
         }
+
         if isDuplicated {
             impairment.duplicateLatency = latency(from: source, to: destination)
                 .draw(from: &impairmentRandom)

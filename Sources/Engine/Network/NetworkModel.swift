@@ -1,4 +1,5 @@
-/// The latency, loss and delivery of messages between nodes.
+/// The settings of a scenario's network: the latency, loss, bandwidth and delivery of messages
+/// between nodes. Faults, such as partitions, are not part of it.
 public struct NetworkModel: Hashable, Sendable {
     /// The rules for delivering messages.
     public enum Delivery: String, CaseIterable, Hashable, Sendable {
@@ -58,11 +59,12 @@ public struct NetworkModel: Hashable, Sendable {
         return latency(from: source, to: destination, routes: &routes)
     }
 
-    /// Returns the same, for callers that ask for many pairs of nodes.
+    /// Returns the latency of a link like `latency(from:to:)`, but keeps the paths that it finds in
+    /// `routes`, for callers that ask for many pairs of nodes.
     package func latency(
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
-        guard !hasEqualLinks || opensConnections else { return latency }
+        if hasEqualLinks && !opensConnections { return latency }
         var latency = latency
         if let latencyMap {
             latency.meanMilliseconds = latencyMap.meanMilliseconds(from: source, to: destination)
@@ -70,6 +72,7 @@ public struct NetworkModel: Hashable, Sendable {
         {
             latency.mean = mean
         }
+
         latency.mean = latency.mean * Int64(tripCount)
         return latency
     }
@@ -79,14 +82,19 @@ public struct NetworkModel: Hashable, Sendable {
 
     /// The range of the links' mean latencies.
     package var meanLatencies: ClosedRange<TimeSpan> {
-        guard let means = latencyMap?.meanMilliseconds else {
-            return linkLatencies?.range ?? latency.mean...latency.mean
+        if let means = latencyMap?.meanMilliseconds {
+            let lowest = TimeSpan.milliseconds(Int64(means.lowerBound))
+            let highest = TimeSpan.milliseconds(Int64(means.upperBound))
+            return lowest...highest
         }
-        return .milliseconds(Int64(means.lowerBound))...(.milliseconds(Int64(means.upperBound)))
+        return linkLatencies?.range ?? (latency.mean...latency.mean)
     }
 
     /// Gives all links the mean in `latency`.
-    package mutating func makeLinksEqual() { (latencyMap, linkLatencies) = (nil, nil) }
+    package mutating func makeLinksEqual() {
+        latencyMap = nil
+        linkLatencies = nil
+    }
 
     /// The number of one-way trips per message. A TCP handshake adds two before the first byte.
     private var tripCount: Int { opensConnections ? 3 : 1 }
@@ -94,70 +102,5 @@ public struct NetworkModel: Hashable, Sendable {
     /// The latency of every message; nil if it is random or differs from link to link.
     package var constantLatency: TimeSpan? {
         hasEqualLinks ? latency.constant.map { $0 * Int64(tripCount) } : nil
-    }
-}
-
-/// The distribution of the latency of a message between nodes, drawn for each message.
-///
-/// Latencies are whole milliseconds, as in Maelstrom: `uniform` is an integer in 0..<2*mean, and
-/// `exponential` is rounded down.
-public struct LatencyModel: Hashable, Sendable {
-    /// The form of the distribution, with the names of Maelstrom's `--latency-dist`.
-    public enum Distribution: String, CaseIterable, Hashable, Sendable {
-        /// Every message takes the mean latency.
-        case constant
-        /// Latencies are uniform in 0..<2*mean.
-        case uniform
-        /// Latencies are exponentially distributed.
-        case exponential
-    }
-
-    /// The mean, in milliseconds; 0 or more.
-    public var meanMilliseconds: Int
-    /// The form of the distribution.
-    public var distribution: Distribution
-    /// The rest of the mean, below a millisecond. Only a link's own latency has one, and its
-    /// messages are then timed in microseconds.
-    private var meanMicroseconds: Int64 = 0
-
-    /// Creates a distribution with this mean.
-    public init(meanMilliseconds: Int, distribution: Distribution = .constant) {
-        self.meanMilliseconds = meanMilliseconds
-        self.distribution = distribution
-    }
-
-    package var mean: TimeSpan {
-        get { .microseconds(Int64(meanMilliseconds) * 1_000 + meanMicroseconds) }
-        set {
-            meanMilliseconds = Int(newValue.microseconds / 1_000)
-            meanMicroseconds = newValue.microseconds % 1_000
-        }
-    }
-
-    /// The latency of every message; nil if it is random.
-    public var constant: TimeSpan? { distribution == .constant ? mean : nil }
-
-    /// The longest possible latency; nil if there is no limit.
-    public var longest: TimeSpan? {
-        switch distribution {
-        case .constant: mean
-        case .uniform: max(.zero, mean * 2 - .microseconds(unit))
-        case .exponential: nil
-        }
-    }
-
-    /// The microseconds of which latencies are a multiple.
-    private var unit: Int64 { meanMicroseconds == 0 ? 1_000 : 1 }
-
-    /// Returns the latency of one message.
-    func draw(from random: inout RandomStream) -> TimeSpan {
-        let meanCount = meanMicroseconds == 0 ? meanMilliseconds : Int(mean.microseconds)
-        let count =
-            switch distribution {
-            case .constant: meanCount
-            case .uniform: random.integer(below: max(1, 2 * meanCount))
-            case .exponential: random.exponential(mean: meanCount)
-            }
-        return .microseconds(Int64(count) * unit)
     }
 }

@@ -1,4 +1,5 @@
-/// The ways in which Maelstrom's nemesis partitions a cluster, with Maelstrom's names.
+/// The ways in which Maelstrom's nemesis, its fault injector, partitions a cluster, with
+/// Maelstrom's names.
 public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
     /// One random node is cut off from the rest.
     case one
@@ -24,23 +25,29 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
     func blockedLinks(nodeCount: Int, random: inout RandomStream) -> BlockedLinks {
         var nodes = (0..<nodeCount).map(NodeID.init)
         random.shuffle(&nodes)
-        let count: Int
+
+        // The first `isolatedCount` nodes of the shuffled list are cut off from the rest.
+        let isolatedCount: Int
         switch self {
-        case .one: count = 1
-        case .minorityThird: count = (nodeCount - 1) / 3
-        case .majority: count = nodeCount / 2
+        case .one: isolatedCount = 1
+        case .minorityThird: isolatedCount = (nodeCount - 1) / 3
+        case .majority: isolatedCount = nodeCount / 2
         case .majoritiesRing:
+            // A ring has no two sides. `audible[i]` holds the nodes that node i still receives
+            // from.
             let audible =
                 nodeCount <= 5
                 ? Self.exactRing(shuffled: nodes)
                 : Self.stochasticRing(nodeCount: nodeCount, random: &random)
             return .allBut(audible)
         }
-        return .between(nodes.prefix(count), nodes.dropFirst(count), nodeCount: nodeCount)
+        return .between(
+            nodes.prefix(isolatedCount), nodes.dropFirst(isolatedCount), nodeCount: nodeCount)
     }
 
     /// Returns the nodes that each node receives from. Entry i is a majority-sized window of the
-    /// ring, centred on node i.
+    /// ring, centred on node i. In the ring n3 n0 n4 n1 n2, for example, n0 receives from n3, n0
+    /// and n4.
     private static func exactRing(shuffled nodes: [NodeID]) -> [NodeSet] {
         let majority = nodes.count / 2 + 1
         var audible = [NodeSet](repeating: NodeSet(), count: nodes.count)
@@ -67,6 +74,7 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
                 !audible[first.index].contains($0)
             }
             guard let second else { return audible }
+
             audible[first.index].insert(second)
             audible[second.index].insert(first)
             connections.increment(first)
@@ -77,9 +85,11 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
 }
 
 /// The nodes, grouped by their number of connections, each node's connection to itself included.
+/// This lets `stochasticRing` find a least connected node without a search.
 private struct ConnectionCounts {
     /// Entry c holds the nodes with c connections, in arbitrary order.
     private var nodes: [[NodeID]]
+    /// Entry i is the number of connections of node i.
     private var counts: [Int]
     /// The index of each node in its list.
     private var positions: [Int]
@@ -103,6 +113,7 @@ private struct ConnectionCounts {
         using random: inout RandomStream, where isEligible: (NodeID) -> Bool
     ) -> NodeID? {
         for list in nodes[lowest...] where !list.isEmpty {
+            // Search the list once around, from a random position.
             let start = random.integer(below: list.count)
             if let node = list[start...].first(where: isEligible)
                 ?? list[..<start].first(where: isEligible)
@@ -113,15 +124,20 @@ private struct ConnectionCounts {
         return nil
     }
 
+    /// Counts a new connection of `node`. Amortized O(1).
     mutating func increment(_ node: NodeID) {
         let count = counts[node.index]
+
+        // Remove the node from its list, by moving the last node of the list into its place.
         if let last = nodes[count].popLast(), last != node {
             nodes[count][positions[node.index]] = last
             positions[last.index] = positions[node.index]
         }
+
         counts[node.index] = count + 1
         positions[node.index] = nodes[count + 1].count
         nodes[count + 1].append(node)
+
         while nodes[lowest].isEmpty { lowest += 1 }
     }
 }

@@ -1,6 +1,10 @@
 import HeapModule
 
 /// The search for the fastest path between two nodes, from both ends (bidirectional Dijkstra).
+///
+/// One front spreads from the source along the arcs (directed links), and another from the
+/// destination against them. A node that both have reached lies on a path. `RouteCache` keeps one
+/// search for all its queries, so that the arrays are reused.
 struct RouteSearch: Sendable {
     /// The search from one end.
     private struct Front {
@@ -15,6 +19,7 @@ struct RouteSearch: Sendable {
             times = Array(repeating: .max, count: arcs.count)
         }
 
+        /// Forgets the previous search, and starts at `node`.
         mutating func start(at node: NodeID) {
             for node in reached { times[node.index] = .max }
             reached.removeAll(keepingCapacity: true)
@@ -28,16 +33,18 @@ struct RouteSearch: Sendable {
             queue.insert(Ranked(entry: node, time: time, rank: reached.count))
         }
 
-        /// Follows the arcs of the nearest node, and lowers `best` where they meet the other front.
-        mutating func advance(towards others: [Int64], best: inout Int64) {
+        /// Follows the arcs of the nearest node. Where they meet the other front, whose `times` are
+        /// `otherTimes`, it lowers `best`, the time of the fastest whole path so far.
+        mutating func advance(towards otherTimes: [Int64], best: inout Int64) {
+            // An entry is outdated if a faster path to its node has been found since.
             guard let next = queue.popMin(), next.time == times[next.entry.index] else { return }
             for arc in arcs[next.entry.index] {
                 let time = next.time + arc.latency.microseconds
                 guard time < times[arc.target.index] else { continue }
                 reach(arc.target, after: time)
-                if case let rest = others[arc.target.index], rest != .max {
-                    best = min(best, time + rest)
-                }
+
+                let rest = otherTimes[arc.target.index]
+                if rest != .max { best = min(best, time + rest) }
             }
         }
     }
@@ -64,18 +71,20 @@ struct RouteSearch: Sendable {
     ) {
         forward.start(at: source)
         backward.start(at: destination)
+
         var best = Int64.max
-        while let one = forward.queue.min, let other = backward.queue.min,
-            one.time + other.time < best
-        {
-            if one.time <= other.time {
+        while let nextForward = forward.queue.min, let nextBackward = backward.queue.min {
+            // A path that has not been found yet takes at least as long as both fronts together.
+            guard nextForward.time + nextBackward.time < best else { break }
+
+            if nextForward.time <= nextBackward.time {
                 forward.advance(towards: backward.times, best: &best)
             } else {
                 backward.advance(towards: forward.times, best: &best)
             }
         }
-        return (
-            best == .max ? nil : .microseconds(best), forward.reached.count + backward.reached.count
-        )
+
+        let time: TimeSpan? = best == .max ? nil : .microseconds(best)
+        return (time, forward.reached.count + backward.reached.count)
     }
 }

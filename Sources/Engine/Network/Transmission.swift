@@ -9,7 +9,8 @@ package struct Transmission: Hashable, Sendable {
     package var earlierCopyCount = 0
 
     package init(queue: TimeSpan = .zero, upload: TimeSpan = .zero) {
-        (self.queue, self.upload) = (queue, upload)
+        self.queue = queue
+        self.upload = upload
     }
 
     /// The time until its last byte has left.
