@@ -1,9 +1,12 @@
-/// An active fault, with its random choices resolved.
+/// A fault that is in force, with its random choices resolved: "kill one random node" has become
+/// "kill n3". `Simulation.faults` lists these faults, and their combined effect is applied to the
+/// network and the nodes.
 struct ActiveFault: Sendable {
     /// The cause of a fault, which also ends it.
     enum Cause: Hashable, Sendable {
         /// The scenario's fault with this number.
         case schedule(Int)
+        /// This family of the nemesis, which is the source of random faults.
         case nemesis(Nemesis.Family)
         /// A command of the user.
         case command
@@ -74,7 +77,9 @@ struct ActiveFault: Sendable {
     mutating func release(_ node: NodeID, isDown: Bool, nodeCount: Int) {
         guard var nodes = (isDown ? killed : paused)?.nodes(nodeCount: nodeCount) else { return }
         nodes.remove(node)
-        fault = isDown ? .kill(.nodes(.nodes(nodes))) : .pause(.nodes(.nodes(nodes)))
+
+        let remaining = NodeGroup.nodes(nodes)
+        fault = isDown ? .kill(.nodes(remaining)) : .pause(.nodes(remaining))
     }
 
     /// True if the nemesis caused the fault.

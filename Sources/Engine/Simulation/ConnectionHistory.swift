@@ -1,8 +1,12 @@
-/// The crashes and cuts that have closed connections, by the host's `connectionVersion`.
+/// The past crashes and cuts that have closed connections between nodes.
 ///
-/// A node checks its connections only now and then, so it would miss a fault that is over by then.
+/// A node that keeps connections to its peers checks them only now and then, so it would miss a
+/// fault that is over by then. It therefore remembers `Simulation.connectionVersion`, a counter
+/// that rises with each change of links or nodes, and later asks what has happened since that
+/// version.
 struct ConnectionHistory: Sendable {
-    /// A node misses a cut only if the blocked links change more often between two of its checks.
+    /// The number of past cuts that are kept. A node misses a cut only if the blocked links change
+    /// more often than this between two of its checks.
     private static let keptCutCount = 16
 
     /// Entry i is the version at the latest crash of node i; nodes beyond the end never crashed.
@@ -15,6 +19,7 @@ struct ConnectionHistory: Sendable {
         crashVersions[node.index] = version
     }
 
+    /// Records that `cut` is no longer the set of blocked links from `version` on.
     mutating func recordEnd(of cut: BlockedLinks, at version: Int) {
         if !cut.isEmpty { cuts = cuts.suffix(Self.keptCutCount - 1) + [(cut, version)] }
     }
@@ -22,6 +27,7 @@ struct ConnectionHistory: Sendable {
     /// Returns true if, after `version`, `peer` has crashed or a past cut separated the two.
     func hasClosed(from node: NodeID, to peer: NodeID, since version: Int) -> Bool {
         if peer.index < crashVersions.count, crashVersions[peer.index] > version { return true }
+
         return cuts.contains { links, end in
             end > version
                 && (links.contains(from: node, to: peer) || links.contains(from: peer, to: node))

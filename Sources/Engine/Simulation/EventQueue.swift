@@ -7,6 +7,9 @@ import HeapModule
 /// bucket is sorted when its turn comes, which costs nothing if latencies are equal. Only events
 /// that lie further ahead, or fall into the current bucket, go through a heap. A binary heap for
 /// all events is several times slower when many messages are in flight.
+///
+///     bucket number   … turn        | turn + 1 … turn + 1023 | turn + 1024 …
+///     events are in   current, late | buckets                | distant
 struct EventQueue: Sendable {
     private struct Entry: Sendable {
         let time: Int64
@@ -21,7 +24,8 @@ struct EventQueue: Sendable {
     private var buckets = [[Entry]](repeating: [], count: bucketCount)
     /// Empty arrays, whose storage later buckets reuse.
     private var spareStorage: [[Entry]] = []
-    /// One bit per bucket, which is set if the bucket has events.
+    /// One bit per bucket, which is set if the bucket has events. The bucket at index i has bit
+    /// `i & 63` of word `i >> 6`.
     private var occupancy = [UInt64](repeating: 0, count: bucketCount / 64)
     /// The number of the bucket that is being emptied.
     private var turn: Int64 = 0
@@ -95,8 +99,8 @@ struct EventQueue: Sendable {
         for word in occupancy.indices {
             var bits = occupancy[word]
             while bits != 0 {
-                entries += buckets[word << 6 + bits.trailingZeroBitCount]
-                bits &= bits - 1
+                entries += buckets[(word << 6) + bits.trailingZeroBitCount]
+                bits &= bits - 1  // Clears the lowest set bit.
             }
         }
         entries += (late.unordered + distant.unordered).map(\.entry)
@@ -118,6 +122,7 @@ struct EventQueue: Sendable {
 
     // MARK: The wheel
 
+    /// Returns the position in `buckets` of the bucket with this number.
     private static func index(_ bucket: Int64) -> Int { Int(bucket) & (bucketCount - 1) }
 
     @inline(__always)
@@ -137,13 +142,14 @@ struct EventQueue: Sendable {
     /// The number of the next bucket with events, distant ones included; nil if there are none.
     private var nextBucket: Int64? {
         let first = Self.index(turn + 1)
-        // The word of the first bucket is checked twice: its upper part first, its lower part last.
+        // Search the bits once around the wheel. The word of the first bucket is checked twice: its
+        // upper part first, its lower part last.
         for step in 0...occupancy.count {
-            let word = (first >> 6 + step) % occupancy.count
+            let word = ((first >> 6) + step) % occupancy.count
             var bits = occupancy[word]
             if step == 0 { bits &= ~0 << UInt64(first & 63) }
             if bits != 0 {
-                let index = word << 6 + bits.trailingZeroBitCount
+                let index = (word << 6) + bits.trailingZeroBitCount
                 let offset = (index - first + Self.bucketCount) & (Self.bucketCount - 1)
                 return turn + 1 + Int64(offset)
             }
@@ -156,7 +162,7 @@ struct EventQueue: Sendable {
     private mutating func turnTo(_ bucket: Int64) {
         turn = bucket
         while let next = distant.min?.entry,
-            next.time >> Self.widthBits - turn < Self.bucketCount
+            (next.time >> Self.widthBits) - turn < Self.bucketCount
         {
             append(distant.removeMin().entry, to: next.time >> Self.widthBits)
         }
@@ -171,12 +177,15 @@ struct EventQueue: Sendable {
     }
 
     /// Sorts the current bucket by time. Events at the same time keep their order.
+    ///
+    /// This is an insertion sort, because most buckets are short or already sorted. A long bucket
+    /// is left to a faster sort as soon as one entry is out of order.
     private mutating func sortCurrent() {
-        // Insertion sort, because most buckets are short or already sorted.
-        for index in current.indices.dropFirst() where current[index].time < current[index - 1].time
-        {
+        for index in current.indices.dropFirst() {
+            guard current[index].time < current[index - 1].time else { continue }
             if current.count > 128 { return countingSort() }
             if current.count > 32 { return current.sort { $0.time < $1.time } }
+
             let entry = current[index]
             var hole = index
             while hole > 0, entry.time < current[hole - 1].time {
@@ -192,10 +201,14 @@ struct EventQueue: Sendable {
     /// Large buckets need this under a bandwidth limit, where every message has a different time.
     @inline(never)
     private mutating func countingSort() {
-        let mask = Int64(1) << Self.widthBits - 1
+        let mask = (Int64(1) << Self.widthBits) - 1
+
+        // `starts[t]` becomes the position of the first entry at microsecond t of the bucket.
         var starts = [Int32](repeating: 0, count: Int(mask) + 2)
         for entry in current { starts[Int(entry.time & mask) + 1] += 1 }
         for index in 1..<starts.count { starts[index] += starts[index - 1] }
+
+        // The copy only gives `sorted` its length; the loop overwrites every entry.
         var sorted = spareStorage.popLast() ?? []
         sorted.append(contentsOf: current)
         for entry in current {
@@ -207,47 +220,9 @@ struct EventQueue: Sendable {
         current = sorted
     }
 
+    /// Returns `entry` for a heap, ranked so that entries with equal times keep the order of
+    /// insertion.
     private func rank(_ entry: Entry) -> Ranked<Entry> {
         Ranked(entry: entry, time: entry.time, rank: insertionCount)
     }
-}
-
-/// An event that will happen at a later time.
-enum PendingEvent: Hashable, Sendable {
-    /// A message arrives, in an ideal network.
-    case arrival(QueuedMessage)
-    /// The relay batch in this slot arrives, in an ideal network.
-    case relayBatch(Int)
-    /// The thread that delivers to this node wakes up with the item that it has taken.
-    case waking(NodeID)
-    /// The node's timer with this number is due, unless it was changed or cancelled since.
-    case timer(NodeID, Int)
-    /// A client starts an operation.
-    case operation
-    /// A client that is still waiting for its reply times out.
-    case timeout(ClientOperation)
-    /// A durable node has stored the client's value.
-    case storing(ClientOperation)
-    /// A restarted durable or probing node starts, even if no message has reached it.
-    case awakening(NodeID)
-    /// A fault begins or ends.
-    case fault(FaultEvent)
-    /// A round of gossip is over, and the simulation tests for convergence.
-    case endOfRound
-    /// Clients stop, and all faults end.
-    case endOfOperations
-    /// Every client reads one last time; then the run is over.
-    case finalReads
-    /// The client with this number repeats its final read.
-    case anotherFinalRead(Int)
-}
-
-/// A beginning or an end of faults.
-enum FaultEvent: Hashable, Sendable {
-    /// The scenario's fault with this number begins.
-    case beginning(Int)
-    /// The scenario's fault with this number ends.
-    case end(Int)
-    /// The nemesis's timeline with this number begins or ends a fault.
-    case turn(Int)
 }

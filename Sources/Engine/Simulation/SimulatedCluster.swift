@@ -1,14 +1,23 @@
-/// A simulation with its nodes. It either measures its trace, optionally with a `WatchLog` for
-/// the dashboard, or buffers the events until they are taken.
+/// A simulation with its nodes: one whole run, which its owner advances with `step` or `run`. It
+/// either measures its trace, optionally with a `WatchLog` for the dashboard, or buffers the events
+/// until they are taken.
 ///
 /// The nodes and the simulation are separate values, so that both can be mutated at once: a node
 /// changes its own state while it acts on the simulation, which is its host.
+///
+/// Between the simulation's events, the cluster does three more things:
+///
+/// - It gives the commands of the scenario's script, at their times.
+/// - It lets the protocol's monitor (a `ProtocolMonitor`) take its periodic samples.
+/// - For a protocol file, which is written in Python, it has events computed in advance.
 struct SimulatedCluster: Sendable {
     private(set) var simulation: Simulation
     private(set) var nodes: SimulatedNodes
     private let scriptedCommands: [ScriptedCommand]
-    private var followed = ScriptResult()
-    /// The time of the script's next command, or of its end.
+    /// The course of the script so far. It has one event count for each command that has been
+    /// given.
+    private var scriptProgress = ScriptResult()
+    /// The time of the script's next command, or of its end; `.distantFuture` if there is neither.
     private var nextCommand = Instant.distantFuture
     private var lookahead = Lookahead()
     private var nodeLookahead = NodeLookahead()
@@ -36,9 +45,9 @@ struct SimulatedCluster: Sendable {
     var eventCount: Int { simulation.eventCount }
     var phase: RunPhase { simulation.phase }
 
-    /// The course of the script so far.
+    /// The course of the script so far, with the commands that still wait for their messages.
     var scriptResult: ScriptResult {
-        var result = followed
+        var result = scriptProgress
         result.unusedCommands = simulation.pendingCommands
         return result
     }
@@ -59,71 +68,86 @@ struct SimulatedCluster: Sendable {
     /// is mutating, because an unoptimized build would otherwise copy the simulation.
     var activity: Int {
         mutating get {
+            // A fault or the end of a round may visit all nodes, so it counts as many events.
             let sweepCount = simulation.effort.faultCount + simulation.effort.roundCount
             return simulation.eventCount + simulation.messageCount + simulation.effort.listedCount
                 + 256 * sweepCount
         }
     }
 
-    /// The time of the next event; nil if there will be none.
+    /// The time of the next event or scripted command; nil if there will be none.
     var nextInstant: Instant? {
         guard phase != .finished else { return nil }
-        return nextCommand < .distantFuture
-            ? min(nextCommand, simulation.nextInstant ?? nextCommand) : simulation.nextInstant
+        guard nextCommand < .distantFuture else { return simulation.nextInstant }
+        return min(nextCommand, simulation.nextInstant ?? nextCommand)
     }
 
-    /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
+    /// Handles the next event or scripted command if it is due at `limit` or before. Returns false
+    /// if there is none.
+    ///
+    /// At one instant, the simulation's events come first, then the commands, and then the
+    /// monitor's sample. A sample is taken on the way, and does not count as a step.
     mutating func step(until limit: Instant) -> Bool {
         guard simulation.phase != .finished else { return false }
-        while !simulation.step(
-            until: min(limit, min(nextCommand, simulation.convergence.nextSample)), &nodes)
-        {
-            if nextCommand < .distantFuture,
-                nextCommand <= min(limit, simulation.convergence.nextSample)
-            {
+
+        while true {
+            let nextSample = simulation.convergence.nextSample
+            if simulation.step(until: min(limit, min(nextCommand, nextSample)), &nodes) { break }
+
+            let isCommandDue = nextCommand < .distantFuture && nextCommand <= min(limit, nextSample)
+            if isCommandDue {
                 followScript()
                 break
             }
-            guard simulation.convergence.nextSample < limit,
-                limit < .distantFuture || nextInstant != nil
-            else { return false }
+
+            guard nextSample < limit else { return false }
+            // With neither a limit nor another event, the samples would go on for ever.
+            guard limit < .distantFuture || nextInstant != nil else { return false }
             simulation.takeSample(of: nodes)
         }
+
         if simulation.phase == .finished { stopNodes() }
         return true
     }
 
     /// Returns the next events of a protocol file that no message of theirs can change, each with
-    /// the `eventCount` after it. All inboxes must be busy.
+    /// the `eventCount` after it. All inboxes must be busy. See `Lookahead`.
     func certainEvents(atMost count: Int, until limit: Instant) -> (
         events: [ExpectedEvent], eventCounts: [Int]
     ) {
-        guard let span = simulation.lookahead,
-            let start = nextInstant
-        else { return ([], []) }
-        var (future, eventCounts) = (self, [Int]())
-        (future.simulation.isMeasured, future.simulation.expectedEvents) = (false, [])
-        while eventCounts.count < count, future.step(until: min(limit, start + span)),
-            future.simulation.phase == phase,
-            future.simulation.effort.faultCount == simulation.effort.faultCount,
-            future.simulation.effort.roundCount == simulation.effort.roundCount
-        {
-            while eventCounts.count < future.simulation.expectedEvents?.count ?? 0 {
+        guard let span = simulation.lookahead, let start = nextInstant else { return ([], []) }
+
+        // Run a copy whose nodes only list their events in `expectedEvents`, without handling them.
+        var future = self
+        future.simulation.isMeasured = false
+        future.simulation.expectedEvents = []
+
+        var eventCounts: [Int] = []
+        while eventCounts.count < count, future.step(until: min(limit, start + span)) {
+            // Nothing is certain from a new phase, a fault or the end of a round on.
+            guard future.simulation.phase == phase,
+                future.simulation.effort.faultCount == simulation.effort.faultCount,
+                future.simulation.effort.roundCount == simulation.effort.roundCount
+            else { break }
+
+            // One step may have listed any number of events.
+            let listedCount = future.simulation.expectedEvents?.count ?? 0
+            while eventCounts.count < listedCount {
                 eventCounts.append(future.simulation.eventCount)
             }
-            if !simulation.isIdeal,
-                !future.simulation.inboxes[future.simulation.actingNode.index].isBusy
-            {
-                break
-            }
+
+            // The lookahead holds only while the threads of all inboxes are busy.
+            let node = future.simulation.actingNode
+            if !simulation.isIdeal, !future.simulation.inboxes[node.index].isBusy { break }
         }
-        return (
-            Array((future.simulation.expectedEvents ?? []).prefix(eventCounts.count)), eventCounts
-        )
+
+        let events = (future.simulation.expectedEvents ?? []).prefix(eventCounts.count)
+        return (Array(events), eventCounts)
     }
 
     private mutating func scheduleNextCommand() {
-        let next = scriptedCommands.dropFirst(followed.eventCounts.count).first?.instant
+        let givenCount = scriptProgress.eventCounts.count
+        let next = scriptedCommands.dropFirst(givenCount).first?.instant
         nextCommand = next ?? simulation.scenario.script?.lastWholeInstant ?? .distantFuture
     }
 
@@ -131,28 +155,30 @@ struct SimulatedCluster: Sendable {
     private mutating func followScript() {
         guard let script = simulation.scenario.script else { return }
         moveClock(to: nextCommand)
-        let count = followed.eventCounts.count
-        if count < scriptedCommands.count {
-            followed.eventCounts.append(eventCount)
-            apply(scriptedCommands[count].command)
+
+        let givenCount = scriptProgress.eventCounts.count
+        if givenCount < scriptedCommands.count {
+            scriptProgress.eventCounts.append(eventCount)
+            apply(scriptedCommands[givenCount].command)
             scheduleNextCommand()
             return
         }
 
+        // The script ends. If it is a stored session of the dashboard, that may have ended between
+        // two events of one instant.
         if let end = script.end, let lastEventCount = script.lastEventCount {
             nextCommand = .distantFuture
             run(to: end, eventCount: lastEventCount)
         }
+
         // No event marks this end, so that the digest is that of the session.
-        followed.endsEarly = phase != .finished
+        scriptProgress.endsEarly = phase != .finished
         simulation.phase = .finished
     }
 
     /// Tells the nodes of a protocol file that the run is over. A second call does nothing.
     mutating func stopNodes() {
-        guard simulation.current.broadcastProtocol.traits.file != nil else {
-            return
-        }
+        guard simulation.current.broadcastProtocol.traits.file != nil else { return }
         for index in nodes.all.indices where simulation.outages.states[index] != .down {
             simulation.actingNode = NodeID(index)
             nodes.stop(NodeID(index), on: &simulation)
@@ -161,26 +187,36 @@ struct SimulatedCluster: Sendable {
 
     /// Handles all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant) {
-        // On the dashboard, a command may come at any time.
+        // 1. A protocol file looks ahead, except on the dashboard, where a command may come at any
+        //    time.
         if !simulation.isObserved,
             let runner = simulation.current.broadcastProtocol.traits.file?.runner
         {
             runInBatches(by: runner, until: instant)
         }
-        while simulation.convergence.nextSample < instant || nextCommand < .distantFuture,
-            step(until: instant)
-        {}
-        while simulation.phase != .finished, simulation.step(until: instant, floods: true, &nodes) {
+
+        // 2. As long as a sample or a command lies ahead, go step by step, so that none is passed.
+        while simulation.convergence.nextSample < instant || nextCommand < .distantFuture {
+            guard step(until: instant) else { break }
         }
+
+        // 3. Nothing interrupts the remaining events, so floods may take their fast path.
+        while simulation.phase != .finished {
+            guard simulation.step(until: instant, floods: true, &nodes) else { break }
+        }
+
         if simulation.phase == .finished { stopNodes() }
         moveClock(to: instant)
     }
 
     /// Handles the events of a protocol file, and lets its runner compute several at a time.
+    ///
+    /// `lookahead` is preferred. Where it has covered no events, `nodeLookahead` fills in.
     private mutating func runInBatches(by runner: any ProtocolRunner, until instant: Instant) {
         let looksAtNodes = simulation.allowsNodeLookahead
         while step(until: instant) {
-            // A sequence needs all nodes in their present states.
+            // `lookahead` needs all nodes in their present states. An attempt therefore waits until
+            // the events that `nodeLookahead` has announced are over.
             let areNodesAhead = simulation.now <= nodeLookahead.latest
             if areNodesAhead && lookahead.isReady { continue }
             if lookahead.isDue(in: &simulation) {
@@ -228,6 +264,8 @@ struct SimulatedCluster: Sendable {
 
 // MARK: - Control runs
 
+/// A control run is a copy of the dashboard's live run that goes on without a change of settings,
+/// as the baseline of a comparison. `PairedRun` gives it the same requests as the live run.
 extension SimulatedCluster {
     mutating func stopMeasuring() { simulation.stopMeasuring() }
 
@@ -236,7 +274,7 @@ extension SimulatedCluster {
         simulation.pacer = nil
         simulation.nextOperation = nil
         simulation.isOperationOverdue = false
-        // These name messages of the live run.
+        // These commands refer to messages of the live run.
         simulation.pendingCommands = []
     }
 

@@ -1,10 +1,13 @@
-/// The nodes of a simulated cluster.
+/// The nodes of a `SimulatedCluster`. It passes each call of the simulation to the `HostedNode`
+/// concerned, and replaces a node with a new one when it restarts. `ClusterNodes` describes the
+/// calls.
 struct SimulatedNodes: ClusterNodes {
     private let seed: UInt64
     private(set) var all: [HostedNode]
-    /// The number of crashes of each node.
-    private var crashCounts: [Int32]
-    /// The verb of the protocol's announcements; nil if it has none.
+    /// The number of times that each node has restarted after a crash.
+    private var restartCounts: [Int32]
+    /// The verb of the control messages that only name the values that their sender holds, such as
+    /// GossipSub's IHAVE; nil if the protocol has no such messages.
     private var announcement: String?
 
     init(_ scenario: Scenario) {
@@ -16,7 +19,7 @@ struct SimulatedNodes: ClusterNodes {
                 protocol: scenario.broadcastProtocol,
                 random: RandomStream(seed: scenario.seed, purpose: .node, index: index))
         }
-        crashCounts = Array(repeating: 0, count: all.count)
+        restartCounts = Array(repeating: 0, count: all.count)
     }
 
     mutating func start(_ node: NodeID, at now: Instant, on host: inout some NodeHost) {
@@ -93,6 +96,7 @@ struct SimulatedNodes: ClusterNodes {
         if change == .paused && scenario.membership.timersRunWhilePaused {
             for node in nodes { all[node.index].strategy?.stall() }
         }
+
         guard change == .restarted else { return }
         for node in nodes { replace(node, in: scenario) }
     }
@@ -103,11 +107,11 @@ struct SimulatedNodes: ClusterNodes {
 
     /// Replaces a crashed node. The node gets a new random stream after each restart.
     private mutating func replace(_ node: NodeID, in scenario: Scenario) {
-        crashCounts[node.index] += 1
-        let life = Int(crashCounts[node.index])
+        restartCounts[node.index] += 1
+        let restartCount = Int(restartCounts[node.index])
+        let streamIndex = node.index + restartCount * all.count
         all[node.index] = HostedNode(
             id: node, nodeCount: all.count, protocol: scenario.broadcastProtocol,
-            random: RandomStream(
-                seed: seed, purpose: .node, index: node.index + life * all.count))
+            random: RandomStream(seed: seed, purpose: .node, index: streamIndex))
     }
 }

@@ -1,8 +1,10 @@
-/// The disk of a durable node in the simulation.
+/// The simulated disk of a durable node: a node that stores the values of its own clients, and gets
+/// them back after a crash.
 struct SimulatedStore: Sendable {
     /// The values of the node's clients, in the order of their broadcasts.
     private(set) var values: [ValueID] = []
-    /// The sequence numbers of the values from before the latest restart.
+    /// The sequence numbers of the values from before the latest restart. Version vectors identify
+    /// a value by its origin and this number.
     private(set) var sequenceNumbers: [ValueID: Int] = [:]
 
     var estimatedBytes: Int {
@@ -12,7 +14,8 @@ struct SimulatedStore: Sendable {
     mutating func append(_ value: ValueID) { values.append(value) }
 
     /// Numbers the values that were stored since the previous restart. As in `OriginLog`, the
-    /// numbers begin at the clock, so that the node cannot have used them before.
+    /// numbers begin at the present time in microseconds, so that the node cannot have used them
+    /// before.
     mutating func recordRestart(at now: Instant) {
         let unnumbered = values.filter { sequenceNumbers[$0] == nil }
         for (value, number) in zip(unnumbered, Int(now.microseconds)...) {

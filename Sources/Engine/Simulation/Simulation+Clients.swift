@@ -1,31 +1,54 @@
-/// Operations of clients, from the request to the reply.
+/// The operations of clients, from the request to the reply.
+///
+///     scheduleOperation -> operate -> invoke -> submit -> serve -> complete, fail or giveUp
+///
+/// A run gets its operations in one of three ways:
+///
+/// - Normally, they come at random times from the regular `clients`.
+/// - With a `pacer`, values are broadcast one at a time, or in short bursts.
+/// - A simulated run that ends at convergence broadcasts a single value.
+///
+/// The last two, and broadcasts by the user, come from additional clients, which are never busy. At
+/// the end, the regular clients make their final reads, which show the values that the nodes hold.
 extension Simulation {
     /// The time that a client waits for a reply.
     static var clientTimeout: TimeSpan { .seconds(5) }
 
+    /// Queues the next operation, if there is one before the time limit. Any operation that was
+    /// queued for another time is then outdated.
     mutating func scheduleOperation() {
-        if scenario.endsAtConvergence && !isLive { return }
+        if sendsSingleValue { return }
+
         let limit = scenario.workload.timeLimit
         if let next = pacer?.next {
-            nextOperation = limit.map { next.sinceStart < $0 } ?? true ? next : nil
+            let isInTime = if let limit { next.sinceStart < limit } else { true }
+            nextOperation = isInTime ? next : nil
         } else {
             nextOperation = clients.nextOperation(before: limit)
         }
         if let nextOperation { queue.insert(.operation, at: nextOperation) }
     }
 
+    /// True if the run has no stream of operations. `startRounds` arranges its only value, if any.
+    private var sendsSingleValue: Bool { scenario.endsAtConvergence && !isLive }
+
     /// Starts the operation that is due now. If all clients are busy, the first to become idle
     /// starts it.
     mutating func operate(_ nodes: inout some ClusterNodes) {
         guard phase == .operating, nextOperation == now else { return }
-        if scenario.endsAtConvergence && !isLive {
+
+        if sendsSingleValue {
             nextOperation = nil
             return broadcastAtRunningNode(&nodes)
         }
+
         if let pacer {
+            // The next value is later than was scheduled if the latest value has spread further
+            // since.
             if pacer.next <= now { sendNextValue(&nodes) }
             return scheduleOperation()
         }
+
         guard let operation = clients.beginOperation() else {
             isOperationOverdue = true
             return
@@ -46,13 +69,14 @@ extension Simulation {
         scheduleBurst(at: node)
     }
 
-    /// Broadcasts the only value of a run, after its warm-up.
+    /// Broadcasts the only value of a run, after its warm-up. If no node is running, n0 gets it.
     private mutating func broadcastAtRunningNode(_ nodes: inout some ClusterNodes) {
         let running = runningNodes
-        broadcastFromExtraClient(
-            NodeID(running.isEmpty ? 0 : clients.choose(among: running)), &nodes)
+        let origin = running.isEmpty ? 0 : clients.choose(among: running)
+        broadcastFromExtraClient(NodeID(origin), &nodes)
     }
 
+    /// The indices of the nodes that are neither down nor paused.
     private var runningNodes: [Int] {
         outages.states.indices.filter { outages.states[$0] == .running }
     }
@@ -67,9 +91,11 @@ extension Simulation {
     }
 
     /// Broadcasts a value at the node that the user has chosen.
-    mutating func broadcastManually(broadcastAt node: NodeID, _ nodes: inout some ClusterNodes) {
+    mutating func broadcastManually(at node: NodeID, _ nodes: inout some ClusterNodes) {
         broadcastFromExtraClient(node, &nodes)
         reportManualBroadcast(at: node, &nodes)
+
+        // The user's value is now the pacer's latest value, so the schedule continues from it.
         guard pacer != nil, phase == .operating else { return }
         pacer?.endBurst()
         scheduleBurst(at: node)
@@ -88,7 +114,10 @@ extension Simulation {
             return queue.insert(.finalReads, at: now + .milliseconds(10))
         }
         awaitsLastReplies = true
-        let (outages, asksAll) = (outages, !keepsFaults)
+
+        // If the faults outlast the clients, the stopped nodes could not reply.
+        let asksAll = !keepsFaults
+        let outages = outages
         let reads = clients.beginFinalReads { asksAll || !outages.isStopped($0) }
         for read in reads { invoke(read, &nodes) }
         if reads.isEmpty && !asksAll { enter(.finished) }
@@ -101,12 +130,15 @@ extension Simulation {
         queue.insert(.anotherFinalRead(client), at: now + delay)
     }
 
-    /// Sends the request of a client, which times out after `clientTimeout`. On an ideal network a
-    /// running node replies at once, so no time-out is scheduled here.
+    /// Sends the request of a client, which times out after `clientTimeout`.
     mutating func invoke(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         record(.invoked(operation))
         if case .broadcast(let value) = operation.action { pacer?.begin(value, at: now) }
-        if areClientsTimed && (!isIdeal || isLive) {
+
+        // On an ideal network, a running simulated node is sure to reply. `hold` schedules the
+        // time-out if the node turns out to be stopped.
+        let needsTimeout = !isIdeal || isLive
+        if areClientsTimed && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
         submit(operation, &nodes)
@@ -125,7 +157,7 @@ extension Simulation {
     /// The time that a durable node takes to store a value.
     static var storingTime: TimeSpan { .milliseconds(5) }
 
-    /// Delivers the request to its node.
+    /// Delivers the request to its node. A durable node first takes `storingTime` to store a value.
     mutating func serve(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         if outages.isStopped(operation.node) { return hold(.request(operation)) }
         if !stores.isEmpty, case .broadcast = operation.action {
@@ -141,11 +173,15 @@ extension Simulation {
         hand(operation, &nodes)
     }
 
+    /// Gives the request to the code of its node, which must be running.
     private mutating func hand(_ operation: ClientOperation, _ nodes: inout some ClusterNodes) {
         prepare(operation.node, of: &nodes)
-        if isObserved, case .broadcast = operation.action, !faults.isEmpty || network.model.loss > 0
-        {
-            updateRoutes(of: nodes)
+
+        // The dashboard needs the routes of a value to tell which deliveries a fault or loss
+        // delays.
+        if isObserved, case .broadcast = operation.action {
+            let mayBeDelayed = !faults.isEmpty || network.model.loss > 0
+            if mayBeDelayed { updateRoutes(of: nodes) }
         }
         nodes.serve(operation, on: &self)
     }
@@ -178,8 +214,8 @@ extension Simulation {
         if clients.openCount == 0 { enter(.finished) }
     }
 
-    /// Starts the overdue operation if there is one, and the next gap with it. The run may end with
-    /// the last reply.
+    /// Continues whatever has waited for a client to become idle: the end of the operations, an
+    /// overdue operation, or the end of the run.
     private mutating func freeClient() {
         if isEndOverdue {
             if clients.openCount == 0 { queue.insert(.endOfOperations, at: now) }
@@ -189,6 +225,7 @@ extension Simulation {
             nextOperation = now
             queue.insert(.operation, at: now)
         }
+
         if awaitsLastReplies && clients.areDone { enter(.finished) }
     }
 }

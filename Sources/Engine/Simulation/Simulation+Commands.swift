@@ -1,23 +1,16 @@
-/// The commands of users and scripts, including a switch of protocols.
+/// The commands that a user or a script gives to a running simulation: broadcasts, changes of
+/// settings such as the protocol, and the start and end of faults.
 extension Simulation {
     /// Carries out a command immediately; ignored if the run is over.
     mutating func apply(_ command: LiveCommand, _ nodes: inout some ClusterNodes) {
         guard phase != .finished else { return }
         switch command {
         case .broadcast(let node):
-            broadcastManually(broadcastAt: node, &nodes)
+            broadcastManually(at: node, &nodes)
         case .change(let change):
-            let previousOverlay = current.overlay
-            let previousProtocol = current.broadcastProtocol
-            change.apply(to: &current)
-            record(.changed(change))
-            if current.overlay != previousOverlay {
-                relayBatches.close()
-                buildLinks()
-            }
-            carryOut(change, &nodes)
-            adaptRounds(after: previousProtocol)
+            changeScenario(change, &nodes)
         case .partition(let kind):
+            // The new partition replaces the cuts that `heal` would end.
             faults.removeAll { $0.cut != nil && $0.isManuallyHealable }
             begin(.partition(kind), cause: .command, &nodes)
         case .strike(let fault):
@@ -27,23 +20,52 @@ extension Simulation {
         case .heal:
             endFaults(&nodes, where: \.isManuallyHealable)
         case .healLinks(let links):
-            endFaults(&nodes) {
-                $0.cause == .command && $0.fault.links.map(links.isSame) ?? false
+            endFaults(&nodes) { active in
+                guard active.cause == .command, let faultyLinks = active.fault.links else {
+                    return false
+                }
+                return links.isSame(as: faultyLinks)
             }
-        case .restart(let node), .resume(let node):
-            // A bare `restart` comes here for every node, and the work below is O(nodes).
-            guard outages.isStopped(node) else { return }
-
-            let isRestart = command == .restart(node)
-            for index in faults.indices {
-                faults[index].release(node, isDown: isRestart, nodeCount: scenario.nodeCount)
-            }
-            faults.removeAll(where: \.isEmpty)
-            updateRoutes(of: nodes)
-            applyNodeFaults(&nodes)
+        case .restart(let node):
+            release(node, isDown: true, &nodes)
+        case .resume(let node):
+            release(node, isDown: false, &nodes)
         }
     }
 
+    /// Takes `node` out of all kills if `isDown` is true, and otherwise out of all pauses.
+    private mutating func release(_ node: NodeID, isDown: Bool, _ nodes: inout some ClusterNodes) {
+        // A `restart` without a node comes here for every node, and the work below is O(nodes).
+        guard outages.isStopped(node) else { return }
+
+        for index in faults.indices {
+            faults[index].release(node, isDown: isDown, nodeCount: scenario.nodeCount)
+        }
+        faults.removeAll(where: \.isEmpty)
+        updateRoutes(of: nodes)
+        applyNodeFaults(&nodes)
+    }
+
+    // MARK: Changes of settings
+
+    /// Changes a setting of the `current` scenario, and puts it into effect.
+    private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+        let previousOverlay = current.overlay
+        let previousProtocol = current.broadcastProtocol
+        change.apply(to: &current)
+        record(.changed(change))
+
+        if current.overlay != previousOverlay {
+            // A batch of relays keeps the links with which it began, so later relays need a new
+            // batch.
+            relayBatches.close()
+            buildLinks()
+        }
+        carryOut(change, &nodes)
+        adaptRounds(after: previousProtocol)
+    }
+
+    /// Passes a change of `current` on to the part of the simulation that it concerns.
     private mutating func carryOut(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
         switch change {
         case .overlay, .broadcastProtocol:
@@ -54,6 +76,7 @@ extension Simulation {
                 "deliveries are scheduled in one way throughout a run")
             network.model = model
         case .rate, .pace:
+            // The wait for the next operation begins now, with or without a pacer.
             pacer = ValuePacer(current)
             pacer?.postpone(at: now)
             pacer?.count(outages.states, holdings)
@@ -78,14 +101,15 @@ extension Simulation {
         }
     }
 
-    /// Tells `node` the current protocol. Its host knows its neighbours.
+    /// Tells `node` the current protocol. It need not be told a new topology, because it gets its
+    /// neighbours from the simulation.
     mutating func notify(_ node: NodeID, of nodes: inout some ClusterNodes) {
         prepare(node, of: &nodes)
         nodes.change(node, to: current.broadcastProtocol, at: now, on: &self)
     }
 
-    /// Starts a nemesis. The timelines of the previous nemesis stay in the queue, but have no
-    /// effect.
+    /// Starts a nemesis, the source of random faults. The turns of the previous nemesis stay in the
+    /// queue, but have no effect.
     private mutating func begin(_ nemesis: Nemesis) {
         let first = timelines.count
         retiredTimelineCount = first

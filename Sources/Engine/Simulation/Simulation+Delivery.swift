@@ -1,5 +1,16 @@
 /// The path of a message: sent, queued, then delivered or dropped.
+///
+///     send -> dispatch -> enqueue -+-> event queue -> arrive -+-> deliver
+///                                  +-> post -> Inbox -> wake -+
+///
+/// The upper path is that of the ideal network, where each message is an event. The lower path
+/// imitates Maelstrom, where each receiver has an `Inbox` and a delivering thread. That thread is
+/// only simulated: it takes the message that is due first, sleeps until then, and delivers it.
+///
+/// Three faults recur below. A cut blocks a link, a clog adds a delay to it, and a stopped node is
+/// either paused or down.
 extension Simulation {
+    /// Sends a message, which the network may lose, delay or duplicate.
     mutating func send(
         _ content: Message.Content, from source: NodeID, to destination: NodeID
     ) {
@@ -39,14 +50,18 @@ extension Simulation {
             let due = network.dueTime(
                 ofMessageSentAt: departure, from: message.source, to: message.destination)
         else { return drop(message, .lost) }
+
         if network.hasFaults { return queueDespiteFaults(message, due: due) }
         enqueue(message, due: due)
     }
 
+    /// Queues `message` behind the bandwidth limit, and returns the time until it has left its
+    /// sender.
     @inline(never)
     private mutating func sendingTime(of message: QueuedMessage) -> TimeSpan {
         let content = messages.content(message.content)
-        let (source, destination) = (message.source, message.destination)
+        let source = message.source
+        let destination = message.destination
         let size = content.byteCount(from: source, to: destination, valueSize: valueSize)
         let transmission = network.transmit(size, from: source, to: destination, at: now)
         if isObserved { watchLog.record(transmission, of: Message(message, content)) }
@@ -55,26 +70,30 @@ extension Simulation {
 
     /// Queues `message` with the faults of its link, which may lose, delay or duplicate it.
     private mutating func queueDespiteFaults(_ message: QueuedMessage, due: Instant) {
-        let isOfService =
-            max(message.source, message.destination).index >= scenario.nodeCount
-        if isOfService { return enqueue(message, due: due) }
+        // Services are numbered after the nodes, and faults do not affect them.
+        let involvesService = max(message.source, message.destination).index >= scenario.nodeCount
+        if involvesService { return enqueue(message, due: due) }
+
         let impairment = network.impair(from: message.source, to: message.destination)
         if impairment.isLost { return drop(message, .lost) }
-        guard let latency = impairment.duplicateLatency else {
+        guard let duplicateLatency = impairment.duplicateLatency else {
             return queueUnlessCut(message, due: due + impairment.delay)
         }
+
+        // Record the duplicate before queueing the first copy, which a cut may drop at once.
         let content = messages.content(message.content)
-        // Record this before queueing the first copy, which a cut may drop at once.
         record(.duplicated(Message(message, content)))
         var duplicate = message
         duplicate.content = messages.insert(content)
         queueUnlessCut(message, due: due + impairment.delay)
-        queueUnlessCut(duplicate, due: now + latency + impairment.delay)
+        queueUnlessCut(duplicate, due: now + duplicateLatency + impairment.delay)
     }
 
     /// Queues `message`. On an ideal network, a blocked link drops it at the time of sending.
     private mutating func queueUnlessCut(_ message: QueuedMessage, due: Instant) {
         if isIdeal && !passesCuts(message) { return }
+
+        // A user's command may be waiting to drop, delay or duplicate this message.
         guard let due = network.isIntercepted ? intercept(message, due: due) : due else { return }
         enqueue(message, due: due)
     }
@@ -103,11 +122,13 @@ extension Simulation {
         return false
     }
 
+    /// Gives `message` to its receiver, unless the receiver is stopped.
     @inline(__always)
     mutating func deliver(_ message: QueuedMessage, to nodes: inout some ClusterNodes) {
         let receiver = message.destination
         if outages.isStopped(receiver) { return hold(.message(message)) }
         prepare(receiver, of: &nodes)
+
         // Nearly all messages carry a single new value.
         if let value = message.content.value {
             recordDelivery(of: value, in: message)
@@ -123,12 +144,13 @@ extension Simulation {
     }
 
     /// Handles an item that reaches a stopped node: it waits if the node is paused, and is lost if
-    /// the node is down. On an ideal network, a client's request needs a time-out only in this
-    /// case.
+    /// the node is down.
     mutating func hold(_ item: TransitItem) {
+        // On an ideal network, `invoke` schedules no time-out, because a running node replies.
         if isIdeal && !isLive, case .request(let operation) = item {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
+
         if outages.states[item.receiver.index] == .paused {
             outages.keep(item, at: now)
             if isObserved, case .message(let message) = item {
@@ -154,13 +176,14 @@ extension Simulation {
     @inline(__always)
     mutating func post(_ message: QueuedMessage, due: Instant) {
         let receiver = message.destination
-        if inboxes[receiver.index].insert(message, due: due) { wakeThread(receiver) }
+        let isThreadIdle = inboxes[receiver.index].insert(message, due: due)
+        if isThreadIdle { wakeThread(receiver) }
     }
 
     /// Wakes the idle thread of `node`, so that it takes a message.
     @inline(never)
     mutating func wakeThread(_ node: NodeID) {
-        guard let instant = takeNext(for: node, isAsleep: true) else { return }
+        guard let instant = takeNext(for: node, wasIdle: true) else { return }
         scheduleWaking(of: node, at: instant)
     }
 
@@ -180,6 +203,7 @@ extension Simulation {
             } else {
                 deliver(message, to: &nodes)
             }
+
             guard let next = takeNext(for: node) else { return }
             if next > now { return scheduleWaking(of: node, at: next) }
         }
@@ -197,12 +221,12 @@ extension Simulation {
     /// is when a partition drops a message. Returns the time of delivery; nil if the inbox is
     /// empty.
     ///
-    /// `isAsleep` is true if the node was idle.
+    /// `wasIdle` is true if the thread had no message, and false if it has just delivered one.
     @inline(__always)
-    private mutating func takeNext(for node: NodeID, isAsleep: Bool = false) -> Instant? {
+    private mutating func takeNext(for node: NodeID, wasIdle: Bool = false) -> Instant? {
         while let entry = inboxes[node.index].take() {
             if !network.hasFaults || entry.message.isRequest || passesCuts(entry.message) {
-                return arrival(of: entry, isAsleep: isAsleep)
+                return arrival(of: entry, wasIdle: wasIdle)
             }
         }
         return nil
@@ -211,14 +235,15 @@ extension Simulation {
     /// Returns the time at which a node gets the message that its thread takes now.
     ///
     /// The thread sleeps for whole milliseconds, but for less than the remaining time. After that,
-    /// both the thread and the node are a little late. If the thread does not sleep, only a node
-    /// that `isAsleep` is late, and only for a message.
-    private mutating func arrival(of entry: Inbox.Entry, isAsleep: Bool) -> Instant {
-        let milliseconds = ((entry.due - now).microseconds - 1) / 1_000
-        if milliseconds > 0 {
-            return now + .milliseconds(milliseconds) + threadDelay() + nodeDelay()
+    /// both the thread and the node are a little late. If the thread does not sleep, the node is
+    /// late only if it `wasIdle`, and only for a message, not for a client's request.
+    private mutating func arrival(of entry: Inbox.Entry, wasIdle: Bool) -> Instant {
+        let sleepMilliseconds = ((entry.due - now).microseconds - 1) / 1_000
+        if sleepMilliseconds > 0 {
+            return now + .milliseconds(sleepMilliseconds) + threadDelay() + nodeDelay()
         }
-        guard isAsleep, !entry.message.isRequest else { return now }
+
+        guard wasIdle, !entry.message.isRequest else { return now }
         return now + nodeDelay()
     }
 
@@ -234,58 +259,8 @@ extension Simulation {
     private mutating func nodeDelay() -> TimeSpan { isLive ? .zero : delayRandom.nodeDelay() }
 }
 
-// MARK: Messages in flight
-
-extension Simulation {
-    /// Returns the messages in flight, sampled evenly down to about `limit`, in no particular
-    /// order.
-    func messagesInFlight(atMost limit: Int = .max) -> (messages: [Transfer], omittedCount: Int) {
-        let queued = queuedMessages
-        let stride = max(0, queued.count - 1) / limit + 1
-        let shown = queued.filter { $0.message.number % stride == 0 }.map {
-            message, due, canBeCut in
-            Transfer(
-                message: Message(message, messages.content(message.content)), due: due,
-                canBeCut: canBeCut)
-        }
-        return (shown, queued.count - shown.count)
-    }
-
-    /// True if a message with values is in flight from a node whose uplink is busy. O(messages).
-    var hasQueuedValues: Bool {
-        network.hasLimits
-            && queuedMessages.contains { message, _, _ in
-                network.isSending(from: message.source, to: message.destination, at: now)
-                    && messages.content(message.content).valueCount > 0
-            }
-    }
-
-    var queuedMessages: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] {
-        var found: [(message: QueuedMessage, due: Instant, canBeCut: Bool)] = []
-        for (instant, event) in queue.events {
-            if case .arrival(let message) = event { found.append((message, instant, true)) }
-            if case .relayBatch(let slot) = event {
-                found += relayBatches[slot].map { ($0, instant, true) }
-            }
-        }
-        found += relayBatches.arriving.map { ($0, relayBatches.arriving.due, true) }
-        // In a large cluster, most inboxes are empty.
-        for index in inboxes.indices where !inboxes[index].isEmpty {
-            let inbox = inboxes[index]
-            found += inbox.queued.map { ($0.message, $0.due, true) }
-            if let taken = inbox.taken { found.append((taken.message, taken.due, false)) }
-        }
-        found.removeAll(where: \.message.isRequest)
-        for delivery in outages.waiting {
-            if case .message(let message) = delivery.item {
-                found.append((message, delivery.arrivedAt, false))
-            }
-        }
-        return found
-    }
-}
-
 extension Message {
+    /// Creates the full message from its compact form and its content.
     @inline(__always)
     init(_ queued: QueuedMessage, _ content: Content) {
         self.init(

@@ -1,4 +1,10 @@
 /// Fault injection: the start and end of faults, and the combined effect of the active faults.
+///
+/// A fault comes from the scenario's schedule, from a command, or from the nemesis, which begins
+/// and ends faults at random. Faults may overlap, so ending a fault does not simply undo it.
+/// Instead, `begin` and `endFaults` edit the list `faults`, and `applyFaults` derives from the
+/// whole list the blocked links, the impaired links (loss, duplication, delay) and the states of
+/// the nodes.
 extension Simulation {
     /// Schedules the faults of the scenario. Starts are queued before ends, so that back-to-back
     /// faults leave no gap.
@@ -11,6 +17,8 @@ extension Simulation {
         }
     }
 
+    /// Begins or ends a fault of the schedule or the nemesis, unless the time for operations is
+    /// over.
     mutating func handle(_ event: FaultEvent, _ nodes: inout some ClusterNodes) {
         guard phase == .operating, !isEndOverdue else { return }
         switch event {
@@ -18,25 +26,31 @@ extension Simulation {
             begin(scenario.faults[number].fault, cause: .schedule(number), &nodes)
         case .end(let number):
             endFaults(&nodes) { $0.cause == .schedule(number) }
-        case .turn(let timeline) where timeline < retiredTimelineCount:
-            break
         case .turn(let timeline):
-            let (family, startsFault) = timelines[timeline].takeTurn(random: &faultRandom)
-            if startsFault {
-                let fault = family.drawFault(nodeCount: scenario.nodeCount, random: &faultRandom)
-                begin(fault, cause: .nemesis(family), &nodes)
-            } else {
-                endFaults(&nodes) { $0.cause == .nemesis(family) }
-            }
-            let gap = faultRandom.span(below: current.nemesis.interval * 2)
-            queue.insert(.fault(.turn(timeline)), at: now + gap)
+            let isRetired = timeline < retiredTimelineCount
+            if !isRetired { takeTurn(on: timeline, &nodes) }
         }
+    }
+
+    /// Lets the nemesis begin or end a fault on one of its `timelines`, and queues its next turn.
+    private mutating func takeTurn(on timeline: Int, _ nodes: inout some ClusterNodes) {
+        let (family, startsFault) = timelines[timeline].takeTurn(random: &faultRandom)
+        if startsFault {
+            let fault = family.drawFault(nodeCount: scenario.nodeCount, random: &faultRandom)
+            begin(fault, cause: .nemesis(family), &nodes)
+        } else {
+            endFaults(&nodes) { $0.cause == .nemesis(family) }
+        }
+
+        let gap = faultRandom.span(below: current.nemesis.interval * 2)
+        queue.insert(.fault(.turn(timeline)), at: now + gap)
     }
 
     /// Stops the clients, and ends all faults, unless there are no final reads or the run
     /// `keepsFaults`.
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
+
         if isLive {
             // As in Maelstrom, faults end and recovery begins when the last client has its reply or
             // has timed out.
@@ -44,17 +58,21 @@ extension Simulation {
             if isEndOverdue { return }
             queue.insert(.finalReads, at: now + scenario.recovery)
         }
+
+        // Without a recovery period, the nodes that are down now stay so until the final reads.
         if scenario.recovery == .zero {
             convergence.lateRestarts = union(of: faults.compactMap(\.killed))
         }
         if !keepsFaults {
-            // The nemesis would have ended its faults anyway.
+            // Note for the report that faults were cut short, unless all of them are faults of the
+            // nemesis, which would have ended them anyway.
             if !faults.allSatisfy(\.isFromNemesis) { convergence.forcedHealing = now }
             endFaults(&nodes) { _ in true }
         }
         enter(.recovering)
     }
 
+    /// Makes the random choices of `fault`, and puts it into effect.
     mutating func begin(
         _ fault: Fault, cause: ActiveFault.Cause, _ nodes: inout some ClusterNodes
     ) {
@@ -78,6 +96,7 @@ extension Simulation {
     private mutating func applyFaults(_ changed: [ActiveFault], _ nodes: inout some ClusterNodes) {
         effort.faultCount += 1
         updateRoutes(of: nodes)
+
         if changed.contains(where: { $0.cut != nil }) { applyCuts() }
         if changed.contains(where: { $0.impairment != nil }) { applyImpairments() }
         if changed.contains(where: { $0.killed != nil || $0.paused != nil }) {
@@ -89,9 +108,13 @@ extension Simulation {
         let links = BlockedLinks.union(of: faults.compactMap(\.cut))
         guard links != network.blockedLinks else { return }
         connectionVersion += 1
+
+        // The peers of a mesh must later learn that a cut closed their connection, even if it is
+        // over.
         if current.broadcastProtocol.traits.sending.hasMesh {
             connectionHistory.recordEnd(of: network.blockedLinks, at: connectionVersion)
         }
+
         network.blockedLinks = links
         record(.cut(links))
     }
@@ -111,20 +134,15 @@ extension Simulation {
             down: union(of: faults.compactMap(\.killed)),
             paused: union(of: faults.compactMap(\.paused)))
         connectionVersion += 1
+
         if !changes.killed.isEmpty { kill(changes.killed, of: &nodes) }
-        if !changes.restarted.isEmpty {
-            record(.nodes(changes.restarted, .restarted))
-            nodes.carryOut(.restarted, of: changes.restarted, in: current)
-            dormantNodes = dormantNodes.union(changes.restarted)
-            if !stores.isEmpty || current.detectsFailures || announcesRestarts {
-                for node in changes.restarted { scheduleAwakening(of: node) }
-            }
-        }
+        if !changes.restarted.isEmpty { restart(changes.restarted, of: &nodes) }
         if !changes.paused.isEmpty {
             record(.nodes(changes.paused, .paused))
             nodes.carryOut(.paused, of: changes.paused, in: current)
         }
         if !changes.resumed.isEmpty { resume(changes.resumed, of: &nodes) }
+
         pacer?.count(outages.states, holdings)
     }
 
@@ -138,6 +156,7 @@ extension Simulation {
         recordCrash(of: killed)
         holdings.clear(killed)
         nodes.carryOut(.killed, of: killed, in: current)
+
         for node in killed {
             connectionHistory.recordCrash(of: node, at: connectionVersion)
             dormantNodes.remove(node)
@@ -147,11 +166,25 @@ extension Simulation {
         for item in outages.takeWaiting(for: killed) { lose(item) }
     }
 
+    /// Restarts crashed nodes. They are dormant until something reaches them, or until `dormancy`
+    /// has passed if they have work of their own.
+    private mutating func restart(_ restarted: NodeSet, of nodes: inout some ClusterNodes) {
+        record(.nodes(restarted, .restarted))
+        nodes.carryOut(.restarted, of: restarted, in: current)
+        dormantNodes = dormantNodes.union(restarted)
+
+        let startsUnprompted = !stores.isEmpty || current.detectsFailures || announcesRestarts
+        if startsUnprompted {
+            for node in restarted { scheduleAwakening(of: node) }
+        }
+    }
+
     /// Resumes nodes. They get the changes that they missed, fire each timer that has become due
     /// once, and receive the waiting items in the order of arrival.
     private mutating func resume(_ resumed: NodeSet, of nodes: inout some ClusterNodes) {
         record(.nodes(resumed, .resumed))
         nodes.carryOut(.resumed, of: resumed, in: current)
+
         for node in resumed {
             if outdatedNodes.contains(node) {
                 outdatedNodes.remove(node)

@@ -1,46 +1,70 @@
-/// Dropping, duplicating and delaying single messages.
+/// The commands that drop, duplicate or delay a single message. A `MessageCommand` selects its
+/// message by number, or as the next message on a link.
 ///
-/// The event loop has no check for these commands. A message in flight is taken out of its queue,
-/// and a command for a later message turns on the path that faulty links take.
+/// The event loop has no check for these commands. A message in flight is taken out of its queue
+/// (`alter`). A command for a later message waits in `pendingCommands`, which makes all messages
+/// take the path of faulty links, where `intercept` sees them.
 extension Simulation {
     /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
     /// nothing if the message has arrived or is lost. O(pending events).
     mutating func alter(_ command: MessageCommand) {
         guard !isLive else { return }
-        let found = queuedMessages.filter { command.applies(to: $0.message) }
+
+        // A link may carry several messages, and a duplicated message has several copies.
+        let oldest = queuedMessages.filter { command.applies(to: $0.message) }
             .min { ($0.message.number, $0.due) < ($1.message.number, $1.due) }
-        guard let found else {
-            if command.number ?? .max >= messageCount { pendingCommands.append(command) }
+        guard let oldest else {
+            let mayBeSentLater = (command.number ?? .max) >= messageCount
+            if mayBeSentLater { pendingCommands.append(command) }
             return
         }
-        if command.effect != .duplicate { withdraw(found.message, due: found.due) }
-        apply(command.effect, to: found.message, due: max(now, found.due))
+
+        if command.effect != .duplicate { withdraw(oldest.message, due: oldest.due) }
+        apply(command.effect, to: oldest.message, due: max(now, oldest.due))
     }
 
     /// Applies the pending commands for a message that is being sent. Returns the time at which it
     /// is due; nil if the commands have dropped it, or queued it themselves.
     @inline(never)
     mutating func intercept(_ message: QueuedMessage, due: Instant) -> Instant? {
-        // Several commands for one link are meant for consecutive messages.
-        let first = pendingCommands.firstIndex { $0.number == nil && $0.applies(to: message) }
-        let forLink = first.map { [pendingCommands.remove(at: $0)] } ?? []
-        let effects = (pendingCommands.filter { $0.number == message.number } + forLink)
-            .map(\.effect)
-        pendingCommands.removeAll { $0.number ?? .max <= message.number }
+        let effects = takePendingEffects(on: message)
+
+        // A drop overrides the other effects.
         if effects.contains(.drop) {
             apply(.drop, to: message, due: due)
             return nil
         }
+
+        // Delays add up, and the duplicates follow the delayed message.
         var delay = TimeSpan.zero
         for case .delay(let span) in effects { delay = delay + span }
         for effect in effects where effect == .duplicate {
             apply(effect, to: message, due: due + delay)
         }
+
         guard delay > .zero else { return due }
         apply(.delay(delay), to: message, due: due)
         return nil
     }
 
+    /// Removes the pending commands for `message`, and returns their effects.
+    private mutating func takePendingEffects(on message: QueuedMessage) -> [MessageCommand.Effect] {
+        var effects = pendingCommands.filter { $0.number == message.number }.map(\.effect)
+
+        // Several commands for one link are meant for consecutive messages, so take only the first.
+        let firstForLink = pendingCommands.firstIndex {
+            $0.number == nil && $0.applies(to: message)
+        }
+        if let firstForLink { effects.append(pendingCommands.remove(at: firstForLink).effect) }
+
+        // Numbers only rise, so the commands for earlier numbers can be discarded too.
+        pendingCommands.removeAll { ($0.number ?? .max) <= message.number }
+        return effects
+    }
+
+    /// Carries out `effect` on a message that is due at `due`. Unless it is to be duplicated, the
+    /// message must not be in a queue.
+    ///
     /// Copies and delayed messages bypass the inboxes of Maelstrom's network, where they would hold
     /// up the messages behind them.
     private mutating func apply(
@@ -54,6 +78,7 @@ extension Simulation {
             record(.duplicated(Message(message, content)))
             var copy = message
             copy.content = messages.insert(content)
+
             let latency = network.latency(from: message.source, to: message.destination)
             let gap = max(.milliseconds(1), latency.mean)
             queue.insert(.arrival(copy), at: due + gap)
@@ -66,21 +91,28 @@ extension Simulation {
     /// Removes one copy of a message in flight from the place where it waits.
     private mutating func withdraw(_ message: QueuedMessage, due: Instant) {
         if outages.withdraw(message) { return }
-        let receiver = message.destination
-        if !isIdeal, let taken = inboxes[receiver.index].taken, taken.message == message {
-            rebuildQueue { event, _ in event == .waking(receiver) }
-            return wakeThread(receiver)
+
+        if !isIdeal {
+            let receiver = message.destination
+            if inboxes[receiver.index].taken?.message == message {
+                // The delivering thread sleeps for this message. Cancel that, and let it take the
+                // next.
+                rebuildQueue { event, _ in event == .waking(receiver) }
+                return wakeThread(receiver)
+            }
+            if inboxes[receiver.index].withdraw(message) { return }
         }
-        if !isIdeal, inboxes[receiver.index].withdraw(message) { return }
+
         rebuildQueue { event, instant in event == .arrival(message) && instant == due }
     }
 
-    /// Replaces relay batches by their messages, and removes the first event that matches. All
-    /// other events keep their order.
+    /// Removes the first event that matches, by moving all others to a new queue in their order.
+    /// Relay batches are replaced by their messages, so that each message can match.
     private mutating func rebuildQueue(without isMatch: (PendingEvent, Instant) -> Bool) {
         relayBatches.close()
         var previous = queue
         queue = EventQueue()
+
         var isRemoved = false
         func keep(_ event: PendingEvent, at instant: Instant, in queue: inout EventQueue) {
             if !isRemoved && isMatch(event, instant) {
@@ -89,11 +121,15 @@ extension Simulation {
                 queue.insert(event, at: instant)
             }
         }
+
         while true {
+            // As in `step`, the rest of the arriving batch comes before the next event of the
+            // queue.
             while relayBatches.arriving.remainingCount > 0, let next = relayBatches.arriving.next()
             {
                 keep(.arrival(next), at: relayBatches.arriving.due, in: &queue)
             }
+
             guard let (instant, event) = previous.popNext(until: .distantFuture) else { return }
             if case .relayBatch(let slot) = event {
                 relayBatches.receive(slot)

@@ -1,12 +1,16 @@
 /// The effect of faults on a run that waits for convergence: where its value can start, and which
 /// nodes can still reach each other.
+///
+/// Such a run broadcasts one value, and ends when the value has spread. If faults make that
+/// impossible for good, it must end too (`deadEnd`). With `Scenario.judgesLiveNodes`, only the live
+/// nodes need the value. A node is live unless it is down, and running if it is not paused either.
 extension Simulation {
     /// True if the faults outlast the clients, so that the final reads and the report show the
     /// cluster as it was when the gossip ended.
     var keepsFaults: Bool {
-        scenario.judgesLiveNodes
-            && (outages.states.contains(.down) || convergence.ending == .unreachable
-                || convergence.ending == .diedOut && areFaultsFinal && outages.areAnyStopped)
+        guard scenario.judgesLiveNodes else { return false }
+        if outages.states.contains(.down) || convergence.ending == .unreachable { return true }
+        return convergence.ending == .diedOut && areFaultsFinal && outages.areAnyStopped
     }
 
     /// True if the run is judged by its live nodes, has had a fault, and no fault is due to end.
@@ -18,19 +22,23 @@ extension Simulation {
     /// True if all nodes are down for good.
     var isOutOfNodes: Bool { areFaultsFinal && outages.states.allSatisfy { $0 == .down } }
 
+    /// Returns true if nothing will end `fault` before the time limit.
     private func isPermanent(_ fault: ActiveFault) -> Bool {
-        let limit = scenario.workload.timeLimit
-        return switch fault.cause {
-        case .schedule(let number): [nil, limit].contains(scenario.faults[number].end)
-        case .nemesis: false
-        case .command: areCommandsOver
+        switch fault.cause {
+        case .schedule(let number):
+            let end = scenario.faults[number].end
+            return end == nil || end == scenario.workload.timeLimit
+        case .nemesis: return false
+        case .command: return areCommandsOver
         }
     }
 
-    /// True if no further command can end a fault. A user may give one up to the last round.
+    /// True if no further command can end a fault: the script is past its final command, or the
+    /// last round before the time limit has begun. Until then, a user may still give a command.
     private var areCommandsOver: Bool {
         if let last = scenario.script?.finalCommandTime, now > last { return true }
-        return scenario.workload.timeLimit.map { (now + roundLength).sinceStart >= $0 } ?? false
+        guard let limit = scenario.workload.timeLimit else { return false }
+        return (now + roundLength).sinceStart >= limit
     }
 
     /// Returns the nodes that the faults at time zero will crash, or pause for good.
@@ -39,12 +47,20 @@ extension Simulation {
     /// simulation carries them out.
     func nodesFailingAtStart(_ nodes: some ClusterNodes) -> NodeSet {
         guard scenario.judgesLiveNodes, scenario.hasFaults else { return NodeSet() }
-        var (ahead, nodes) = (self, nodes)
+
+        var ahead = self
+        var nodes = nodes
         while let (_, event) = ahead.queue.popNext(until: .zero) {
             if case .fault(let event) = event { ahead.handle(event, &nodes) }
         }
-        return ahead.faults.compactMap { $0.killed ?? (isPermanent($0) ? $0.paused : nil) }
-            .reduce(NodeSet()) { $0.union($1.nodes(nodeCount: scenario.nodeCount)) }
+
+        var failing = NodeSet()
+        for fault in ahead.faults {
+            let pausedForGood = isPermanent(fault) ? fault.paused : nil
+            guard let group = fault.killed ?? pausedForGood else { continue }
+            failing = failing.union(group.nodes(nodeCount: scenario.nodeCount))
+        }
+        return failing
     }
 
     // MARK: Links
@@ -52,16 +68,21 @@ extension Simulation {
     /// True if nodes send only along the links of the topology.
     private var followsLinks: Bool {
         let spreading = current.broadcastProtocol
-        return spreading.routing == .given && current.overlay != .total
-            && (spreading.gossipsWithNeighbors || !spreading.repairsLosses)
+        guard spreading.routing == .given, current.overlay != .total else { return false }
+
+        // The repair of losses may contact any node, unless it is restricted to the neighbours.
+        return spreading.gossipsWithNeighbors || !spreading.repairsLosses
     }
 
     /// Returns true if `isWanted` holds for a running node that `node` may contact.
     private func hasPeer(_ node: NodeID, where isWanted: (NodeID) -> Bool) -> Bool {
-        let isFit = { (peer: NodeID) in peer != node && !outages.isStopped(peer) }
-        return followsLinks
-            ? links.neighbors(of: node).contains { isFit($0) && isWanted($0) }
-            : (0..<scenario.nodeCount).contains { isFit(NodeID($0)) && isWanted(NodeID($0)) }
+        let isRunningPeer = { (peer: NodeID) in peer != node && !outages.isStopped(peer) }
+        if followsLinks {
+            return links.neighbors(of: node).contains { isRunningPeer($0) && isWanted($0) }
+        }
+        return (0..<scenario.nodeCount).contains {
+            isRunningPeer(NodeID($0)) && isWanted(NodeID($0))
+        }
     }
 
     /// Returns true if a message from `node` can reach a running peer.
@@ -72,18 +93,22 @@ extension Simulation {
     func liveParts() -> [[NodeID]] {
         let nodes = (0..<scenario.nodeCount).map(NodeID.init)
         let labels = followsLinks ? componentLabels() : sideLabels
+
+        // The labels are below the node count. The second half of `parts` is for the paused nodes.
         var parts = [[NodeID]](repeating: [], count: 2 * nodes.count)
         for node in nodes where outages.states[node.index] != .down {
-            parts[outages.isStopped(node) ? nodes.count + node.index : labels[node.index]]
-                .append(node)
+            let isPaused = outages.isStopped(node)
+            let part = isPaused ? nodes.count + node.index : labels[node.index]
+            parts[part].append(node)
         }
         return parts.filter { !$0.isEmpty }
     }
 
+    /// Entry i is the side of the partition that node i is on.
     private var sideLabels: [Int] { network.blockedLinks.sides(nodeCount: scenario.nodeCount) }
 
-    /// Returns one node of its connected component for each node, by union-find over the open links
-    /// between running nodes.
+    /// Returns, for each node, the lowest node of its connected component. It uses union-find over
+    /// the open links between running nodes.
     private func componentLabels() -> [Int] {
         var parents = Array(0..<scenario.nodeCount)
         func root(of node: Int) -> Int {
@@ -94,11 +119,14 @@ extension Simulation {
             }
             return node
         }
+
         for node in (0..<scenario.nodeCount).map(NodeID.init) where !outages.isStopped(node) {
-            for peer in links.neighbors(of: node)
-            where !outages.isStopped(peer) && !network.isCut(from: node, to: peer) {
-                let (one, other) = (root(of: node.index), root(of: peer.index))
-                parents[max(one, other)] = min(one, other)
+            for peer in links.neighbors(of: node) {
+                if outages.isStopped(peer) || network.isCut(from: node, to: peer) { continue }
+
+                let nodeRoot = root(of: node.index)
+                let peerRoot = root(of: peer.index)
+                parents[max(nodeRoot, peerRoot)] = min(nodeRoot, peerRoot)
             }
         }
         return (0..<scenario.nodeCount).map(root)
@@ -108,23 +136,37 @@ extension Simulation {
 
     /// Returns the ending of a run whose value the faults keep from some live node for good; nil if
     /// it may still reach another node.
+    ///
+    /// The value has died out if no node holds it. It is unreachable if its holders cannot pass it
+    /// on.
     func deadEnd() -> RunEnding? {
-        guard scenario.judgesLiveNodes, effort.faultCount > 0, clients.extraOperationCount == 0
-        else { return nil }
-        let (value, isFinal) = (ValueID(0), areFaultsFinal)
+        let isBroadcastOpen = clients.extraOperationCount > 0
+        guard scenario.judgesLiveNodes, effort.faultCount > 0, !isBroadcastOpen else { return nil }
+
+        let value = ValueID(0)
+        let isFinal = areFaultsFinal
         let holders = holdings.holders(of: value)
-        // A durable node recovers the value after its restart.
-        guard stores.isEmpty || isFinal && dormantNodes.isEmpty else { return nil }
-        guard holders.isEmpty || isFinal && !canSpread(from: holders) else { return nil }
-        let isOnItsWay = messagesInFlight().messages.contains {
-            let receiver = $0.message.destination
-            return $0.message.content.carries(value) && !holders.contains(receiver)
-                && !(isFinal && outages.isStopped(receiver))
+
+        // 1. A durable node recovers the value from its store when it starts again.
+        let mayNodeStartAgain = !isFinal || !dormantNodes.isEmpty
+        if !stores.isEmpty && mayNodeStartAgain { return nil }
+
+        // 2. A holder may pass the value on, now or after a fault has ended.
+        if !holders.isEmpty && (!isFinal || canSpread(from: holders)) { return nil }
+
+        // 3. A message in flight may bring the value to another node.
+        let isOnItsWay = messagesInFlight().messages.contains { transfer in
+            let receiver = transfer.message.destination
+            let isStoppedForGood = isFinal && outages.isStopped(receiver)
+            return transfer.message.content.carries(value) && !holders.contains(receiver)
+                && !isStoppedForGood
         }
         if isOnItsWay { return nil }
+
         if holders.isEmpty { return .diedOut }
         // Once all have the value, the run may still wait for the messages that it costs.
-        return holders.count < outages.states.count(where: { $0 != .down }) ? .unreachable : nil
+        let liveCount = outages.states.count { $0 != .down }
+        return holders.count < liveCount ? .unreachable : nil
     }
 
     /// Returns true if one of `holders` can push its value to another node, or that node can pull
@@ -132,17 +174,18 @@ extension Simulation {
     private func canSpread(from holders: NodeSet) -> Bool {
         let spreading = current.broadcastProtocol
         let mode = spreading.antiEntropy?.mode
-        let (pushes, pulls) = (
-            mode != .pull || !spreading.rule.sendsNothing, mode != .push && spreading.repairsLosses
-        )
+        let pushes = mode != .pull || !spreading.rule.sendsNothing
+        let pulls = mode != .push && spreading.repairsLosses
         return hasContact(across: holders) { isHolder, hasReply in
-            isHolder ? pushes : pulls && hasReply
+            isHolder ? pushes : (pulls && hasReply)
         }
     }
 
-    /// Returns true if some node can contact a peer, where just one of the two is among `holders`,
-    /// and `delivers` is true. That closure learns whether the first node is the holder, and
-    /// whether the peer can reply. O(links).
+    /// Returns true if a value can cross from `holders` to another node in one contact. O(links).
+    ///
+    /// In a contact, a running node sends to a running peer over an open link, and just one of the
+    /// two is a holder. `delivers` says whether the protocol then transfers the value, given
+    /// whether the sender is the holder, and whether the link back is open for a reply.
     func hasContact(
         across holders: NodeSet, where delivers: (_ isHolder: Bool, _ hasReply: Bool) -> Bool
     ) -> Bool {
@@ -151,11 +194,15 @@ extension Simulation {
 
         return running.contains { node in
             let isHolder = holders.contains(node)
-            return delivers(isHolder, true)
-                && hasPeer(node) { peer in
-                    holders.contains(peer) != isHolder && !network.isCut(from: node, to: peer)
-                        && delivers(isHolder, !network.isCut(from: peer, to: node))
-                }
+            // Skip the search if not even a peer that can reply would do.
+            guard delivers(isHolder, true) else { return false }
+
+            return hasPeer(node) { peer in
+                guard holders.contains(peer) != isHolder, !network.isCut(from: node, to: peer)
+                else { return false }
+                let hasReply = !network.isCut(from: peer, to: node)
+                return delivers(isHolder, hasReply)
+            }
         }
     }
 }

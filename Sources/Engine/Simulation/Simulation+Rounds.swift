@@ -1,9 +1,11 @@
-/// The state of the tests for convergence.
+/// The state of a simulation's tests for convergence, and the facts about its end that the report
+/// needs.
 struct ConvergenceLog: Sendable {
     /// True if the end of a round is in the event queue.
     var isScheduled = false
     /// The monitor of the present protocol; nil if it has none, and for real nodes.
     var monitor: (any ProtocolMonitor)?
+    /// The verdict of the test that ended the run; nil if no test has ended it.
     var ending: RunEnding?
     /// The nodes that were down until the final reads, because there is no recovery period.
     var lateRestarts = NodeSet()
@@ -15,12 +17,19 @@ struct ConvergenceLog: Sendable {
 }
 
 /// The ends of rounds, at which the simulation tests for convergence.
+///
+/// A run that `endsAtConvergence` has no stream of operations. It broadcasts a single value, and
+/// ends once that has spread or can spread no further (`testSpread`). A protocol with a goal of its
+/// own, such as push-sum's average, gets no value, and its `ProtocolMonitor` decides (`testGoal`).
+///
+/// A round is the interval at which the protocol gossips. A node is live unless it is down.
 extension Simulation {
     /// The time between tests. A protocol without rounds is tested ten times a second.
     var roundLength: TimeSpan {
         current.broadcastProtocol.roundInterval ?? .milliseconds(100)
     }
 
+    /// True if the nodes work towards a result of their own, and not towards spreading values.
     private var hasOwnGoal: Bool { current.broadcastProtocol.traits.goal != nil }
 
     /// Starts the tests and, in a run that waits for convergence, broadcasts its only value.
@@ -28,44 +37,55 @@ extension Simulation {
         adoptMonitor()
         scheduleEndOfRound()
         guard scenario.endsAtConvergence, !hasOwnGoal, !isLive else { return }
-        if case let start = Instant.zero + scenario.workload.warmUp, start > now {
+
+        // After a warm-up, it is `operate` that broadcasts the value.
+        let start = Instant.zero + scenario.workload.warmUp
+        if start > now {
             nextOperation = start
             return queue.insert(.operation, at: start)
         }
+
+        // Draw the origin again if it is about to fail, unless all nodes are.
         let all = Array(0..<scenario.nodeCount)
         var origin = clients.choose(among: all)
-        if case let failed = nodesFailingAtStart(nodes), failed.contains(NodeID(origin)),
-            failed.count < all.count
-        {
-            origin = clients.choose(among: all.filter { !failed.contains(NodeID($0)) })
+        let failing = nodesFailingAtStart(nodes)
+        if failing.contains(NodeID(origin)), failing.count < all.count {
+            origin = clients.choose(among: all.filter { !failing.contains(NodeID($0)) })
         }
         broadcastFromExtraClient(NodeID(origin), &nodes)
     }
 
     /// Schedules a test for the last microsecond of the round, if the run needs tests.
     mutating func scheduleEndOfRound() {
-        guard !convergence.isScheduled, !isLive, scenario.endsAtConvergence || hasOwnGoal else {
-            return
-        }
+        guard !convergence.isScheduled, !isLive else { return }
+        guard scenario.endsAtConvergence || hasOwnGoal else { return }
+
         convergence.isScheduled = true
-        let next = (now + .microseconds(1)).round(of: roundLength) + 1
-        queue.insert(.endOfRound, at: .zero + (roundLength * next - .microseconds(1)))
+        // In the last microsecond of a round, it is the following round whose end is wanted.
+        let nextRound = (now + .microseconds(1)).round(of: roundLength) + 1
+        queue.insert(.endOfRound, at: .zero + (roundLength * nextRound - .microseconds(1)))
     }
 
+    /// Tests for convergence, and then either ends the operations or schedules the next test.
     mutating func endRound(_ nodes: inout some ClusterNodes) {
         convergence.isScheduled = false
         effort.roundCount += 1
+
+        // There is no value to test during the warm-up.
         if !hasOwnGoal && now.sinceStart <= scenario.workload.warmUp { return scheduleEndOfRound() }
-        let ending =
-            isOutOfNodes
-            ? .diedOut : hasOwnGoal ? testGoal(of: nodes) : testSpread(among: nodes) ?? deadEnd()
+
+        // The monitor of a goal sees every round, even in a run that does not end at convergence.
+        let ending = testConvergence(of: nodes)
         guard scenario.endsAtConvergence, phase == .operating, let ending else {
             return scheduleEndOfRound()
         }
+
         convergence.ending = ending
         endOperations(&nodes)
         if scenario.workload.hasFinalReads { queue.insert(.finalReads, at: now) }
     }
+
+    // MARK: The monitor
 
     /// Tells `node` and the monitor of a broadcast by the user. The broadcast that opens a run is
     /// not reported.
@@ -81,67 +101,108 @@ extension Simulation {
         scheduleEndOfRound()
     }
 
+    /// Starts the monitor of the current protocol, and schedules its first sample if one is needed.
     private mutating func adoptMonitor() {
         convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
-        let hasRecords =
-            current.broadcastProtocol.traits.file?.declarations?.records.isEmpty == false
-        let isTraced = !isMeasured && hasRecords
-        let first = isObserved || isTraced ? convergence.monitor?.nextSample : nil
+
+        // Samples are for the dashboard, and for a buffered trace of a protocol file with records.
+        let records = current.broadcastProtocol.traits.file?.declarations?.records ?? []
+        let tracesRecords = !isMeasured && !records.isEmpty
+        let first = (isObserved || tracesRecords) ? convergence.monitor?.nextSample : nil
         convergence.nextSample = first ?? .distantFuture
     }
 
     /// Gives the monitor the sample that is due. All events up to its time must be over.
     mutating func takeSample(of nodes: some ClusterNodes) {
-        var (monitor, cluster) = (convergence.monitor, monitored(nodes))
+        var monitor = convergence.monitor
+        var cluster = monitored(nodes)
         cluster.now = convergence.nextSample
         monitor?.sample(cluster)
-        (convergence.monitor, convergence.nextSample) = (
-            monitor, monitor?.nextSample ?? .distantFuture
-        )
+
+        convergence.monitor = monitor
+        convergence.nextSample = monitor?.nextSample ?? .distantFuture
     }
 
+    // MARK: Tests
+
+    /// Returns the ending that the run has reached; nil if it should go on.
+    private mutating func testConvergence(of nodes: some ClusterNodes) -> RunEnding? {
+        if isOutOfNodes { return .diedOut }
+        if hasOwnGoal { return testGoal(of: nodes) }
+        return testSpread(among: nodes) ?? deadEnd()
+    }
+
+    /// Returns whether the run's only value has converged or died out; nil if it is too early to
+    /// say.
+    ///
+    /// The value is complete if all live nodes hold it. The first rule that applies decides:
+    ///
+    /// 1. With repair or batches, the run converges as soon as the value is complete.
+    /// 2. If nodes decide when to send, the run goes on while one of them may still do so. As an
+    ///    exception, a protocol file (written in Python) converges once the value is complete.
+    /// 3. While a node may still retransmit an incomplete value, the run goes on.
+    /// 4. While the value causes traffic, the run goes on.
+    /// 5. The gossip is over: it has converged if the value is complete, and has otherwise died
+    ///    out.
     private func testSpread(among nodes: some ClusterNodes) -> RunEnding? {
-        let (value, spreading) = (ValueID(0), current.broadcastProtocol)
+        let value = ValueID(0)
+        let spreading = current.broadcastProtocol
         let states = outages.states
         let live = (0..<scenario.nodeCount).lazy.filter { states[$0] != .down }
         if scenario.judgesLiveNodes && live.isEmpty { return nil }
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
+
         if spreading.repairsLosses || spreading.batching != .eager {
             return isComplete ? .converged : nil
         }
+
         if spreading.traits.sending.decidesWhenToSend,
             live.contains(where: { nodes.all[$0].maySendLater })
         {
             // Lazy repair ends by itself, and its messages belong to the cost of the value. The
-            // timers of a file may never end.
-            let endsLater = spreading.traits.file == nil
-            return isComplete && !endsLater ? .converged : nil
+            // timers of a protocol file may never end, so the run cannot wait for them.
+            let isFile = spreading.traits.file != nil
+            return isComplete && isFile ? .converged : nil
         }
+
         if spreading.repair?.scope == .lostMessages, !isComplete,
             live.contains(where: { nodes.all[$0].unsent.contains(value) })
         {
             return nil
         }
-        // The cost of a value includes the messages after the last node has learned it. Between
-        // two rounds, none of those is in flight yet.
-        let hasRounds = spreading.rule.roundInterval != nil
-        // A node whose peers have all failed gets no reply, and would never stop.
-        let skipsFailed = hasRounds && areFaultsFinal
-        let isSending = { (node: NodeID) in
-            nodes.all[node.index].unsent.contains(value) && (!skipsFailed || hasPeer(node))
-        }
-        guard clients.extraOperationCount == 0,
-            !(hasRounds && live.contains { isSending(NodeID($0)) }),
-            messagesInFlight().messages.allSatisfy({
-                skipsFailed && outages.isStopped($0.message.destination)
-            })
-        else { return nil }
+
+        guard isQuiet(about: value, among: live, of: nodes) else { return nil }
         return isComplete ? .converged : .diedOut
     }
 
+    /// Returns true if the broadcast of `value` has ended, no message is in flight, and none of the
+    /// `live` nodes will send the value in a later round. The run waits for this, because the cost
+    /// of a value includes the messages after the last node has learned it.
+    private func isQuiet(
+        about value: ValueID, among live: some Sequence<Int>, of nodes: some ClusterNodes
+    ) -> Bool {
+        guard clients.extraOperationCount == 0 else { return false }
+
+        let hasRounds = current.broadcastProtocol.rule.roundInterval != nil
+        // A node whose peers have all failed gets no reply, and would never stop.
+        let ignoresFailedPeers = hasRounds && areFaultsFinal
+
+        // Between two rounds nothing is in flight, although nodes may have more to send.
+        let willSend = { (node: NodeID) in
+            nodes.all[node.index].unsent.contains(value) && (!ignoresFailedPeers || hasPeer(node))
+        }
+        if hasRounds, live.contains(where: { willSend(NodeID($0)) }) { return false }
+
+        return messagesInFlight().messages.allSatisfy { transfer in
+            ignoresFailedPeers && outages.isStopped(transfer.message.destination)
+        }
+    }
+
+    /// Returns the monitor's verdict on the protocol's own goal; nil if the run should go on.
     private mutating func testGoal(of nodes: some ClusterNodes) -> RunEnding? {
-        // The view holds a copy of the simulation, so the monitor changes outside of it.
+        // `monitored` holds a copy of the simulation, so the monitor is changed in a local
+        // variable.
         var monitor = convergence.monitor
         let ending = monitor?.endRound(of: monitored(nodes))
         convergence.monitor = monitor

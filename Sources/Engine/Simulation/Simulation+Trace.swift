@@ -1,25 +1,32 @@
-/// The trace of a run, which is either measured at once or buffered for a consumer.
+/// The trace of a run: the sequence of its `RunEvent`s.
+///
+/// Every event goes into `digest`, the fingerprint of the run. If the run `isMeasured`, the event
+/// then goes into `measurements` and, if the dashboard observes the run, into `watchLog`. Otherwise
+/// it is buffered in `events` until a consumer takes it.
 extension Simulation {
     /// Adds `event` to the trace.
     mutating func record(_ event: RunEvent) {
         digest.fold(event, at: now)
-        guard isMeasured else { return keep(event) }
+        guard isMeasured else { return buffer(event) }
         measurements.fold(event, at: now)
         if isObserved { watchLog.fold(event, at: now) }
     }
 
-    // Frequent events are recorded as plain numbers, because creating a `RunEvent` costs more than
-    // handling the event.
+    // MARK: Frequent events
+
+    // These methods do the work of `record` with plain numbers, because creating a `RunEvent` costs
+    // more than handling the event.
 
     mutating func recordSending(of message: QueuedMessage, _ content: Message.Content) {
-        let (source, destination) = (message.source, message.destination)
+        let source = message.source
+        let destination = message.destination
         digest.foldSending(
             of: content, message.number, from: source, to: destination, at: now)
         if isMeasured {
             measurements.countSent(content, from: source, to: destination, at: now)
             if isObserved { watchLog.recordSending(of: message, content, at: now) }
         } else {
-            keep(.sent(Message(message, content)))
+            buffer(.sent(Message(message, content)))
         }
     }
 
@@ -30,10 +37,11 @@ extension Simulation {
             measurements.countDelivered(content, number: message.number)
             if isObserved { watchDelivery(of: content, in: message) }
         } else {
-            keep(.delivered(Message(message, content)))
+            buffer(.delivered(Message(message, content)))
         }
     }
 
+    /// Records the delivery of a message that carries only the new `value`, as most messages do.
     @inline(__always)
     mutating func recordDelivery(of value: ValueID, in message: QueuedMessage) {
         digest.addDelivery(
@@ -42,13 +50,14 @@ extension Simulation {
             measurements.countDelivered(.disseminating(value), number: message.number)
             if isObserved { watchDelivery(of: .disseminating(value), in: message) }
         } else {
-            keep(.delivered(Message(message, .disseminating(value))))
+            buffer(.delivered(Message(message, .disseminating(value))))
         }
     }
 
     @inline(never)
     private mutating func watchDelivery(of content: Message.Content, in message: QueuedMessage) {
         watchLog.recordDelivery(of: content, in: message, at: now)
+        // The log attributes the values that the receiver learns next to this message.
         measurements.deliveryLog?.carrier = (message.sentAt, content.kind)
     }
 
@@ -61,31 +70,35 @@ extension Simulation {
                 watchLog.recordLearning(of: value, by: node, from: source, at: now)
             }
         } else {
-            keep(.learned(node, value, from: source))
+            buffer(.learned(node, value, from: source))
         }
     }
 
-    /// Reports one message of a relay to the consumers that need individual messages.
+    /// Reports one message of a `Relay` to the consumers that need individual messages. The digest
+    /// and the measurements get the relay as a whole.
     @inline(never)
     mutating func showSending(of message: QueuedMessage, _ value: ValueID) {
         if isObserved {
             watchLog.recordSending(of: message, .disseminating(value), at: now)
         } else if !isMeasured {
-            keep(.sent(Message(message, .disseminating(value))))
+            buffer(.sent(Message(message, .disseminating(value))))
         }
     }
 
-    /// Records a crash. Call this before clearing the values of the nodes.
+    // MARK: Crashes and the buffer
+
+    /// Records a crash. Call this before clearing the values of the nodes, which the measurements
+    /// read.
     mutating func recordCrash(of nodes: NodeSet) {
         let event = RunEvent.nodes(nodes, .killed)
         digest.fold(event, at: now)
-        guard isMeasured else { return keep(event) }
+        guard isMeasured else { return buffer(event) }
         measurements.crash(nodes, at: now, holdings)
         if isObserved { watchLog.fold(event, at: now) }
     }
 
     @inline(never)
-    private mutating func keep(_ event: RunEvent) {
+    private mutating func buffer(_ event: RunEvent) {
         events.append(TimedEvent(instant: now, event: event))
     }
 

@@ -1,25 +1,32 @@
 /// The discrete-event simulation of everything around the nodes: clock, network, faults and
-/// clients.
+/// clients. After `start`, each `step` takes the earliest event from `queue`, moves `now` to its
+/// time, and handles it, which may queue further events.
 ///
-/// It is the host of the nodes. It stores their values and links, performs their effects
-/// immediately, and records everything in a trace. It never looks inside a node. The network,
-/// workload, faults and impairments each have their own random stream, so that changing one does
-/// not affect the others.
+/// It is the host of the nodes: it stores their values and links, and performs their effects
+/// immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the methods take
+/// as an argument. `SimulatedCluster` pairs the simulation with simulated nodes, and
+/// `LiveSimulation` with real programs. This file has the state and the event loop; the handlers
+/// are in the extensions, such as `Simulation+Delivery.swift`.
 ///
-/// The trace is either measured at once or buffered for another consumer. Only the measuring is
-/// compiled into the event loop. A generic consumer would specialize the loop for each type, and
-/// double the engine's build time.
+/// The network, workload, faults and impairments each have their own random stream, so that
+/// changing one does not affect the others.
+///
+/// Everything that happens is recorded as a `RunEvent`. This sequence, the trace, is either
+/// measured at once or buffered for another consumer. Only the measuring is compiled into the event
+/// loop. A generic consumer would specialize the loop for each type, and double the engine's build
+/// time.
 struct Simulation: Sendable {
     /// The scenario at the start.
     let scenario: Scenario
     /// The scenario with the changes made since.
     var current: Scenario
-    /// The cluster's time.
+    /// The simulated time.
     var now = Instant.zero
     var phase = RunPhase.operating
-    /// The number of events taken out of the queue.
+    /// The number of events handled so far. Each message of a `RelayBatch` counts as one.
     var eventCount = 0
     var queue = EventQueue()
+    /// The fingerprint of the trace so far.
     var digest = TraceDigest()
     /// True if `measurements` receives the trace, and not `events`.
     var isMeasured: Bool
@@ -27,13 +34,14 @@ struct Simulation: Sendable {
     /// True if the run is shown on the dashboard, so that `watchLog` also receives the trace.
     private(set) var isObserved: Bool
     var watchLog: WatchLog
-    /// The events that have not been taken yet.
+    /// The buffered trace that has not been taken yet; it grows only if `isMeasured` is false.
     var events: [TimedEvent] = []
 
     // MARK: Network
 
     var network: Network
-    /// True if each message travels independently of the others.
+    /// True if each message travels independently of the others. Otherwise the network imitates
+    /// Maelstrom's, where the messages to a node queue in its `Inbox`.
     let isIdeal: Bool
     /// True if the nodes are real processes. They reply asynchronously, and take real time to
     /// process a message.
@@ -42,9 +50,11 @@ struct Simulation: Sendable {
     var inboxes: [Inbox]
     /// The random numbers for the delays of threads and nodes.
     var delayRandom: RandomStream
+    /// The contents of the messages in flight.
     var messages = MessageStore()
     /// The requests of clients on their way over Maelstrom's network.
     var requests = Slots<ClientOperation>()
+    /// The number of messages sent so far, which is also the number of the next message.
     var messageCount = 0
     /// The messages that travel together, on an ideal network.
     var relayBatches = RelayBatches()
@@ -59,10 +69,10 @@ struct Simulation: Sendable {
     var holdings: Holdings
     /// The neighbours of each node; none for real nodes.
     var links = AdjacencyList()
-    /// The same links as snapshots have them; empty unless the run is observed. The lists of an
-    /// implicit complete graph are empty.
+    /// The same links as one array for each node, for snapshots; empty unless the run is observed.
+    /// The lists of an implicit complete graph are empty.
     private(set) var neighborLists: [[NodeID]] = []
-    /// The number of changes of the links, of their cuts and of the nodes' states.
+    /// A counter that rises when the links, their cuts or the nodes' states may have changed.
     var connectionVersion = 0
     /// The past crashes and cuts. A cut takes O(nodes), so it is kept only if there is a mesh.
     var connectionHistory = ConnectionHistory()
@@ -79,7 +89,7 @@ struct Simulation: Sendable {
     private(set) var hasDormantNodes = false
     /// Paused nodes that have missed a change of topology or protocol.
     var outdatedNodes = NodeSet()
-    /// The node that acts now.
+    /// The node whose code runs now. The `NodeHost` methods act on its behalf; see `prepare`.
     var actingNode = NodeID(0)
 
     var convergence = ConvergenceLog()
@@ -111,8 +121,9 @@ struct Simulation: Sendable {
     var faultRandom: RandomStream
     /// The active faults, in the order in which they began.
     var faults: [ActiveFault] = []
+    /// The schedules by which the nemesis, the source of random faults, begins and ends them.
     var timelines: [NemesisTimeline]
-    /// The number of timelines that belong to earlier nemeses.
+    /// The number of leading `timelines` whose nemesis has been replaced. Their events are ignored.
     var retiredTimelineCount = 0
 
     // MARK: Work
@@ -132,30 +143,37 @@ struct Simulation: Sendable {
         let addressCount = scenario.nodeCount + serviceCount
         self.scenario = scenario
         current = scenario
+
         self.isMeasured = isMeasured
         measurements = Measurements(
             nodeCount: isMeasured ? scenario.nodeCount : 0, keepsHolders: isObserved,
             valueSize: scenario.workload.valueSize)
         self.isObserved = isObserved
         watchLog = WatchLog(nodeCount: isObserved ? scenario.nodeCount : 0)
+
         network = Network(model: scenario.network, seed: scenario.seed)
         isIdeal = scenario.network.delivery == .ideal
         self.isLive = isLive
         inboxes = isIdeal ? [] : Array(repeating: Inbox(), count: addressCount)
         delayRandom = RandomStream(seed: scenario.seed, purpose: .delay)
+
         holdings = Holdings(nodeCount: scenario.nodeCount)
         timers = Timers(nodeCount: scenario.nodeCount)
         let storeCount = scenario.hasDurableNodes ? scenario.nodeCount : 0
         stores = Array(repeating: SimulatedStore(), count: storeCount)
         outages = Outages(nodeCount: addressCount)
+
         clients = Clients(
             workload: scenario.workload, nodeCount: scenario.nodeCount,
             random: RandomStream(seed: scenario.seed, purpose: .workload))
         pacer = isLive ? nil : ValuePacer(scenario)
+
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
+
         measurements.periods.begin(scenario)
         watchLog.scenario = scenario
+        // The topology says nothing about such a protocol file, so record the links that it uses.
         if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
             scenario.nodeCount <= UsedLinks.maxNodes
         {
@@ -178,6 +196,7 @@ struct Simulation: Sendable {
         if isLive { return }
         connectionVersion += 1
         links = AdjacencyList(current.overlay, nodeCount: current.nodeCount)
+
         guard isObserved else { return }
         neighborLists =
             current.overlay.isImplicit(nodeCount: current.nodeCount)
@@ -190,6 +209,8 @@ struct Simulation: Sendable {
             prepare(node, of: &nodes)
             nodes.start(node, at: now, on: &self)
         }
+
+        // Events at the same instant are handled in the order in which they are queued here.
         scheduleOperation()
         for timeline in timelines.indices { queue.insert(.fault(.turn(timeline)), at: .zero) }
         if let timeLimit = scenario.workload.timeLimit {
@@ -209,8 +230,10 @@ struct Simulation: Sendable {
 
     /// Handles the next event if it is due at `limit` or before. Returns false if there is none.
     ///
-    /// If `floods` is true, all messages of a flood that arrive together are handled at once. They
-    /// still count as several events.
+    /// A `RelayBatch` is one entry of the queue, but holds many messages. It becomes the arriving
+    /// batch, whose messages are delivered one per step before the queue is read again. If `floods`
+    /// is true and the run `isPlainFlood`, a single step may deliver them all. They still count as
+    /// several events.
     @inline(__always)
     mutating func step(
         until limit: Instant, floods: Bool = false, _ nodes: inout some ClusterNodes
@@ -225,6 +248,8 @@ struct Simulation: Sendable {
             }
             relayBatches.receive(slot)
         }
+
+        // A batch is arriving, since this step or since an earlier step.
         guard relayBatches.arriving.due <= limit else { return false }
         now = relayBatches.arriving.due
         if floods, isPlainFlood, let latency = network.uniformLatency {
@@ -254,6 +279,7 @@ struct Simulation: Sendable {
         }
     }
 
+    /// Begins `phase`, unless a mistake in a protocol file has already ended the run.
     mutating func enter(_ phase: RunPhase) {
         guard failure == nil else { return }
         self.phase = phase

@@ -1,4 +1,7 @@
-/// The timers of all nodes. Each node numbers its timers from 0.
+/// The deadlines of the timers of all nodes. Each node numbers its timers from 0.
+///
+/// An event stays in the simulation's queue when its timer is changed or cancelled. `Simulation`
+/// therefore checks the deadline here before it fires a timer.
 struct Timers: Sendable {
     private let nodeCount: Int
     /// The deadline of timer t of node i is at t * `nodeCount` + i; `unset` if it has none.

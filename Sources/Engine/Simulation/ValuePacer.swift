@@ -1,9 +1,19 @@
-/// The schedule of clients that send one value at a time. The next value follows a short pause
-/// after the latest value has reached every live node, or at a fixed interval.
+/// The schedule of clients that send one value at a time, so that a viewer can follow each value.
+/// The next value follows a short pause after the latest value has reached every live node (every
+/// node that is not down), or at a fixed interval. `Simulation` reports each value with `begin` and
+/// `learn`, and reads the time of the `next` value.
 ///
 /// The engine paces these values, and not the dashboard, because a run must not depend on the speed
 /// of the screen.
 struct ValuePacer: Sendable {
+    /// The remaining values of a burst, which all go to the same node.
+    private struct BurstRemainder {
+        let node: NodeID
+        let count: Int
+        /// The time of the next value.
+        let next: Instant
+    }
+
     /// The time after which the pacer stops waiting for a value that has stopped spreading.
     private static let timeout = TimeSpan.milliseconds(1_500)
     /// The number of values in a burst, which is sent if nodes batch, and the gap between them.
@@ -20,38 +30,45 @@ struct ValuePacer: Sendable {
     private var liveCount: Int
     /// The latest value of any client; nil before the first.
     private var latest: ValueID?
+    /// The number of nodes that hold the latest value. It is not kept up to date with an
+    /// `interval`.
     private var holderCount = 0
     /// The time at which the latest value began or, without an interval, reached another node.
     private var lastProgress = Instant.zero
     /// True once a value was sent or postponed.
     private var hasBegun = false
-    /// The rest of the current burst: its node, the number of values left, and the time of the next
-    /// value.
-    private var following: (node: NodeID, count: Int, at: Instant)?
+    /// The rest of the current burst; nil between bursts.
+    private var remainder: BurstRemainder?
 
     /// Creates the pacer; nil if clients do not send one value at a time in `scenario`.
     init?(_ scenario: Scenario) {
         let workload = scenario.workload
         guard workload.isPaced, workload.rate > 0 else { return nil }
-        (rest, interval) = (workload.rest ?? .zero, workload.valueInterval)
+        rest = workload.rest ?? .zero
+        interval = workload.valueInterval
         start = .zero + workload.warmUp
         liveCount = scenario.nodeCount
     }
 
     /// The time of the next value, unless the latest value reaches another node first.
     var next: Instant {
-        if let following { return following.at }
+        if let remainder { return remainder.next }
         if let interval { return max(start, hasBegun ? lastProgress + interval : start) }
-        let pause = latest == nil || holderCount >= liveCount ? rest : Self.timeout
+
+        let isSpreading = latest != nil && holderCount < liveCount
+        let pause = isSpreading ? Self.timeout : rest
         return max(start, lastProgress + pause)
     }
 
     /// The node that gets the next value; nil for any.
-    var nextNode: NodeID? { following?.node }
+    var nextNode: NodeID? { remainder?.node }
 
     /// Records that a client sent a value.
     mutating func begin(_ value: ValueID, at now: Instant) {
-        (latest, holderCount, lastProgress, hasBegun) = (value, 0, now, true)
+        latest = value
+        holderCount = 0
+        lastProgress = now
+        hasBegun = true
     }
 
     /// Records that a node learned a value. Returns true if every live node now has the latest
@@ -66,17 +83,20 @@ struct ValuePacer: Sendable {
     /// Schedules the rest of the burst that a value at `node` starts or continues.
     mutating func continueBurst(at node: NodeID, now: Instant) {
         guard interval == nil else { return }
-        let count = (following?.count ?? Self.burst.count) - 1
-        following = count > 0 ? (node, count, now + Self.burst.gap) : nil
+        let count = (remainder?.count ?? Self.burst.count) - 1
+        remainder =
+            count > 0 ? BurstRemainder(node: node, count: count, next: now + Self.burst.gap) : nil
     }
 
     /// Postpones the next value, for example because no node is running.
     mutating func postpone(at now: Instant) {
-        (lastProgress, following, hasBegun) = (now, nil, true)
+        lastProgress = now
+        remainder = nil
+        hasBegun = true
     }
 
     /// Ends the current burst.
-    mutating func endBurst() { following = nil }
+    mutating func endBurst() { remainder = nil }
 
     /// Recounts the live nodes and the holders after a crash or restart.
     mutating func count(_ states: [NodeState], _ holdings: Holdings) {

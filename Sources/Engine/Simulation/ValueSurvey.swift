@@ -1,12 +1,22 @@
-/// Decides the state of values from the messages in flight, the nodes' plans and the faults. It is
-/// the only place that does, and it uses no time-outs.
+/// Decides why each incomplete value has not reached all nodes: it is in flight, waits for a timer,
+/// is blocked by a fault, has died out, and so on (`ValueState`). Snapshots and reports get their
+/// states from here. It is the only place that decides them, and it uses no time-outs.
+///
+/// A survey looks at one moment of a run, in three steps:
+///
+/// 1. The messages in flight give evidence that a value is moving, or is blocked.
+/// 2. So do the nodes' plans: the values that they will send on a timer (`PlannedSend`).
+/// 3. `conclusion` weighs the strongest evidence against the faults and the protocol's repair.
+///
+/// The holders of a value are the nodes that have it. A protocol file is a protocol in Python,
+/// whose reactions the survey cannot foresee.
 ///
 /// It is a class because the compiler would copy a struct, with its simulation, for each message.
 final class ValueSurvey {
     private let simulation: Simulation
     private let nodes: [HostedNode]
     private let spreading: BroadcastProtocol
-    /// The entries stay `unknown` until there is evidence.
+    /// One entry for each incomplete value. Its state stays `unknown` until there is evidence.
     private var entries: [ValueStates.Entry]
     /// True if something that cannot be looked into may still send any value.
     private var isOpaque: Bool
@@ -22,15 +32,21 @@ final class ValueSurvey {
     ) -> ValueStates {
         guard !incomplete.isEmpty else { return ValueStates(acceptedCount: acceptedCount) }
         let survey = ValueSurvey(incomplete, in: cluster)
+
         let (transfers, omittedCount) = inFlight ?? cluster.simulation.messagesInFlight()
         for transfer in transfers { survey.add(transfer) }
-        if omittedCount == 0, survey.entries.contains(where: { $0.state != .inFlight }) {
+
+        // A sample may have left out the very message that carries a value, so it allows no
+        // conclusion.
+        let hasSeenAllMessages = omittedCount == 0
+        if hasSeenAllMessages, survey.entries.contains(where: { $0.state != .inFlight }) {
             survey.addPlans()
             for (index, spread) in incomplete.enumerated() {
-                survey.entries[index].state = survey.conclusion(
-                    on: spread, survey.entries[index].state, faults)
+                let evidence = survey.entries[index].state
+                survey.entries[index].state = survey.conclusion(on: spread, evidence, faults)
             }
         }
+
         var states = ValueStates(survey.entries, acceptedCount: acceptedCount)
         if !cluster.simulation.faults.isEmpty, survey.activeObstacle != nil {
             states.parts = survey.reach.closedParts
@@ -45,6 +61,7 @@ final class ValueSurvey {
         reach = ValueReach(in: cluster)
         spreading = simulation.current.broadcastProtocol
         entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
+
         // A paused node may still run an earlier protocol, and a restarted node has yet to start.
         let startsWithWork = !simulation.stores.isEmpty || spreading.traits.file != nil
         isOpaque =
@@ -54,7 +71,8 @@ final class ValueSurvey {
 
     // MARK: Evidence
 
-    /// Gives a value a state, unless it has one that promises more.
+    /// Gives the entry at `index` a state, unless its present state promises at least as much
+    /// progress.
     private func raise(_ index: Int, to state: ValueState) {
         func rank(_ state: ValueState) -> Int {
             switch state {
@@ -67,13 +85,19 @@ final class ValueSurvey {
         if rank(state) > rank(entries[index].state) { entries[index].state = state }
     }
 
+    /// Adds the evidence of a message in flight: for the values that it carries, for the values
+    /// that it names, and for those that a reply may bring.
     private func add(_ transfer: Transfer) {
-        let (source, receiver) = (transfer.message.source, transfer.message.destination)
+        let source = transfer.message.source
+        let receiver = transfer.message.destination
         let content = transfer.message.content
+        // If a cut can no longer drop the message, only the state of its receiver matters.
         let obstacle = obstacle(from: transfer.canBeCut ? source : receiver, to: receiver)
         let state: ValueState = obstacle.map { .blocked(by: $0) } ?? .inFlight
         // A protocol file may react to any message, also to a redundant one.
         let isFile = spreading.traits.file != nil
+
+        // 1. A value that the message carries counts if the receiver lacks it.
         func add(carried index: Int?) {
             guard let index, isFile || !entries[index].holders.contains(receiver) else { return }
             raise(index, to: state)
@@ -89,6 +113,8 @@ final class ValueSurvey {
             }
         case .digest: break
         }
+
+        // 2. A value that it offers or requests counts if just one of the two nodes has it.
         let named = content.controlMessage?.named ?? []
         for index in named.compactMap(entries.index(of:)) {
             let holders = entries[index].holders
@@ -96,14 +122,17 @@ final class ValueSurvey {
                 raise(index, to: state)
             }
         }
-        // The reply may bring any value, even if anti-entropy has been switched off since.
-        let isOpen =
+
+        // 3. The reply may bring any value, even if anti-entropy has been switched off since.
+        let mayBringAnyValue =
             content.kind == .request || (isFile && named.isEmpty && content.valueCount == 0)
-        if isOpen && !spreading.repairsLosses { isOpaque = true }
+        if mayBringAnyValue && !spreading.repairsLosses { isOpaque = true }
     }
 
+    /// Adds the evidence of the plans of all live nodes.
     private func addPlans() {
-        guard spreading.strategyType != nil || spreading.batching != .eager else { return }
+        let mayHavePlans = spreading.strategyType != nil || spreading.batching != .eager
+        guard mayHavePlans else { return }
         let isFile = spreading.traits.file != nil
         for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
             if isFile && node.maySendLater { isOpaque = true }
@@ -113,22 +142,30 @@ final class ValueSurvey {
         }
     }
 
+    /// Adds the evidence of one plan of `node`. A value waits if the plan can bring it to some node
+    /// that lacks it, and is blocked if a fault is in the way.
     private func add(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let receivers = receivers(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
         let needsConnections = spreading.traits.sending.hasMesh
 
-        for index in plan.values.compactMap(entries.index(of:))
-        where entries[index].state != .inFlight && entries[index].state != waiting {
+        func obstacle(towards receiver: NodeID) -> ValueState.Obstacle? {
+            if isPaused { return .pause }
+            if let obstacle = self.obstacle(from: node, to: receiver) { return obstacle }
+            // A mesh needs connections, which a cut in either direction closes.
+            return needsConnections ? self.obstacle(from: receiver, to: node) : nil
+        }
+
+        for index in plan.values.compactMap(entries.index(of:)) {
+            // This plan could add nothing to such evidence.
+            if entries[index].state == .inFlight || entries[index].state == waiting { continue }
+
             guard let receivers else {
                 raise(index, to: isPaused ? .blocked(by: .pause) : waiting)
                 continue
             }
             for receiver in receivers where !entries[index].holders.contains(receiver) {
-                // A mesh needs connections, which a cut in either direction closes.
-                let wayBack = needsConnections ? obstacle(from: receiver, to: node) : nil
-                if let obstacle = isPaused ? .pause : obstacle(from: node, to: receiver) ?? wayBack
-                {
+                if let obstacle = obstacle(towards: receiver) {
                     raise(index, to: .blocked(by: obstacle))
                 } else if plan.skippedPeers.contains(receiver) {
                     _ = uncertain.insert(entries[index].value)
@@ -153,42 +190,55 @@ final class ValueSurvey {
 
     // MARK: Conclusions
 
-    /// Returns the state of a value, given the `evidence` of messages and plans, which is
-    /// `inFlight`, `waiting`, `blocked` or, if nothing was found, `unknown`.
-    ///
-    /// The first rule that applies decides:
-    ///
-    /// 1. A message is in flight: the value is in flight.
-    /// 2. A node plans to send it: it is waiting, unless a fault keeps the holders from the others.
-    /// 3. The protocol repairs losses, and `stateUnderRepair` has an answer: that state.
-    /// 4. A node will send it only if its peers change in time: unknown.
-    /// 5. A fault blocks a message or a plan: blocked.
-    /// 6. Something that the survey cannot look into may still send it: unknown.
-    /// 7. Nothing above will send it: see `stateWithoutSender`.
-    ///
-    /// The order matters, because several rules can apply at once. For example, a repair (3) may
-    /// get around the cut that blocks a message (5), and then the value is not blocked.
+    /// Returns the state of a value, given the `evidence` of messages and plans.
     private func conclusion(
         on spread: ValueSpread, _ evidence: ValueState, _ faults: FaultLog
     ) -> ValueState {
-        // Rules 1 and 2: the value is under way.
-        if evidence == .inFlight { return .inFlight }
+        // 1. A message is on its way.
+        if evidence == .inFlight { return evidence }
+
+        // 2. A node plans to send the value, which is futile if a fault encloses all its holders.
         let others = spread.holders.complement(nodeCount: nodes.count)
-        if case .waiting = evidence {
-            // `canPush` is nil if it cannot tell, and then the plan is trusted.
-            let areHoldersCutOff = reach.canPush(from: spread.holders) == false
-            guard areHoldersCutOff, let obstacle = obstacle(before: others) else { return evidence }
-            return .blocked(by: obstacle)
+        if evidence.isUnderWay {
+            let isEnclosed = reach.canPush(from: spread.holders) == false
+            if isEnclosed, let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
+            return evidence
         }
 
-        // Rules 3 and 4: it may spread in another way.
+        // 3. The protocol's repair may spread it without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
-        if uncertain.contains(spread.value) { return .unknown }
 
-        // Rules 5 to 7: no way forward is known.
-        if case .blocked = evidence { return evidence }
-        if isOpaque { return .unknown }
-        return stateWithoutSender(of: spread, missingAt: others, faults)
+        // 4. It is blocked, or it may still be sent in a way that the survey cannot foresee.
+        if uncertain.contains(spread.value) { return .unknown }
+        if evidence != .unknown || isOpaque { return evidence }
+
+        // 5. No node will send it as things stand.
+        return stateWithoutSender(of: spread, others: others, faults)
+    }
+
+    /// Returns the state of a value that no message, plan or repair will bring to the `others`, the
+    /// nodes that lack it.
+    private func stateWithoutSender(
+        of spread: ValueSpread, others: NodeSet, _ faults: FaultLog
+    ) -> ValueState {
+        // A durable origin has the value in its store, and recovers it when it restarts.
+        if !simulation.stores.isEmpty, spread.holders.isEmpty,
+            simulation.outages.states[spread.origin.index] == .down
+        {
+            return .blocked(by: .crash)
+        }
+
+        let state = faults.stoppedState(
+            of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
+
+        // Without a loss, a protocol file may be keeping the value to send it with later values.
+        let areMoreValuesComing =
+            simulation.phase == .operating && simulation.current.workload.rate > 0
+        if case .diedOut = state, spreading.traits.file != nil, areMoreValuesComing {
+            return .unknown
+        }
+
+        return reach.isEnclosedByTopology(spread.holders) ? .unreachable : state
     }
 
     /// Returns the state of a value that no message, plan or repair will spread, by the first rule
@@ -221,9 +271,11 @@ final class ValueSurvey {
             && simulation.current.workload.rate > 0
     }
 
-    /// Returns the state of a value that only anti-entropy can spread; nil if that never will.
+    /// Returns the state of a value that only the protocol's repair, such as anti-entropy, can
+    /// spread; nil if the repair never will.
     private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
         guard spreading.repairsLosses, !holders.isEmpty else { return nil }
+
         let splitState = reach.stateInSplitBrain(of: holders)
         if splitState == .splitBrain, !isOpaque { return splitState }
 
@@ -237,11 +289,16 @@ final class ValueSurvey {
 
     /// Returns true if the protocol's own repair may never send again.
     private func mayHaveFallenSilent(_ holders: NodeSet) -> Bool {
+        // A protocol with a goal, such as push-sum, sends only as long as its nodes say so.
         if spreading.traits.goal != nil {
             return !holders.contains { nodes[$0.index].maySendLater }
         }
+
+        // Anti-entropy never stops.
         guard spreading.antiEntropy == nil else { return false }
-        // The repair needs a leader, which any fault may keep out of reach.
+
+        // The hub's repair needs a leader, which any fault may keep out of reach. With legacy
+        // restarts, a node that has crashed does not announce that it is back.
         if activeObstacle != nil { return true }
         return spreading.announcesRestarts && simulation.scenario.hasLegacyRestarts
             && simulation.effort.crashCount > 0
@@ -254,6 +311,8 @@ final class ValueSurvey {
 
     // MARK: Faults
 
+    /// Returns the kind of fault that keeps a message of `source` from `receiver`; nil if there is
+    /// none.
     private func obstacle(from source: NodeID, to receiver: NodeID) -> ValueState.Obstacle? {
         if source != receiver, simulation.network.isCut(from: source, to: receiver) { return .cut }
         return switch simulation.outages.states[receiver.index] {
@@ -270,7 +329,8 @@ final class ValueSurvey {
         return simulation.outages.states.contains(.paused) ? .pause : .crash
     }
 
-    /// Returns the kind of fault that keeps values from `group`, which has a live node.
+    /// Returns the kind of fault that keeps values from `group`. The group must have a live node,
+    /// so if all its nodes are stopped, at least one is paused.
     private func obstacle(before group: NodeSet) -> ValueState.Obstacle? {
         group.allSatisfy(simulation.outages.isStopped) ? .pause : activeObstacle
     }
@@ -284,10 +344,13 @@ extension SimulatedCluster {
         let measurements = measurements ?? simulation.measurements
         let ledger = measurements.ledger
         var incomplete = ledger.incompleteSpreads(simulation.isObserved ? nil : simulation.holdings)
+
+        // A durable node that has restarted, but not yet loaded its values, counts as their holder.
         if simulation.hasDormantNodes {
             incomplete = incomplete.map(simulation.includingStoredCopy)
                 .filter { $0.holderCount < ledger.liveCount }
         }
+
         return ValueSurvey.states(
             of: incomplete, among: ledger.acceptedCount, in: self, faults: measurements.faults,
             inFlight: inFlight)

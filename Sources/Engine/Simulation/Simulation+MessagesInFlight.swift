@@ -1,0 +1,80 @@
+/// The messages in flight, for snapshots, tests for convergence and commands on single messages.
+///
+/// The simulation keeps no list of them. They are collected on demand from the places where they
+/// wait: the event queue, the relay batches, the inboxes and the backlog of paused nodes.
+extension Simulation {
+    /// A message that has been sent, and neither delivered nor dropped.
+    struct UndeliveredMessage {
+        let message: QueuedMessage
+        /// The end of its latency or, if it waits for a paused node, the time when it got there.
+        let due: Instant
+        /// True if a cut of its link can still drop it.
+        let canBeCut: Bool
+    }
+
+    /// Returns the messages in flight, sampled evenly down to about `limit`, in no particular
+    /// order.
+    func messagesInFlight(atMost limit: Int = .max) -> (messages: [Transfer], omittedCount: Int) {
+        let queued = queuedMessages
+        let stride = max(0, queued.count - 1) / limit + 1
+        let shown = queued.filter { $0.message.number % stride == 0 }.map { entry in
+            let message = Message(entry.message, messages.content(entry.message.content))
+            return Transfer(message: message, due: entry.due, canBeCut: entry.canBeCut)
+        }
+        return (shown, queued.count - shown.count)
+    }
+
+    /// True if a message with values is in flight from a node whose uplink is busy. O(messages).
+    var hasQueuedValues: Bool {
+        guard network.hasLimits else { return false }
+
+        return queuedMessages.contains { entry in
+            let message = entry.message
+            return network.isSending(from: message.source, to: message.destination, at: now)
+                && messages.content(message.content).valueCount > 0
+        }
+    }
+
+    /// All messages in flight between nodes, without the requests of clients.
+    /// O(pending events + messages + nodes).
+    var queuedMessages: [UndeliveredMessage] {
+        var found: [UndeliveredMessage] = []
+
+        // Messages that travel on their own, or in a relay batch.
+        for (instant, event) in queue.events {
+            if case .arrival(let message) = event {
+                found.append(UndeliveredMessage(message: message, due: instant, canBeCut: true))
+            }
+            if case .relayBatch(let slot) = event {
+                found += relayBatches[slot].map {
+                    UndeliveredMessage(message: $0, due: instant, canBeCut: true)
+                }
+            }
+        }
+        found += relayBatches.arriving.map {
+            UndeliveredMessage(message: $0, due: relayBatches.arriving.due, canBeCut: true)
+        }
+
+        // Messages on Maelstrom's network. In a large cluster, most inboxes are empty.
+        for index in inboxes.indices where !inboxes[index].isEmpty {
+            let inbox = inboxes[index]
+            found += inbox.queued.map {
+                UndeliveredMessage(message: $0.message, due: $0.due, canBeCut: true)
+            }
+            // A cut applies when the delivering thread takes a message, and no later.
+            if let taken = inbox.taken {
+                found.append(
+                    UndeliveredMessage(message: taken.message, due: taken.due, canBeCut: false))
+            }
+        }
+        found.removeAll(where: \.message.isRequest)
+
+        // Messages that have reached a paused node.
+        for delivery in outages.waiting {
+            guard case .message(let message) = delivery.item else { continue }
+            found.append(
+                UndeliveredMessage(message: message, due: delivery.arrivedAt, canBeCut: false))
+        }
+        return found
+    }
+}

@@ -1,0 +1,110 @@
+/// The services that a simulated node gets from its host; `NodeHost` describes each of them.
+///
+/// One simulation hosts all nodes, so each call refers to `actingNode`, the node whose code is
+/// running. `stores` is empty unless the nodes are durable, that is, keep their clients' values
+/// through a crash.
+extension Simulation: NodeHost {
+    // MARK: Values and settings
+    var values: ValueSet { holdings.values(at: actingNode) }
+
+    var storedValues: [ValueID] { stores.isEmpty ? [] : stores[actingNode.index].values }
+
+    func sequenceNumber(ofStored value: ValueID) -> Int? {
+        stores.isEmpty ? nil : stores[actingNode.index].sequenceNumbers[value]
+    }
+
+    mutating func store(_ value: ValueID, _ request: RequestID) -> Bool {
+        if !stores.isEmpty { stores[actingNode.index].append(value) }
+        return true
+    }
+
+    var neighbors: ArraySlice<NodeID> { links.neighbors(of: actingNode) }
+
+    var valueSize: Int { scenario.workload.valueSize }
+
+    var runSeed: UInt64 { scenario.seed }
+
+    var opensConnections: Bool { scenario.network.opensConnections }
+
+    func holds(_ value: ValueID) -> Bool { holdings.contains(value, at: actingNode) }
+
+    @inline(__always)
+    mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool {
+        learn(value, at: actingNode, from: source)
+    }
+
+    // MARK: Messages, timers and replies
+    mutating func send(_ content: Message.Content, to destination: NodeID) {
+        send(content, from: actingNode, to: destination)
+    }
+
+    mutating func set(_ timer: Int, at deadline: Instant?) {
+        timers[timer, of: actingNode] = deadline
+        if let deadline { queue.insert(.timer(actingNode, timer), at: max(now, deadline)) }
+    }
+
+    mutating func acknowledge(_ request: RequestID) { complete(request, at: actingNode) }
+
+    mutating func answer(_ request: RequestID) { complete(request, at: actingNode) }
+
+    // MARK: Connections and membership
+    var membership: MembershipSettings { current.membership }
+
+    func isConnected(to node: NodeID) -> Bool {
+        outages.states[node.index] != .down && !network.isCut(from: actingNode, to: node)
+            && !network.isCut(from: node, to: actingNode)
+    }
+
+    func hasLostConnection(to node: NodeID, since version: Int) -> Bool {
+        connectionHistory.hasClosed(from: actingNode, to: node, since: version)
+    }
+
+    func canReach(_ node: NodeID) -> Bool {
+        outages.states[node.index] == .running && isConnected(to: node)
+    }
+
+    mutating func losesHandshake(with node: NodeID) -> Bool {
+        network.loses(from: actingNode, to: node) || network.loses(from: node, to: actingNode)
+    }
+
+    mutating func stream(_ content: Message.Content, to destination: NodeID) {
+        stream(content, from: actingNode, to: destination)
+    }
+
+    mutating func note(_ status: MemberStatus, of node: NodeID) {
+        effort.verdictCount += 1
+        record(.believed(actingNode, status, of: node))
+    }
+
+    // MARK: Protocol files
+    /// True if this is a copy of the run in which a `Lookahead` collects the coming events.
+    var isLookingAhead: Bool { expectedEvents != nil }
+
+    mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }
+
+    /// True if a mistake in a protocol file has ended the run.
+    var isStopped: Bool { failure != nil }
+
+    mutating func stop(after failure: ProtocolFailure) {
+        var failure = failure
+        let hasNewNeighbors =
+            current.overlay != scenario.overlay && !current.broadcastProtocol.fileIgnoresTopology
+        if hasNewNeighbors { failure.noteNewNeighbors() }
+
+        // `enter` does nothing once `failure` is set, so it must come first.
+        enter(.finished)
+        self.failure = failure
+        current.broadcastProtocol.traits.file?.runner.report(failure, seed: scenario.seed)
+    }
+
+    mutating func log(_ line: NodeLogLine) {
+        if isObserved { watchLog.record(line) }
+        let printer = current.broadcastProtocol.traits.file?.runner as? any PrintingRunner
+        printer?.report(line, in: scenario)
+    }
+}
+
+/// A runner of protocol files that also receives the lines that their nodes print.
+package protocol PrintingRunner: ProtocolRunner {
+    func report(_ line: NodeLogLine, in scenario: Scenario)
+}
