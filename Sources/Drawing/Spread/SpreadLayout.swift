@@ -1,16 +1,26 @@
 import Engine
 import Text
 
-/// The columns and labels of the nodes of a spread tree, in the most legible form that fits.
+/// The columns and labels of the nodes of a `SpreadTree`, in the most legible form that fits.
 ///
-/// Names are shortened first. Then the most crowded rows turn into dots, one row after the other.
+/// `SpreadPicture` draws each hop of the tree as a row of nodes. This type decides where in its row
+/// each node stands, and how it is written. The less room there is, the terser a row becomes:
+///
+/// ```
+///  n3    n4    n5    n6     whole names, far apart
+///  n3 n4 n5 n6              whole names, close together
+///  3 4 5 6                  shorter names
+///  ●●●●                     dots, first in the most crowded rows
+/// ```
+///
+/// `candidateForms` lists these choices in order, and `TidyTree` finds the columns for each.
 struct SpreadLayout: Sendable {
     /// The largest cluster that is drawn node by node.
     static let maxNodeCount = 256
 
     /// The place of a node.
     struct Place: Sendable {
-        /// The column at which its lines start and end.
+        /// The middle column, at which the branches to its parent and its children meet it.
         var column: Int
         /// The text; nil for a dot.
         let label: String?
@@ -18,18 +28,22 @@ struct SpreadLayout: Sendable {
         let gap: Int
 
         var width: Int { label?.columns ?? 1 }
+        /// The column of its first cell.
         var start: Int { column - (width - 1) / 2 }
     }
 
     /// Entry i is the place of node i; nil if it is not in the tree.
     private(set) var places: [Place?]
 
+    /// Everything that a layout depends on, and so the key of the cache.
     struct Input: Equatable, Sendable {
         let tree: SpreadTree
-        /// The names of the nodes, in ever shorter versions.
+        /// The names of all nodes in ever shorter versions: `names[version][node.index]`.
         let names: [[String]]
+        /// The available width.
         let columns: Int
-        /// The first hop without a line below it.
+        /// The first hop without a free line below it. From there on, branches run sideways in the
+        /// row of the parent, and so need room in that row.
         let firstCompactHop: Int
     }
 
@@ -41,87 +55,141 @@ struct SpreadLayout: Sendable {
         return cache.value(for: input) { best(for: input) }
     }
 
+    // MARK: Choosing the forms
+
     /// A way to draw the nodes of a hop.
     private struct Form {
         /// The text of each node of the cluster; empty for dots.
         let labels: [String]
-        /// The least number of cells after a node.
+        /// The least number of free cells after a node.
         let gap: Int
+
+        static func dots(gap: Int) -> Form { Form(labels: [], gap: gap) }
     }
 
     private static func best(for input: Input) -> SpreadLayout? {
         let hops = input.tree.hops
-        let all = { (form: Form) in [Form](repeating: form, count: hops.count) }
-        guard let names = input.names.first,
-            SpreadLayout(input, all(Form(labels: [], gap: 0))) != nil
+        func fits(_ forms: [Form]) -> Bool { SpreadLayout(input, forms: forms) != nil }
+
+        // 1. Give up at once if not even the tersest form fits.
+        guard let wholeNames = input.names.first,
+            fits(Array(repeating: .dots(gap: 0), count: hops.count))
         else { return nil }
-        let padded = names.map { " \($0) " }
-        let crowded = hops.indices.sorted {
+
+        // 2. Take the most legible candidate that fits.
+        let paddedNames = wholeNames.map { " \($0) " }
+        let candidates = candidateForms(for: input, paddedNames: paddedNames)
+        guard var forms = candidates.first(where: fits) else { return nil }
+
+        // 3. The first hops have few nodes, and often room for whole names. Widen them from the
+        // origin down, until the tree no longer fits.
+        for hop in hops.indices.prefix(input.firstCompactHop) {
+            var wider = forms
+            wider[hop] = Form(labels: paddedNames, gap: max(2, forms[hop].gap))
+            guard fits(wider) else { break }
+            forms = wider
+        }
+        return SpreadLayout(input, forms: forms)
+    }
+
+    /// Returns the ways to draw the tree, the most legible first. Each has a form for every hop.
+    private static func candidateForms(for input: Input, paddedNames: [String]) -> [[Form]] {
+        let hops = input.tree.hops
+        func inEveryHop(_ labels: [String], gap: Int) -> [Form] {
+            Array(repeating: Form(labels: labels, gap: gap), count: hops.count)
+        }
+
+        // Whole names with a blank on each side, ever closer together.
+        var candidates = [9, 7, 5, 4, 3, 2].map { inEveryHop(paddedNames, gap: $0) }
+
+        // Ever shorter names, first with wide gaps, and then with single cells between them.
+        for labels in input.names {
+            candidates += [inEveryHop(labels, gap: 3), inEveryHop(labels, gap: 2)]
+        }
+        candidates += input.names.map { inEveryHop($0, gap: 1) }
+
+        // Dots in ever more hops. Of two equally crowded hops, the later turns into dots first.
+        let mostCrowdedFirst = hops.indices.sorted {
             (hops[$0].nodes.count, $0) > (hops[$1].nodes.count, $1)
         }
-        var choices = [9, 7, 5, 4, 3, 2].map { all(Form(labels: padded, gap: $0)) }
-        choices += input.names.flatMap { labels in
-            [3, 2].map { all(Form(labels: labels, gap: $0)) }
-        }
-        choices += input.names.map { all(Form(labels: $0, gap: 1)) }
-        for count in 1...hops.count {
-            for gap in [1, 0] {
+        for dottedCount in 1...hops.count {
+            for dotGap in [1, 0] {
                 for labels in input.names {
-                    var forms = all(Form(labels: labels, gap: 1))
-                    for hop in crowded.prefix(count) { forms[hop] = Form(labels: [], gap: gap) }
-                    choices.append(forms)
+                    var forms = inEveryHop(labels, gap: 1)
+                    for hop in mostCrowdedFirst.prefix(dottedCount) {
+                        forms[hop] = .dots(gap: dotGap)
+                    }
+                    candidates.append(forms)
                 }
             }
         }
-        guard var forms = choices.first(where: { SpreadLayout(input, $0) != nil }) else {
-            return nil
-        }
-        // The first hops have few nodes, and often room for whole names.
-        for hop in hops.indices.prefix(input.firstCompactHop) {
-            var wider = forms
-            wider[hop] = Form(labels: padded, gap: max(2, forms[hop].gap))
-            guard SpreadLayout(input, wider) != nil else { break }
-            forms = wider
-        }
-        return SpreadLayout(input, forms)
+        return candidates
     }
 
+    // MARK: Placing the nodes
+
     /// Creates the layout with a form for each hop; nil if it is too wide.
-    private init?(_ input: Input, _ forms: [Form]) {
+    private init?(_ input: Input, forms: [Form]) {
         let tree = input.tree
+
+        // 1. Label the nodes, all at column 0 for now. A row that is too wide by itself ends the
+        // attempt early.
         var nodes: [NodeID] = []
         places = Array(repeating: nil, count: tree.nodeCount)
         for (hop, form) in zip(tree.hops, forms) {
-            let gap = form.gap
-            var width = -gap
+            // The last node of a row needs no gap.
+            var rowWidth = -form.gap
             for node in hop.nodes.sorted() {
                 let label = form.labels.isEmpty ? nil : form.labels[node.index]
-                let place = Place(column: 0, label: label, gap: gap)
+                let place = Place(column: 0, label: label, gap: form.gap)
                 places[node.index] = place
                 nodes.append(node)
-                width += place.width + gap
+                rowWidth += place.width + form.gap
             }
-            if width > input.columns { return nil }
+            if rowWidth > input.columns { return nil }
         }
-        var indices = [Int](repeating: 0, count: tree.nodeCount)
-        for (index, node) in nodes.enumerated() { indices[node.index] = index }
-        let unplaced = nodes.compactMap { [places] in places[$0.index] }
-        let tidy = TidyTree(
-            parents: nodes.map { tree.parent(of: $0).map { indices[$0.index] } },
-            cells: unplaced.map { $0.start...$0.start + $0.width - 1 + $0.gap },
-            firstCovering: tree.hops.prefix(input.firstCompactHop).reduce(0) { $0 + $1.nodes.count }
-        )
-        let columns = tidy.positions.map { Int($0) }
-        let left = zip(unplaced, columns).map { $0.start + $1 }.min() ?? 0
-        // Marks may reach into the margin.
-        let ends = zip(unplaced, columns).map {
-            $0.start + $0.width + $1 + min(2, max(0, $0.gap - 1))
+
+        // 2. Arrange them as a tree.
+        let shapes = nodes.compactMap { [places] in places[$0.index] }
+        let columns = Self.tidyColumns(of: nodes, shapes: shapes, for: input)
+
+        // 3. Measure the tree. Up to two cells after a node are kept for its marks, such as `◦`.
+        // With a gap of 1 no cell is kept, so a mark may reach into the margin.
+        let starts = zip(shapes, columns).map { shape, column in column + shape.start }
+        let ends = zip(shapes, starts).map { shape, start -> Int in
+            let markColumns = min(2, max(0, shape.gap - 1))
+            return start + shape.width + markColumns
         }
+        let left = starts.min() ?? 0
         let right = ends.max() ?? 0
-        let spare = input.columns - (right - left)
-        guard spare >= 0 else { return nil }
+        let spareColumns = input.columns - (right - left)
+        guard spareColumns >= 0 else { return nil }
+
+        // 4. Centre it.
         for (node, column) in zip(nodes, columns) {
-            places[node.index]?.column = column - left + spare / 2
+            places[node.index]?.column = column - left + spareColumns / 2
         }
+    }
+
+    /// Returns a column for each of the `nodes`, which are listed hop by hop, so that parents stand
+    /// above their children. `shapes[i]` is the place of `nodes[i]` at column 0.
+    private static func tidyColumns(of nodes: [NodeID], shapes: [Place], for input: Input) -> [Int]
+    {
+        let tree = input.tree
+
+        // `TidyTree` knows a node by its position in `nodes`.
+        var positions = [Int](repeating: 0, count: tree.nodeCount)
+        for (position, node) in nodes.enumerated() { positions[node.index] = position }
+        let parents = nodes.map { node in tree.parent(of: node).map { positions[$0.index] } }
+
+        let cells = shapes.map { shape -> ClosedRange<Int> in
+            let lastCell = shape.start + shape.width - 1
+            return shape.start...(lastCell + shape.gap)
+        }
+        let firstCompactNode = tree.hops.prefix(input.firstCompactHop).reduce(0) {
+            $0 + $1.nodes.count
+        }
+        let tidy = TidyTree(parents: parents, cells: cells, firstCovering: firstCompactNode)
+        return tidy.positions.map { Int($0) }
     }
 }

@@ -1,12 +1,14 @@
 package import Engine
 
-/// Finding nodes with the mouse and the arrow keys.
+/// Finding nodes with the mouse and the arrow keys. Both methods take the `area` and the `scale`
+/// with which the picture was drawn.
 extension SpreadPicture {
     /// Returns the node at or beside a cell of the screen; nil if there is none.
     package func node(at point: Point, in area: Rect, scale: HopScale) -> NodeID? {
         guard area.contains(point) else { return nil }
         let geometry = geometry(in: area, scale: scale)
         let cell = Point(column: point.column - area.column, row: point.row - area.row)
+
         let places = places(in: geometry) + waitingPlaces(in: geometry)
         let place =
             places.first { $0.area.contains(cell) }
@@ -17,7 +19,8 @@ extension SpreadPicture {
     /// Returns the next node in a direction; `node` itself if there is none.
     ///
     /// Up leads to the parent, and down to a child, or else to the nearest node of the next hop.
-    /// The waiting nodes are a column to the right of all rows.
+    /// The waiting nodes, which are not in the tree yet, count as a column to the right of all
+    /// rows.
     package func neighbor(
         of node: NodeID, toward direction: Direction, in area: Rect, scale: HopScale
     ) -> NodeID {
@@ -29,11 +32,14 @@ extension SpreadPicture {
             case .down, .right: waiting.first { $0 > node } ?? node
             }
         }
+
         let layout = geometry(in: area, scale: scale).layout
+        // Without a layout, the nodes of a hop are ordered by their numbers.
         let column = { (node: NodeID) in layout?.places[node.index]?.column ?? node.index }
         let nearest = { (nodes: [NodeID]) in
             nodes.min { abs(column($0) - column(node)) < abs(column($1) - column(node)) }
         }
+
         let row = tree.hops[hop].nodes
         let below = tree.hops.dropFirst(hop + 1).first?.nodes ?? []
         let next: NodeID? =

@@ -4,7 +4,7 @@ import Text
 /// The spread of a value: a row for each hop, with every node below the node that told it.
 ///
 /// ```
-///  hop  ms new                        waiting
+///  hop  ms new                        not yet
 ///    0   0   1        n0               n5
 ///                 ╭────┴────╮          n6
 ///    1 100   2    n1◦       n2
@@ -12,14 +12,18 @@ import Text
 ///    2 200   2  n3  n4
 /// ```
 ///
-/// A tree that is too wide or too deep is drawn as a bar or a histogram for each row.
+/// From left to right, the picture has the labels of the rows (`HopScale`), the tree
+/// (`SpreadLayout`), and the nodes that the value has not reached (`WaitingArea`). If the tree is
+/// too wide or too deep, each row is drawn as a list of names, or else as a bar or a histogram.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect var map: ClusterPane
+    /// The record of when, and from whom, each node has got the value so far.
     let arrivals: ValueArrivals
     /// The tree so far.
     package let tree: SpreadTree
-    /// The tree as it will be. It decides the layout, so that nodes keep their places.
+    /// The tree as it will be, or `tree` if that is not known. It decides the layout, so that
+    /// nodes keep their places while the tree grows.
     package let plan: SpreadTree
     /// The holders of the value; nil if it is too old for the snapshot.
     let spread: ValueSpread?
@@ -35,9 +39,12 @@ package struct SpreadPicture {
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
     package init(_ arrivals: ValueArrivals, expected: ValueArrivals? = nil, on map: ClusterPane) {
         let tree = SpreadTree(arrivals, in: map.snapshot)
-        (self.map, self.arrivals, self.tree) = (map, arrivals, tree)
+        self.map = map
+        self.arrivals = arrivals
+        self.tree = tree
         plan = expected.map { SpreadTree($0, in: map.snapshot) } ?? tree
-        (spread, highlightedNode) = (map.snapshot.spread(of: arrivals.value), map.selectedNode)
+        spread = map.snapshot.spread(of: arrivals.value)
+        highlightedNode = map.selectedNode
         marksRepairs =
             tree.nodeCount <= SpreadLayout.maxNodeCount
             && (expected ?? arrivals).arrivals.contains { $0.kind == .dissemination }
@@ -51,7 +58,7 @@ package struct SpreadPicture {
         let waiting: WaitingArea
         /// The area between the labels of the rows and the waiting nodes.
         let body: Rect
-        /// The layout of the tree; nil for bars.
+        /// The layout of the tree; nil if the rows are drawn as names, bars or histograms.
         let layout: SpreadLayout?
     }
 
@@ -61,12 +68,15 @@ package struct SpreadPicture {
         let waiting = WaitingArea(in: bounds, names: names, nodeCount: tree.nodeCount)
         let body = bounds.leftmost(waiting.area.column)
             .droppingColumns(scale.labelColumns(in: area.columns))
+
         func layout(of tree: SpreadTree) -> SpreadLayout? {
             SpreadLayout.layout(
                 for: SpreadLayout.Input(
                     tree: tree, names: names, columns: body.columns,
                     firstCompactHop: scale.firstCompactHop))
         }
+
+        // Pictures of equally large clusters are either all trees, or none is.
         let comparable = otherPlans.filter { $0.nodeCount == plan.nodeCount }
         let isTree = scale.hopsPerRow == 1 && comparable.allSatisfy { layout(of: $0) != nil }
         return Geometry(
@@ -79,6 +89,7 @@ package struct SpreadPicture {
         var picture = Canvas(columns: area.columns, rows: area.rows)
         let geometry = geometry(in: area, scale: scale)
         scale.drawLabels(of: tree, on: &picture)
+
         let places = places(in: geometry)
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
@@ -89,7 +100,9 @@ package struct SpreadPicture {
         } else {
             drawChains(places, on: &picture)
         }
+
         for place in places { draw(place, on: &picture) }
+        // Marks take only the cells that the nodes have left free.
         for place in places { drawMarks(of: place, on: &picture) }
         drawWaiting(in: geometry, on: &picture)
         drawRival(in: geometry, on: &picture)
@@ -99,15 +112,16 @@ package struct SpreadPicture {
     /// Draws a line at the last hop of the other topology, if that is below the tree.
     private func drawRival(in geometry: Geometry, on canvas: inout Canvas) {
         guard let (name, depth) = rival else { return }
-        let (scale, body) = (geometry.scale, geometry.body)
-        let line = scale.line(ofHop: depth)
+        let body = geometry.body
+        let line = geometry.scale.line(ofHop: depth)
+        let lastLineOfTree = geometry.scale.line(ofHop: plan.hops.count - 1)
+        guard line > lastLineOfTree + 1 else { return }
+
         let origin = map.snapshot.label(of: tree.origin)
         let versions = [" from \(origin), \(name) needs ", " \(name) from \(origin): "].map {
             StyledText.label($0) + .metric(depth.grouped("hop") + " ")
         }
-        guard line > scale.line(ofHop: plan.hops.count - 1) + 1,
-            let words = versions.first(where: { $0.columns <= body.columns })
-        else { return }
+        guard let words = versions.first(where: { $0.columns <= body.columns }) else { return }
         canvas.fill(body.line(line), with: Cell(glyph: "┄", style: .frame))
         canvas.write(words, centeredIn: body.line(line))
     }
@@ -124,7 +138,8 @@ package struct SpreadPicture {
         var gap = 1
     }
 
-    /// Returns the places of the nodes that the value has reached, hop by hop; empty for bars.
+    /// Returns the places of the nodes that the value has reached, hop by hop; empty for bars and
+    /// histograms.
     func places(in geometry: Geometry) -> [Place] {
         guard let layout = geometry.layout else { return chainPlaces(in: geometry) }
         return tree.hops.enumerated().flatMap { number, hop in
@@ -147,11 +162,13 @@ package struct SpreadPicture {
 
     /// Returns true if `node` has the value at this moment.
     func holds(_ node: NodeID) -> Bool {
-        map.snapshot.nodeStates[node.index] != .down
-            && spread?.holders.contains(node) ?? (tree.arrival(at: node) != nil)
+        guard map.snapshot.nodeStates[node.index] != .down else { return false }
+        guard let spread else { return tree.arrival(at: node) != nil }
+        return spread.holders.contains(node)
     }
 
-    /// Returns true if only a message suggests that the real node has the value.
+    /// Returns true if only a message, and no read, suggests that `node` has the value. That
+    /// happens with real nodes, which are programs under test.
     func isPresumed(_ node: NodeID) -> Bool { spread?.presumedHolders.contains(node) ?? false }
 
     /// Returns the colour of the time at which `node` got the value.
@@ -166,51 +183,71 @@ package struct SpreadPicture {
             ?? (hasLost ? Cell(glyph: glyphs.emptyNode, style: .label) : nil)
     }
 
-    private func draw(_ place: Place, on canvas: inout Canvas) {
-        let node = place.node
-        var dot =
-            sign(of: node)
-            ?? (!holds(node)
-                ? Cell(glyph: glyphs.emptyNode, style: .faint)
-                : isPresumed(node)
-                    ? Cell(glyph: "░", style: .label)
-                    : Cell(glyph: glyphs.fullNode, style: fill(of: node)))
-        if node == map.selectedNode { dot.style = .selected }
-        var text = place.label ?? String(dot.glyph)
-        if isPresumed(node), text.hasPrefix(" ") { text = "░\(text.dropFirst().dropLast())░" }
-        canvas.write(text, column: place.area.column, row: place.area.row, style: dot.style)
+    /// Returns the single cell that stands for `node`. A name is written in the style of this cell.
+    private func dot(of node: NodeID) -> Cell {
+        if let sign = sign(of: node) { return sign }
+        guard holds(node) else { return Cell(glyph: glyphs.emptyNode, style: .faint) }
+        if isPresumed(node) { return Cell(glyph: "░", style: .label) }
+        return Cell(glyph: glyphs.fullNode, style: fill(of: node))
     }
 
-    /// Draws the signs of a node and its redundant copies after it or, without room, below it.
-    private func drawMarks(of place: Place, on canvas: inout Canvas) {
+    private func draw(_ place: Place, on canvas: inout Canvas) {
         let node = place.node
-        var marks = place.label == nil ? [] : [sign(of: node)].compactMap(\.self)
+        let dot = dot(of: node)
+        let style = node == map.selectedNode ? .selected : dot.style
+
+        // A presumed holder has shading in place of the blanks around its name.
+        var text = place.label ?? String(dot.glyph)
+        if isPresumed(node), text.hasPrefix(" ") { text = "░\(text.dropFirst().dropLast())░" }
+        canvas.write(text, column: place.area.column, row: place.area.row, style: style)
+    }
+
+    /// Returns the marks of a node, the most important first: its sign, a repair, and its redundant
+    /// copies.
+    private func marks(of place: Place) -> [Cell] {
+        let node = place.node
+        var marks: [Cell] = []
+
+        // A dot is itself the sign.
+        if place.label != nil, let sign = sign(of: node) { marks.append(sign) }
         if marksRepairs, tree.arrival(at: node)?.isByAntiEntropy == true {
             marks.append(Cell(glyph: glyphs.repair, style: .repair))
         }
+
+        // One or two copies have a mark each. More copies have one mark and their number.
         let counts = arrivals.redundantCounts
-        let count = counts.isEmpty ? 0 : counts[node.index]
-        marks += [glyphs.redundant, count > 2 ? GlyphSet.digits[min(count, 10)] : glyphs.redundant]
-            .prefix(count).map { Cell(glyph: $0, style: .redundant) }
+        let copyCount = counts.isEmpty ? 0 : counts[node.index]
+        let second = copyCount > 2 ? GlyphSet.digits[min(copyCount, 10)] : glyphs.redundant
+        let copies = [glyphs.redundant, second].prefix(copyCount)
+        return marks + copies.map { Cell(glyph: $0, style: .redundant) }
+    }
+
+    /// Draws the first marks of a node after it or, without room, below it.
+    private func drawMarks(of place: Place, on canvas: inout Canvas) {
         var cell = Point(column: place.area.endColumn, row: place.area.row)
-        let isFree = { (cell: Cell) in cell == .blank || cell.glyph == "─" }
         if place.gap == 0 {
             cell = Point(column: place.area.column, row: place.area.row + 1)
             guard canvas[cell] == .blank else { return }
         } else if canvas[cell].glyph == "╮" {
             cell.column += 1
         }
-        for mark in marks.prefix(place.gap > 2 ? 2 : 1) where isFree(canvas[cell]) {
+
+        // A mark may cover a horizontal piece of a branch, but nothing else.
+        for mark in marks(of: place).prefix(place.gap > 2 ? 2 : 1) {
+            guard canvas[cell] == .blank || canvas[cell].glyph == "─" else { break }
             canvas[cell] = mark
             cell.column += 1
         }
     }
 
-    // MARK: The side
+    // MARK: The waiting nodes
 
+    /// Draws the nodes that the value has not reached: one by one if they have places, and
+    /// otherwise as their number above a gauge.
     private func drawWaiting(in geometry: Geometry, on canvas: inout Canvas) {
         let side = geometry.waiting.area.droppingColumns(1)
         guard side.columns > 0 else { return }
+
         let places = waitingPlaces(in: geometry)
         let divider = geometry.waiting.area.leftmost(1).highest(places.count + 1)
         if !places.isEmpty { canvas.fill(divider, with: Cell(glyph: "┊", style: .frame)) }
@@ -220,6 +257,7 @@ package struct SpreadPicture {
                 canvas[place.area.column - 1, place.area.row] = sign
             }
         }
+
         let states = map.snapshot.nodeStates
         let waitingCount = states.indices.count {
             states[$0] != .down && tree.arrival(at: NodeID($0)) == nil
@@ -229,9 +267,12 @@ package struct SpreadPicture {
             if places.isEmpty { drawCompletion(on: &canvas, in: line) }
             return
         }
+
         canvas.writeLine(.label(geometry.waiting.heading), in: side)
         guard places.isEmpty else { return }
         canvas.writeLine(.metric(waitingCount.grouped), in: side.line(1))
+
+        // The gauge's height is the waiting share of all nodes, rounded up.
         let gauge = side.droppingRows(2).leftmost(side.columns - 1)
         let height = (gauge.rows * waitingCount + states.count - 1) / states.count
         canvas.fill(gauge.highest(height), with: Cell(glyph: "░", style: .faint))
@@ -239,54 +280,10 @@ package struct SpreadPicture {
 
     /// Says beside the last row that all nodes have the value, if they do.
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
-        guard spread?.holderCount ?? map.snapshot.liveCount == tree.nodeCount else { return }
+        let holderCount = spread?.holderCount ?? map.snapshot.liveCount
+        guard holderCount == tree.nodeCount else { return }
         let words = "all \(tree.nodeCount.grouped)"
         let text = StyledText(words.columns <= area.columns ? words : "all", .informed)
         canvas.writeLine(text, in: area)
-    }
-
-    // MARK: The legend
-
-    /// Returns the meaning of the marks and colours of the picture in `area`, in at most `columns`.
-    package func legend(ofPictureIn area: Rect, scale: HopScale, within columns: Int) -> StyledText
-    {
-        let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
-        if nodes.isEmpty, tree.showsTimes {
-            let texts = [
-                "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
-            ]
-            return .faint(texts.first { $0.columns <= columns } ?? "")
-        }
-        let spreading = map.snapshot.scenario.broadcastProtocol
-        let exchange = spreading.repair?.name
-        var notes: [StyledText] = []
-        func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String, if isShown: Bool) {
-            if isShown { notes.append(.sign(glyph, style) + .faint(" \(words)")) }
-        }
-        if tree.untracedCount > 0 {
-            notes.append(.faint("\(tree.untracedCount.grouped) with unknown sender"))
-        }
-        if nodes.contains(where: isPresumed) { notes.append(.faint("no colour: not read yet")) }
-        let states = map.snapshot.nodeStates
-        explain(glyphs.down, .crashed, "down", if: !nodes.isEmpty && states.contains(.down))
-        explain(glyphs.paused, .paused, "paused", if: !nodes.isEmpty && states.contains(.paused))
-        explain(
-            glyphs.emptyNode, .label, "lost it",
-            if: nodes.contains { states[$0.index] == .running && !holds($0) })
-        explain(
-            glyphs.repair, .repair, exchange ?? "repair",
-            if: marksRepairs && nodes.contains { tree.arrival(at: $0)?.isByAntiEntropy == true })
-        explain(
-            glyphs.redundant, .redundant, "redundant copy",
-            if: !nodes.isEmpty && !arrivals.redundantCounts.isEmpty)
-        let marks = StyledText.joining(notes, within: columns)
-        // The rows have their times, so colours need no digits.
-        guard map.scale == .colors, let colors = map.arrivalMap else { return marks }
-        var times = colors.legend(within: columns - marks.columns - 2, .colors)
-        // The longest form ends with the mark of a repair, which is explained above.
-        if times.spans.contains(where: { $0.style == .repair }) {
-            times = colors.legend(within: times.columns - 1, .colors)
-        }
-        return .joining([marks, times])
     }
 }

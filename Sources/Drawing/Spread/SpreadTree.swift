@@ -1,7 +1,10 @@
 package import Engine
 
 /// The tree along which a value travelled: each node below the node from which it first got the
-/// value.
+/// value. `SpreadPicture` draws it.
+///
+/// The root is the *origin*, the node that got the value from a client. The *hop* of a node is its
+/// depth: the number of messages that brought the value there.
 ///
 /// A node keeps its place if it loses the value in a crash and gets it again, so the tree only
 /// grows.
@@ -10,8 +13,9 @@ package struct SpreadTree: Equatable, Sendable {
     package struct Hop: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
-        /// The time until the first and the last of them had the value, as the screen rounds it.
+        /// The time until the first of them had the value, as the screen rounds it.
         var earliest: TimeSpan
+        /// The time until the last of them had the value, as the screen rounds it.
         package var latency = TimeSpan.zero
     }
 
@@ -26,7 +30,8 @@ package struct SpreadTree: Equatable, Sendable {
     /// The number of nodes that got the value, but not along a known path, as when only a read of a
     /// real node shows it.
     private(set) var untracedCount = 0
-    /// True if the times of hops differ so much that rows without names show them.
+    /// True if hops take unequal times, because of a bandwidth limit or a validation time. A
+    /// picture without room for the nodes then shows histograms of arrival times instead of bars.
     let showsTimes: Bool
     private let arrivals: [ValueArrivals.Arrival]
     /// Entry i is for node i.
@@ -35,26 +40,35 @@ package struct SpreadTree: Equatable, Sendable {
     /// Creates the tree of a value in the cluster of `snapshot`. O(nodes + arrivals).
     package init(_ spread: ValueArrivals, in snapshot: ClusterSnapshot) {
         let acceptedAt = spread.acceptedAt
-        (arrivals, showsTimes) = (spread.arrivals, snapshot.scenario.hasSlowSenders)
+        arrivals = spread.arrivals
+        showsTimes = snapshot.scenario.hasSlowSenders
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
-        for (index, arrival) in arrivals.enumerated() where entries[arrival.node.index].arrival < 0
-        {
+
+        for (index, arrival) in arrivals.enumerated() {
+            let isFirstAtNode = entries[arrival.node.index].arrival < 0
+            guard isFirstAtNode else { continue }
+
+            // The first arrival is at the origin. Any other node is one hop below its sender, if
+            // the sender is known and in the tree.
             let hop = index == 0 ? 0 : arrival.source.flatMap(hop(of:)).map { $0 + 1 }
             entries[arrival.node.index] = Entry(arrival: Int32(index), hop: Int32(hop ?? -1))
             guard let hop else {
                 untracedCount += 1
                 continue
             }
+
             if hop == hops.count { hops.append(Hop(earliest: arrival.at - acceptedAt)) }
             hops[hop].nodes.append(arrival.node)
             hops[hop].latency = arrival.at - acceptedAt
         }
+
         for hop in hops.indices {
             hops[hop].earliest = snapshot.nominalTime(hops[hop].earliest, atHop: hop)
             hops[hop].latency = snapshot.nominalTime(hops[hop].latency, atHop: hop)
         }
     }
 
+    /// The number of nodes in the cluster, including those that are not in the tree.
     var nodeCount: Int { entries.count }
 
     /// True if the cluster is too large to be drawn node by node.
@@ -84,10 +98,12 @@ package struct SpreadTree: Equatable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// Like `nominalTime`, for a path of known length, whose jitter may add up to another hop.
+    /// Returns a `measured` time without its jitter, like `nominalTime(_:under:)`. It uses the
+    /// known length of the path, because the jitter of a long path may add up to another hop.
     fileprivate func nominalTime(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
         let nominal = nominalTime(measured)
         let counted = scenario.nominalTime(measured, hops: hop)
-        return nominal == measured || counted == measured ? nominal : counted
+        let areBothRounded = nominal != measured && counted != measured
+        return areBothRounded ? counted : nominal
     }
 }

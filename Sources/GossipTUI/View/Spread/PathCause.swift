@@ -3,21 +3,28 @@ import Drawing
 import Engine
 import Text
 
-/// The largest part of a path's time and its cause, in words.
+/// The sentences of `PathPane` that say why a value took so long to reach a node:
 ///
 /// `Queues took 287 of 572 ms. At worst, n7 first sent the value to 6 other peers.`
+///
+/// The time of each hop consists of *parts* (`HopTimes.Part`): validation, waiting, queue, upload,
+/// flight and pause. A sentence names the part with the largest sum over the path, and then its
+/// cause.
 struct PathCause {
     let path: ValuePath
     let snapshot: ClusterSnapshot
 
-    private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     /// The sentence. If flight is the largest part, but not most of the time, it is about the
     /// largest delay at the senders too.
     var text: String {
-        let (part, times) = (path.largestPart, path.times)
+        let part = path.largestPart
+        let times = path.times
         let share = "\(subject(of: part)) took \(number(times[part])) of \(number(times.total)) ms"
-        guard !isMostlyFlight, let next = nextPart else { return share + reason(for: part) }
+        guard !isMostlyFlight, let next = largestAfterFlight else {
+            return share + reason(for: part)
+        }
         return "\(share), and \(subject(of: next).lowercased()) \(number(times[next]))"
             + reason(for: next)
     }
@@ -25,25 +32,30 @@ struct PathCause {
     /// A sentence about a repair on the path, or about a delay that `text` leaves out; nil if there
     /// is nothing to add.
     var remark: String? {
-        if path.largestPart != .waiting, nextPart != .waiting, !spreading.rule.sendsNothing,
-            let hop = path.hops.last(where: { !$0.isPushed })
+        // A repair is worth a remark unless a sentence on waiting covers it, or the nodes spread
+        // all values that way.
+        let isWaitingExplained = path.largestPart == .waiting || largestAfterFlight == .waiting
+        if !isWaitingExplained, !broadcastProtocol.rule.sendsNothing,
+            let repairedHop = path.hops.last(where: { !$0.isPushed })
         {
-            return "\(wait(before: hop))."
+            return "\(causeOfWait(before: repairedHop))."
         }
-        guard isMostlyFlight, let next = nextPart else { return nil }
+
+        guard isMostlyFlight, let next = largestAfterFlight else { return nil }
         return "\(subject(of: next)) added \(number(path.times[next])) ms" + reason(for: next)
     }
 
     /// The index of the hop with the longest queue, wait or pause, if one of these is a cause.
     var slowHop: Int? {
-        let part = nextPart ?? path.largestPart
+        let part = largestAfterFlight ?? path.largestPart
         return [.queue, .waiting, .pause].contains(part) ? path.worstHop(for: part) : nil
     }
 
     private var isMostlyFlight: Bool { path.times[.flight] * 2 >= path.times.total }
 
-    /// The second largest part if flight is the largest; nil otherwise, or if it hardly matters.
-    private var nextPart: HopTimes.Part? {
+    /// The second largest part if flight is the largest; nil otherwise, or if it takes at
+    /// most a tenth of the time.
+    private var largestAfterFlight: HopTimes.Part? {
         guard path.largestPart == .flight else { return nil }
         let times = path.times
         let others = times.parts.filter { $0.part != .flight && $0.span * 10 > times.total }
@@ -67,19 +79,23 @@ struct PathCause {
         let spans = path.hops.map { $0.times[part] }.filter { $0 > .zero }
         let mean = TimeSpan.microseconds(path.times[part].microseconds / Int64(max(1, spans.count)))
         let start = spans.count > 1 ? ". At worst," : ":"
+
         switch part {
         case .validation:
             return ": \(spans.count.grouped("node")) checked the value for \(number(mean)) ms"
                 + (spans.count > 1 ? " each." : ".")
-        case .waiting: return "\(start) \(wait(before: hop))."
-        case .queue: return "\(start) \(queue(before: hop))."
+        case .waiting: return "\(start) \(causeOfWait(before: hop))."
+        case .queue: return "\(start) \(causeOfQueue(before: hop))."
         case .pause: return "\(start) the message waited for \(name(hop.destination)) to resume."
         case .upload:
-            let load = spreading.batching == .eager ? "value" : "batch"
+            let load = broadcastProtocol.batching == .eager ? "value" : "batch"
             return ": each sender must transmit the whole \(load)."
-        case .flight where spans.allSatisfy({ $0 * 10 >= hop.times[.flight] * 9 }):
-            return ": \(path.hops.count.grouped("link")) of \(number(mean)) ms."
         case .flight:
+            // No link is singled out if each takes at least 90 % of the slowest link's time.
+            let areLinksAlike = spans.allSatisfy { $0 * 10 >= hop.times[.flight] * 9 }
+            if areLinksAlike {
+                return ": \(path.hops.count.grouped("link")) of \(number(mean)) ms."
+            }
             return "\(start) the message from \(name(hop.source)) to \(name(hop.destination)) took "
                 + "\(number(hop.times[.flight])) ms."
         }
@@ -93,20 +109,27 @@ struct PathCause {
 
     private func name(_ node: NodeID) -> String { snapshot.label(of: node) }
 
-    private func queue(before hop: ValuePath.Hop) -> String {
-        let (source, count) = (name(hop.source), hop.earlierCopyCount)
+    /// Returns a clause that says why the message of `hop` stood in a queue.
+    private func causeOfQueue(before hop: ValuePath.Hop) -> String {
+        let source = name(hop.source)
         guard snapshot.scenario.network.nodeBandwidth != nil else {
             return "the link from \(source) to \(name(hop.destination)) was busy"
         }
-        let copies = hop.times[.upload] * Int64(count)
-        // Copies explain the queue only if they fill most of it.
-        return copies * 4 > hop.times[.queue] * 3
-            ? "\(source) first sent the value to \(count.grouped("other peer"))"
+
+        // Copies for other peers explain the queue only if they fill over three quarters of it.
+        let copyCount = hop.earlierCopyCount
+        let timeOfCopies = hop.times[.upload] * Int64(copyCount)
+        return timeOfCopies * 4 > hop.times[.queue] * 3
+            ? "\(source) first sent the value to \(copyCount.grouped("other peer"))"
             : "\(source) was still sending earlier messages"
     }
 
-    private func wait(before hop: ValuePath.Hop) -> String {
-        let (source, destination) = (name(hop.source), name(hop.destination))
+    /// Returns a clause that says why the value waited before `hop`: because of a fault, for a
+    /// repair, or for the next round or batch. The first cause that applies is named.
+    private func causeOfWait(before hop: ValuePath.Hop) -> String {
+        let source = name(hop.source)
+        let destination = name(hop.destination)
+
         if let fault = hop.fault, fault.end != .distantFuture {
             guard hop.faultyNode != nil else {
                 return "\(source) could not reach \(destination) until \(fault.end.timestamp) s"
@@ -116,14 +139,17 @@ struct PathCause {
             let loss = hop.isRecovery ? " lost the value in a crash," : ""
             return "\(destination)\(loss) \(state), and then got it from \(source)"
         }
-        if !hop.isPushed, !spreading.rule.sendsNothing {
+
+        if !hop.isPushed, !broadcastProtocol.rule.sendsNothing {
+            let repair = broadcastProtocol.repair?.name ?? "repair"
             return
-                "\(destination) got no push in time, and \(source) supplied the value (\(spreading.repair?.name ?? "repair"))"
+                "\(destination) got no push in time, and \(source) supplied the value (\(repair))"
         }
+
         let wait = "\(source) kept the value for \(number(hop.times[.waiting])) ms"
-        if spreading.roundInterval != nil || spreading.rule.sendsNothing {
+        if broadcastProtocol.roundInterval != nil || broadcastProtocol.rule.sendsNothing {
             return "\(wait), until a round of gossip"
         }
-        return spreading.batching == .eager ? wait : "\(wait), until its next batch"
+        return broadcastProtocol.batching == .eager ? wait : "\(wait), until its next batch"
     }
 }

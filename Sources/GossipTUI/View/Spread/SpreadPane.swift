@@ -2,18 +2,22 @@ import Drawing
 import Engine
 import Text
 
-/// The spread of the shown value in one cluster, in the place and with the caption of its map.
+/// The tree along which the shown value has spread in one cluster, with each node below the node
+/// that told it. The pane replaces the cluster's map, and keeps the map's caption.
+///
+/// `SpreadPicture` draws the tree. In a race, each cluster (or *side*) has a pane, and the panes
+/// share one `HopScale`, so that their hops line up.
 struct SpreadPane: Pane {
     /// The picture; nil if there is no value to show.
     private let picture: SpreadPicture?
-    /// The trees of all clusters on the screen, which share the scale of hops.
+    /// The final trees of all clusters on the screen, which share the scale of hops.
     private let plans: [SpreadTree]
     private let value: ValueID?
     /// The reason why there is no picture.
     private let placeholder: String
     /// The sentence below the picture.
     var caption = StyledText.empty
-    /// The height of the lowest picture with the same scale.
+    /// The smallest height among the pictures that share the scale.
     var commonLines = Int.max
 
     /// Returns a pane for each cluster, with the marks of its `map`.
@@ -27,8 +31,12 @@ struct SpreadPane: Pane {
             guard let arrivals, cluster.awaitedValue == nil else { return nil }
             var map = map(side)
             map.selectedNode = shown.selection.markedNode
+
+            // A forecast has the arrivals still to come, so that nodes keep their places as the
+            // tree grows. It is used only if it agrees with the arrivals so far.
             let forecast = side < forecasts.count ? forecasts[side] : nil
             let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
+
             var picture = SpreadPicture(arrivals, expected: expected, on: map)
             picture.rival = rival(from: arrivals.origin, in: cluster)
             if let path = cluster.details.path, path.value == arrivals.value {
@@ -36,9 +44,10 @@ struct SpreadPane: Pane {
             }
             return picture
         }
+
         let plans = pictures.compactMap { $0?.plan }
-        for side in pictures.indices where plans.count > 1 {
-            pictures[side]?.otherPlans = plans
+        if plans.count > 1 {
+            for side in pictures.indices { pictures[side]?.otherPlans = plans }
         }
         return pictures.map {
             SpreadPane(
@@ -57,13 +66,16 @@ struct SpreadPane: Pane {
         return (other.overlay.title, flood.hopCount)
     }
 
+    /// Returns the reason why there is no tree, and the key that helps, if any.
     private static func placeholder(for value: ValueID?, in context: ActionContext) -> String {
         let cluster = context.cluster
+        /// Returns " <key> <words>." if the key of `action` works at present; otherwise empty.
         func hint(_ action: Action, _ words: String) -> String {
             let key = context.keys.label(for: action)
             let works = context.mode.traits.hasMainKeys && context.refusal(of: action) == nil
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
+
         if cluster.snapshot.answers != nil {
             return "The nodes of this workload spread no values, so there is no tree."
                 + hint(.view(.toggleSpread), "shows the map")
