@@ -2,8 +2,9 @@ import Drawing
 import Engine
 import Text
 
-/// The number of replies from each real node, for workloads that broadcast no values. For counters,
-/// it also shows the node's latest read and its difference from the true sum.
+/// The number of replies from each real node (a program under test), for workloads that broadcast
+/// no values. It takes the place of the latency histogram. For counters, it also shows the node's
+/// latest read and its difference from the true sum.
 ///
 /// ```
 ///  n0  57 of 60, -3    118 replies
@@ -23,7 +24,8 @@ struct AnswersPane: Pane {
     func summary(within columns: Int) -> StyledText {
         guard total > 0 else { return .faint("none yet") }
         let parts =
-            [.metric(total.grouped) + .label(" so far")] + snapshot.neighbors.indices.map(number)
+            [.metric(total.grouped) + .label(" so far")]
+            + snapshot.neighbors.indices.map(latestRead)
         return .joining(parts, within: columns)
     }
 
@@ -31,29 +33,35 @@ struct AnswersPane: Pane {
         guard total > 0 else {
             return canvas.write("No replies yet. Each node will have a line.", wrappedIn: area)
         }
+
         let names = snapshot.neighbors.indices.map { snapshot.names[NodeID($0)] }
         let nameColumns = (names.map(\.columns).max() ?? 0) + 2
         let entries = names.indices.map { node in
-            let start = StyledText.label(names[node].padded(to: nameColumns)) + number(of: node)
+            let start = StyledText.label(names[node].padded(to: nameColumns)) + latestRead(of: node)
             return StyledText.joining([
                 start, .label(answers.counts[node].grouped("reply", plural: "replies")),
             ])
         }
-        let width = (entries.map(\.columns).max() ?? 0) + 3
-        let across = max(1, (area.columns + 3) / width)
-        for (index, entry) in entries.prefix(across * max(0, area.rows)).enumerated() {
-            canvas.writeLine(
-                entry, in: area.line(index / across).droppingColumns(index % across * width))
+
+        // The entries form a grid, which is filled line by line.
+        let gap = 3
+        let entryColumns = (entries.map(\.columns).max() ?? 0) + gap
+        let entriesPerLine = max(1, (area.columns + gap) / entryColumns)
+        for (index, entry) in entries.prefix(entriesPerLine * max(0, area.rows)).enumerated() {
+            let line = area.line(index / entriesPerLine)
+            canvas.writeLine(entry, in: line.droppingColumns(index % entriesPerLine * entryColumns))
         }
     }
 
     /// Returns the node's latest read, `57 of 60, -3`; empty unless the workload is a counter.
-    private func number(of node: Int) -> StyledText {
+    private func latestRead(of node: Int) -> StyledText {
         guard answers.hasNumbers else { return .empty }
         guard let number = answers.numbers[node] else { return .faint("not read yet") }
-        let (difference, isHuge) = number.subtractingReportingOverflow(answers.sum)
+
+        let (difference, overflows) = number.subtractingReportingOverflow(answers.sum)
         let style: Style = difference == 0 ? .informed : .lagging
-        let gap = difference == 0 || isHuge ? "" : ", \(difference > 0 ? "+" : "")\(difference)"
-        return StyledText("\(number) of \(answers.sum)\(gap)", style)
+        let sign = difference > 0 ? "+" : ""
+        let deviation = difference == 0 || overflows ? "" : ", \(sign)\(difference)"
+        return StyledText("\(number) of \(answers.sum)\(deviation)", style)
     }
 }

@@ -5,6 +5,10 @@ import Text
 
 /// The reasons why a run fails its challenges. `OutcomeBar` shows the result itself.
 ///
+/// The challenges are Fly.io's broadcast challenges, of which 3d and 3e limit the latency and the
+/// messages per operation. A verdict on a run lists its *excesses*, the limits that it exceeds, and
+/// its *gaps*, the reasons why it cannot be judged.
+///
 /// ```
 ///  3d: The farthest nodes are 8 hops of 100 ms apart. 3e: Each value crosses each of …
 /// ```
@@ -37,35 +41,52 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
+    /// The explanation: of missing values if there are any, otherwise of the exceeded limits, and
+    /// otherwise of the state of the verdict.
     private var text: String {
-        if case let groups = snapshot.missingValues, !groups.isEmpty {
+        let missing = snapshot.missingValues
+        if !missing.isEmpty {
             let advice = snapshot.repairAdvice.map { " \($0)" } ?? ""
-            return groups.map { "\($0.text)." }.joined(separator: " ") + advice
+            return missing.map { "\($0.text)." }.joined(separator: " ") + advice
         }
+
         let verdicts = challenges.map { $0.result(of: [ChallengeEvidence(snapshot)]).verdict }
-        let causes: [(challenge: String, text: String)] = zip(challenges, verdicts)
-            .compactMap { challenge, verdict in
-                guard let excess = verdict.excesses.first else { return nil }
-                let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
-                let cause = Self.causes.value(for: key) { excess.cause(in: snapshot.scenario) }
-                guard excess.metric != .messagesPerOperation,
-                    !snapshot.scenario.broadcastProtocol.rule.floods,
-                    let most = snapshot.valueStates.groups.first(where: {
-                        $0.state.isUnderWay && !$0.state.isMoving
-                    })
-                else { return (challenge.name, cause) }
-                return (challenge.name, "Values are held back: now \(most.text).")
+        var causes: [(challenge: String, text: String)] = []
+        for (challenge, verdict) in zip(challenges, verdicts) {
+            if let cause = causeOfFirstExcess(in: verdict) {
+                causes.append((challenge.name, cause))
             }
+        }
         guard let first = causes.first else { return verdicts.first.map(textWithoutExcess) ?? "" }
+
         let isCommonCause = causes.count { $0.text == first.text } == challenges.count
         return isCommonCause
             ? first.text : causes.map { "\($0.challenge): \($0.text)" }.joined(separator: " ")
     }
 
+    /// Returns why the run exceeds a limit; nil if it exceeds none.
+    private func causeOfFirstExcess(in verdict: ChallengeVerdict) -> String? {
+        guard let excess = verdict.excesses.first else { return nil }
+        let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
+        let causeInSettings = Self.causes.value(for: key) { excess.cause(in: snapshot.scenario) }
+
+        // Unless the nodes flood, values that are waiting right now explain a high latency.
+        let isAboutLatency = excess.metric != .messagesPerOperation
+        guard isAboutLatency, !snapshot.scenario.broadcastProtocol.rule.floods else {
+            return causeInSettings
+        }
+        let waiting = snapshot.valueStates.groups.first {
+            $0.state.isUnderWay && !$0.state.isMoving
+        }
+        guard let waiting else { return causeInSettings }
+        return "Values are held back: now \(waiting.text)."
+    }
+
+    /// Returns why a run that exceeds no limit is not judged, or else that all is well.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
         let gaps = verdict.gaps
-        if gaps.contains(.unmeasured), let most = snapshot.valueStates.groups.first {
-            return "No value has reached every node yet; \(most.text)."
+        if gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first {
+            return "No value has reached every node yet; \(largestGroup.text)."
         }
         if gaps.contains(.faults) { return "The limits are for runs without faults." }
 
@@ -90,6 +111,7 @@ extension ClusterSnapshot {
         if valueStates.incomplete.contains(where: { $0.state == .splitBrain }) {
             return "Only a rejoin repairs that: try :rejoin-interval 30s."
         }
+
         let isRepairable = valueStates.incomplete.contains {
             $0.state.hasStopped && !$0.holders.isEmpty
         }

@@ -1,7 +1,11 @@
 import Drawing
 import Engine
 
-/// Latencies, traffic, the verdict, the path of a value and the trade-off of settings.
+/// The dashboard's statistics view: latencies, traffic, the verdict, the path of a value and the
+/// trade-off of settings.
+///
+/// As a `DashboardView`, it declares how each of its panes is made from the state, where the panes
+/// go on the screen, and which keys the footer offers. The *main pane* gets the widest column.
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
@@ -11,6 +15,8 @@ enum StatisticsView: DashboardView {
             guard state.run.cluster.snapshot.answers == nil else {
                 return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
+
+            // Two histograms if a change is being compared, and otherwise one.
             let run = state.run
             return HistogramPairPane(
                 run.cluster, run.mode, state.preferences, in: run.views.current)
@@ -53,9 +59,13 @@ enum StatisticsView: DashboardView {
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
         let hasValues = content.answerRows == nil
+
         // The trade-off chart needs the width of a small screen.
         let hasRoomForChart = layout.columns >= 96
         if content.mainPane == .tradeOff, !hasRoomForChart { return layout.fillWithMainPane() }
+
+        // Each pane claims its least rows, and a share of the spare rows. A claim of 0 rows omits
+        // the pane.
         let latency = PaneClaim(
             .latency, rows: content.answerRows.map { min(max(2, $0), 12) } ?? 8,
             weight: hasValues ? 3 : 0)
@@ -63,19 +73,23 @@ enum StatisticsView: DashboardView {
         let table = PaneClaim(
             .topologies, rows: min(content.topologyRows, max(4, layout.body.rows / 4)))
         let verdict = PaneClaim(.challenge, rows: content.outcomeRows > 0 ? content.verdictRows : 0)
-        let path = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
-        let hops = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
-        // The trade-off is that of Maelstrom's measures.
-        let isWanted =
+        let value = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
+        let path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
+
+        // The chart counts messages per operation, as Maelstrom does. A run that is measured per
+        // delivery shows it only as the main pane.
+        let wantsTradeOff =
             (content.hasTradeOff && !content.measuresDeliveries) || content.mainPane == .tradeOff
         let tradeOff = PaneClaim(
-            .tradeOff, rows: hasValues && hasRoomForChart && isWanted ? 14 : 0, weight: 2)
-        // Trying combinations fills the table, which must not displace the cluster that runs them.
+            .tradeOff, rows: hasValues && hasRoomForChart && wantsTradeOff ? 14 : 0, weight: 2)
+
+        // Earlier panes of a column have priority. Running points of the trade-off chart adds rows
+        // to the table of topologies, which must not displace the map on which they run.
         let mapAndTable = content.mainPane == .tradeOff ? [.map, table] : [table, .map]
         layout.layOutColumns(
             layout.isWide
-                ? [[latency, traffic], [hops, path, tradeOff], [verdict] + mapAndTable]
-                : [[latency, traffic] + mapAndTable, [verdict, hops, path, tradeOff]])
+                ? [[latency, traffic], [path, value, tradeOff], [verdict] + mapAndTable]
+                : [[latency, traffic] + mapAndTable, [verdict, path, value, tradeOff]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {
@@ -89,7 +103,8 @@ enum StatisticsView: DashboardView {
         actions += [
             .display(.histogram(nil)), .selection(.slowestValue), .display(.nextLatencyScale),
         ]
-        // Enter selects from the Pareto front.
+
+        // While the Pareto front is shown, Enter runs the chosen point instead of opening the menu.
         return FooterKeys(
             actions: actions, words: showsFront(in: state) ? [.menu(.open): nil] : [:])
     }

@@ -5,7 +5,8 @@ import Formats
 import Text
 
 /// A chart of messages against latency, with the current run and the Pareto front of all
-/// combinations of settings.
+/// combinations of settings: those that no other combination beats in both. `ParetoSearch` finds
+/// the front, and holds the user's `choice` of a point on it, which is nil while there is no front.
 ///
 /// ```
 ///      │ messages per operation
@@ -43,6 +44,7 @@ struct TradeOffPane: Pane {
         return "best for \(search.plan.subject.nodeCount) nodes ── \(hint)"
     }
 
+    /// True if the run has the cluster and the load for which the challenges' limits are meant.
     private var isChallenge: Bool { ChallengeLimits.areMeant(for: snapshot.scenario) }
 
     /// True if the challenge's limits apply to the front or, without a front, to the run.
@@ -50,7 +52,7 @@ struct TradeOffPane: Pane {
 
     /// The run's position in the chart. Stable latency falls with the read rate, so it is
     /// comparable only under the challenge's load. Other runs use the true latency.
-    private var place: TradeOff? {
+    private var runPlace: TradeOff? {
         let statistics = snapshot.statistics
         let latencies = isChallenge && showsLimits ? statistics.stable : statistics.propagation
         guard let latency = latencies.maximum, latency > .zero,
@@ -60,7 +62,7 @@ struct TradeOffPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        guard let place else { return .faint("nothing measured yet") }
+        guard let place = runPlace else { return .faint("nothing measured yet") }
         let verdicts = (isChallenge ? BroadcastChallenge.withLimits : []).map { challenge in
             let status = Outcome(of: snapshot, in: challenge).status
             let proviso = challenge.result(of: [ChallengeEvidence(snapshot)]).proviso
@@ -70,14 +72,16 @@ struct TradeOffPane: Pane {
             ]
             return StyledText.joining(parts, by: " ")
         }
-        let long = StyledText.joining(Self.statistics(of: place, " per operation") + verdicts)
+
+        let long = StyledText.joining(Self.figures(of: place, " per operation") + verdicts)
         return long.columns <= columns
-            ? long : .joining(Self.statistics(of: place) + verdicts, within: columns)
+            ? long : .joining(Self.figures(of: place) + verdicts, within: columns)
     }
 
-    private static func statistics(of place: TradeOff, _ base: String = "") -> [StyledText] {
+    /// Returns `1.71 messages` and `485 ms`. `suffix` follows the word "messages".
+    private static func figures(of place: TradeOff, _ suffix: String = "") -> [StyledText] {
         [
-            .metric(place.y.withTwoDecimals) + .label(" messages\(base)"),
+            .metric(place.y.withTwoDecimals) + .label(" messages\(suffix)"),
             .metric(place.x.whole) + .label(" ms"),
         ]
     }
@@ -86,6 +90,7 @@ struct TradeOffPane: Pane {
         guard area.columns >= Self.smallest.columns, area.rows >= Self.smallest.rows else {
             return canvas.writeLine(summary(within: area.columns), in: area)
         }
+
         let chart = CellChart(
             chart(columns: area.columns), columns: area.columns, rows: area.rows - 1, isASCII: false
         )
@@ -96,12 +101,12 @@ struct TradeOffPane: Pane {
                     glyph: glyph, style: style(of: cell.part))
             }
         }
-        canvas.writeLine(line(within: area.columns), in: area.lowest(1))
+        canvas.writeLine(statusLine(within: area.columns), in: area.lowest(1))
     }
 
     // MARK: The chart
 
-    /// The styles of the series of the chart, in their order.
+    /// The styles of the series, in the order of `series(isNarrow:)`.
     private static let styles: [Style] = [.faint, .metric, .best, .selected, .bar]
 
     /// Returns the chart for this width. A narrow chart names the best combination only if it is
@@ -110,6 +115,7 @@ struct TradeOffPane: Pane {
         let latency = showsLimits ? "stable latency" : "true latency"
         let captions = ["messages per operation, \(latency) in ms", "messages per operation"]
         let series = series(isNarrow: columns < 60)
+
         let places = series.flatMap(\.points).map(\.place)
         let ranges =
             showsLimits
@@ -126,36 +132,53 @@ struct TradeOffPane: Pane {
         let best = search.best
         let choice = search.choice
         let signs = ClusterGlyphs(glyphs)
-        let (dot, star) = (signs.pick("●", "•", "o"), signs.pick("★", "*", "*"))
-        let usual = search.combinations.filter { $0 != best && $0 != choice }
-        let unchosenBest = [best].compactMap { $0 == choice ? nil : $0 }
-        let chosen = choice.map { [($0.place, $0 == best ? "best: \($0.label)" : $0.label)] } ?? []
-        let nodeCount = snapshot.scenario.nodeCount
-        let isSameSize = choice == nil || nodeCount == search.plan.subject.nodeCount
-        let now = place.map { [($0, isSameSize ? "now" : "now, \(nodeCount) nodes")] } ?? []
+        let dot = signs.pick("●", "•", "o")
+        let star = signs.pick("★", "*", "*")
+
+        let dominated = TradeOffChart.Series(
+            sign: Character(signs.pick("◦", "°", ".")),
+            points: search.others.map { TradeOffChart.Point($0) }, isBackground: true)
+
+        // Each combination on the front is in one series only.
+        let frontPoints = search.combinations.filter { $0 != best && $0 != choice }
+            .map { Self.point(at: $0.place, label: $0.label, claim: .usual) }
+        var bestPoints: [TradeOffChart.Point] = []
+        if let best, best != choice {
+            let label = isNarrow ? "best" : "best: \(best.label)"
+            bestPoints = [Self.point(at: best.place, label: label, claim: .high)]
+        }
+        var chosenPoints: [TradeOffChart.Point] = []
+        if let choice {
+            let label = choice == best ? "best: \(choice.label)" : choice.label
+            chosenPoints = [Self.point(at: choice.place, label: label, claim: .absolute)]
+        }
+
+        var runPoints: [TradeOffChart.Point] = []
+        if let runPlace {
+            let nodeCount = snapshot.scenario.nodeCount
+            let isSameSize = choice == nil || nodeCount == search.plan.subject.nodeCount
+            let label = isSameSize ? "now" : "now, \(nodeCount) nodes"
+            runPoints = [Self.point(at: runPlace, label: label, claim: .high)]
+        }
+
         return [
+            dominated,
+            TradeOffChart.Series(sign: Character(dot), points: frontPoints),
+            TradeOffChart.Series(sign: Character(star), points: bestPoints),
             TradeOffChart.Series(
-                sign: Character(signs.pick("◦", "°", ".")),
-                points: search.others.map { TradeOffChart.Point($0) }, isBackground: true),
-            Self.series(dot, usual.map { ($0.place, $0.label) }, .usual),
-            Self.series(
-                star, unchosenBest.map { ($0.place, isNarrow ? "best" : "best: \($0.label)") },
-                .high),
-            Self.series(choice == best ? star : dot, chosen, .absolute),
-            Self.series(signs.pick("◆", "♦", "@"), now, .high),
+                sign: Character(choice == best ? star : dot), points: chosenPoints),
+            TradeOffChart.Series(sign: Character(signs.pick("◆", "♦", "@")), points: runPoints),
         ]
     }
 
-    /// Returns a series of labelled points on the front.
-    private static func series(
-        _ sign: Unicode.Scalar, _ places: [(TradeOff, String)], _ claim: TradeOffChart.Point.Claim
-    ) -> TradeOffChart.Series {
-        let points = places.map { place, label in
-            var point = TradeOffChart.Point(place, label: label)
-            (point.rank, point.claim) = (.front, claim)
-            return point
-        }
-        return TradeOffChart.Series(sign: Character(sign), points: points)
+    /// Returns a labelled point that ranks with the front. `claim` is the priority of its label.
+    private static func point(at place: TradeOff, label: String, claim: TradeOffChart.Point.Claim)
+        -> TradeOffChart.Point
+    {
+        var point = TradeOffChart.Point(place, label: label)
+        point.rank = .front
+        point.claim = claim
+        return point
     }
 
     private func style(of part: CellChart.Part) -> Style {
@@ -171,24 +194,27 @@ struct TradeOffPane: Pane {
     // MARK: Status line
 
     /// Returns the selected combination and the search's progress, or the key that starts a search.
-    private func line(within columns: Int) -> StyledText {
+    private func statusLine(within columns: Int) -> StyledText {
         let progress = search.isSearching ? [progress] : []
         guard let choice = search.choice else {
             let hint = hints.first { $0.columns <= columns }
             return .joining(progress.isEmpty ? [.faint(hint ?? "")] : progress, within: columns)
         }
-        let statistics = Self.statistics(of: choice.place)
-        let isLong = StyledText.joining([.metric(choice.name)] + statistics).columns > columns
-        let name = StyledText.metric(isLong ? choice.label : choice.name)
-        let results = statistics + [Self.verdicts(on: choice.results)]
+
+        let figures = Self.figures(of: choice.place)
+        let isNameTooLong = StyledText.joining([.metric(choice.name)] + figures).columns > columns
+        let name = StyledText.metric(isNameTooLong ? choice.label : choice.name)
+        let results = figures + [Self.verdicts(on: choice.results)]
         let named = progress + [name] + results
-        // The chart has the name too, so it gives way to the verdicts.
+
+        // The chart shows the name too, so the line drops it if the verdicts need the room.
         let forms = choice.results.isEmpty ? [named] : [named, progress + results]
         let parts = forms.first { StyledText.joining($0).columns <= columns } ?? named
         return .joining(parts + [searchAgain], within: columns)
     }
 
-    /// Returns the verdicts and their provisos in one piece, so that neither is cut off alone.
+    /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that
+    /// neither is cut off alone.
     private static func verdicts(on results: [ChallengeResult]) -> StyledText {
         let marks: [StyledText] = results.map { result in
             let status = Outcome(result).status
@@ -213,6 +239,7 @@ struct TradeOffPane: Pane {
                     "every choice loses values",
                 ]
         }
+
         let isChallenge = ParetoPlan.isChallenge(snapshot.scenario)
         let short =
             "\(keys.label(for: .pareto(.toggleSearch))) finds the best "

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// All messages as one bar that is divided by their outcomes, with a legend.
+/// All messages as one bar that is divided by their outcomes, with a legend, for `TrafficPane`. A
+/// message's outcome is what it achieved: it is useful, for example, if it brought a new value.
 ///
 /// ```
 ///  █████████▒▒▒▒░░░░░░░▁▁▁▁▁│▁▁▁▁▁▁▁▁▁▁▁│▁▁
@@ -11,7 +12,8 @@ import Text
 /// ```
 struct TrafficBar {
     let counts: OutcomeCounts
-    /// The divisor of the counts; nil to show numbers of messages.
+    /// The number by which the counts are divided, such as the number of operations; nil to show
+    /// numbers of messages.
     var divisor: Int?
     /// The messages per operation to mark on the bar, ascending.
     var limits: [Double] = []
@@ -22,18 +24,23 @@ struct TrafficBar {
         return [bar(columns: min(60, columns))] + StyledText.packing(legend, within: columns)
     }
 
+    /// Returns a count in the unit of the bar.
     private func amount(_ count: Int) -> Double { Double(count) / Double(divisor ?? 1) }
 
     private func bar(columns: Int) -> StyledText {
         // Each mark has a column of its own, so that it cannot hide a small part.
         let cellCount = max(0, columns - limits.count)
-        let end = limits.reduce(amount(counts.total), max)
-        let position = { (amount: Double) in Int((amount / end * Double(cellCount)).rounded()) }
+        let fullAmount = limits.reduce(amount(counts.total), max)
+        let position = { (amount: Double) in
+            Int((amount / fullAmount * Double(cellCount)).rounded())
+        }
 
         let outcomes = counts.occurring
         let lengths = outcomes.map { counts[$0] }.apportioning(position(amount(counts.total)))
         var cells = zip(outcomes, lengths).flatMap { repeatElement($0.symbol, count: $1) }
         cells += repeatElement(.faint("▁"), count: cellCount - cells.count)
+
+        // Marks are inserted from the right, so that none shifts the position of the next.
         for limit in limits.reversed() { cells.insert(Self.mark, at: position(limit)) }
         return cells.reduce(.empty, +)
     }

@@ -11,6 +11,10 @@ import Text
 ///  · 1.0 undelivered  │ 20 and 30 allowed
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
+///
+/// The pane has two forms. The usual form, above, begins with a `headline`: the messages per client
+/// operation, or per value. A run without values, or one that is measured per delivery, begins with
+/// a `total` instead, and gives the room of the details to the table of message kinds.
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
     /// True to give the cost in duplicates and by kind, and not per operation.
@@ -20,8 +24,8 @@ struct TrafficPane: Pane {
 
     /// The figure above the traffic by kind; nil if the cost is per operation.
     private var total: StyledText? {
-        !snapshot.protocolState.hasValues
-            ? snapshot.sentText : measuresDeliveries ? snapshot.duplicatesText : nil
+        guard snapshot.protocolState.hasValues else { return snapshot.sentText }
+        return measuresDeliveries ? snapshot.duplicatesText : nil
     }
 
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
@@ -31,7 +35,7 @@ struct TrafficPane: Pane {
             return .joining([total, lost, rateText], within: columns)
         }
         guard let headline else { return .faint("after a few values") }
-        return .joining([headline, usefulShare] + costs + [rateText], within: columns)
+        return .joining([headline, usefulShare] + costDetails + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -40,12 +44,13 @@ struct TrafficPane: Pane {
             let text = "This pane will show the messages per client operation, after a few values."
             return canvas.write(text, wrappedIn: area)
         }
+
         var rest = area
         canvas.append([headline], to: &rest)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
 
         // The details leave a row for the rate.
-        for parts in [costs, payload] where rest.rows > 1 && !parts.isEmpty {
+        for parts in [costDetails, payload] where rest.rows > 1 && !parts.isEmpty {
             canvas.append([.joining(parts, by: "   ", within: area.columns)], to: &rest)
         }
         let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
@@ -55,6 +60,7 @@ struct TrafficPane: Pane {
         drawRate(on: &canvas, in: rest)
     }
 
+    /// Draws the form of the pane that begins with a `total`.
     private func drawKinds(below total: StyledText, on canvas: inout Canvas, in area: Rect) {
         var rest = area
         let first = StyledText.joining([total, lost], within: area.columns)
@@ -69,7 +75,7 @@ struct TrafficPane: Pane {
 
     /// The messages per value, if they replace those per operation; otherwise nil. Where every
     /// operation is a broadcast, the two would be different figures for the same thing.
-    private var valueCost: Double? {
+    private var headlineMessagesPerValue: Double? {
         let traffic = statistics.traffic
         let hasOnlyBroadcasts =
             !snapshot.scenario.workload.isConcurrent
@@ -80,7 +86,7 @@ struct TrafficPane: Pane {
     /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
         let figure =
-            valueCost.map(Self.perValue)
+            headlineMessagesPerValue.map(Self.perValue)
             ?? cost.map { .metric($0.text) + .label(" messages per operation") }
         return figure.map { .joining([$0, lost]) }
     }
@@ -94,9 +100,12 @@ struct TrafficPane: Pane {
         return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
     }
 
-    /// True unless the run has no values, so that every message would be a control message.
+    /// True if the run spreads values. Without values, every message would count as a control
+    /// message, so outcomes are not shown.
     private var spreadsValues: Bool { snapshot.protocolState.hasValues && snapshot.answers == nil }
 
+    /// Returns the `TrafficBar` in the unit of the first line: per value, per operation, or in
+    /// numbers of messages.
     private func outcomeLines(columns: Int) -> [StyledText] {
         guard spreadsValues else { return [] }
         guard snapshot.areOutcomesKnown else {
@@ -104,17 +113,17 @@ struct TrafficPane: Pane {
                 .wrapped(to: columns, style: .label)
         }
 
-        if !measuresDeliveries, valueCost != nil, let tenths = snapshot.outcomesPerValue(scale: 10)
-        {
+        let outcomes = statistics.traffic.outcomes
+        if measuresDeliveries { return TrafficBar(counts: outcomes).lines(columns: columns) }
+
+        // Counts are integers, so those per value are in tenths.
+        if headlineMessagesPerValue != nil, let tenths = snapshot.outcomesPerValue(scale: 10) {
             return TrafficBar(counts: tenths, divisor: 10).lines(columns: columns)
         }
 
-        var bar = TrafficBar(counts: statistics.traffic.outcomes)
-        if !measuresDeliveries {
-            bar.divisor = statistics.traffic.operationCount
-            if ChallengeLimits.areMeant(for: snapshot.scenario) {
-                bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
-            }
+        var bar = TrafficBar(counts: outcomes, divisor: statistics.traffic.operationCount)
+        if ChallengeLimits.areMeant(for: snapshot.scenario) {
+            bar.limits = ChallengeLimits.all.map(\.messagesPerOperation).sorted()
         }
         return bar.lines(columns: columns)
     }
@@ -127,12 +136,14 @@ struct TrafficPane: Pane {
         return .metric("\(percent.whole) %") + .label(" useful")
     }
 
-    private var costs: [StyledText] {
-        guard valueCost == nil, let count = snapshot.settled(.messagesPerValue) else { return [] }
+    /// The messages per value, unless the headline gives them or they are not known yet.
+    private var costDetails: [StyledText] {
+        guard headlineMessagesPerValue == nil, let count = snapshot.settled(.messagesPerValue)
+        else { return [] }
         return [Self.perValue(count)]
     }
 
-    /// The bytes and values in messages.
+    /// The bytes per operation and per message, and the values per message.
     private var payload: [StyledText] {
         let traffic = statistics.traffic
         let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]

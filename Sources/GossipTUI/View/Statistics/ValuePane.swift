@@ -5,6 +5,9 @@ import Text
 /// The path of one value: the nodes reached at each hop, the nodes that lack it, and the route to
 /// the last node. If there is room, a chart shows its coverage over time.
 ///
+/// The value is the one that the user follows. A node's *hop* is the number of messages that
+/// brought the value there.
+///
 /// ```
 ///  18 of 25 nodes after 312 ms, from n7
 ///  hop 0  ▇          1    0 ms  n7
@@ -42,24 +45,30 @@ struct ValuePane: Pane {
     func summary(within columns: Int) -> StyledText {
         guard let arrivals else { return .label(placeholder.abridged(to: columns)) }
         let headline = headline(
-            of: arrivals, lackingNodes: lackingNodes(of: arrivals).count, within: .max)
+            of: arrivals, lackingCount: lackingNodes(of: arrivals).count, within: .max)
         return .joining([.metric("\(arrivals.value)"), headline], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard let arrivals else { return canvas.write(placeholder, wrappedIn: area) }
         let lacking = lackingNodes(of: arrivals)
-        var lines = [headline(of: arrivals, lackingNodes: lacking.count, within: area.columns)]
+        var lines = [headline(of: arrivals, lackingCount: lacking.count, within: area.columns)]
         let path = pathLines(of: arrivals, within: area.columns)
             .prefix(area.rows >= Self.fullRows ? 3 : 1)
+
+        // The hops get the rows that the other lines leave. Rows are reserved for the chart only if
+        // there is an earlier run, because nothing else shows that.
         let smallest = CoverageChart.smallest
-        // Only the chart shows the earlier run.
-        let hasEarlierRun = earlierRun?.arrivals != nil && area.rows > Self.fullRows + smallest.rows
-        let chartRows = hasEarlierRun ? smallest.rows + 1 : 0
-        let room = area.rows - lines.count - (lacking.isEmpty ? 0 : 1) - path.count - chartRows
-        lines += hopLines(hops(of: arrivals), columns: area.columns, rows: room)
+        let showsEarlierRun =
+            earlierRun?.arrivals != nil && area.rows > Self.fullRows + smallest.rows
+        let chartRows = showsEarlierRun ? smallest.rows + 1 : 0
+        let lackingRows = lacking.isEmpty ? 0 : 1
+        let hopRows = area.rows - lines.count - lackingRows - path.count - chartRows
+        lines += hopLines(hops(of: arrivals), columns: area.columns, rows: hopRows)
         if !lacking.isEmpty { lines.append(line("lacks", lacking, nil, columns: area.columns)) }
         lines += path
+
+        // The chart takes what is left, below a free line.
         let rest = area.droppingRows(lines.count + 1)
         if rest.rows >= smallest.rows && rest.columns >= smallest.columns {
             CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierRun)
@@ -80,19 +89,21 @@ struct ValuePane: Pane {
     }
 
     /// `18 of 25 nodes after 312 ms, from n7`.
-    private func headline(of arrivals: ValueArrivals, lackingNodes: Int, within columns: Int)
+    private func headline(of arrivals: ValueArrivals, lackingCount: Int, within columns: Int)
         -> StyledText
     {
         let live = snapshot.liveCount
-        let holders = live - lackingNodes
+        let holders = live - lackingCount
+        let isComplete = lackingCount == 0
         let latency =
-            lackingNodes == 0
+            isComplete
             ? snapshot.nominalDuration(of: arrivals) : snapshot.now - arrivals.acceptedAt
         let progress =
             StyledText(
-                "\(holders.grouped) of \(live.grouped)", lackingNodes == 0 ? .informed : .metric)
+                "\(holders.grouped) of \(live.grouped)", isComplete ? .informed : .metric)
             + .label(" nodes after ") + .metric("\(latency.wholeMilliseconds) ms")
-        let roundCount = lackingNodes == 0 ? snapshot.roundCount(of: arrivals) : nil
+
+        let roundCount = isComplete ? snapshot.roundCount(of: arrivals) : nil
         let rounds = StyledText.label(roundCount?.grouped("round") ?? "")
         let origin = StyledText.label("from \(snapshot.label(of: arrivals.origin))")
         return .joining(
@@ -132,6 +143,7 @@ struct ValuePane: Pane {
         let filled = min(barColumns, Int((share * Double(barColumns)).rounded(.up)))
         let bar = String(repeating: latency == nil ? "░" : "■", count: filled).padded(
             to: barColumns)
+
         let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
             .label(name.padded(to: 7)) + StyledText(bar, latency == nil ? .faint : .bar)
@@ -144,28 +156,30 @@ struct ValuePane: Pane {
     /// Returns the route to the last node, `last n16: n7→n12→n17→n16`, and the slowest hop unless
     /// all hops took equally long: `slowest hop: n17→n16, 1,240 ms, until 0:09.29`.
     private func pathLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
+        guard let lastNode = arrivals.arrivals.last?.node else { return [] }
         let validationTime = snapshot.scenario.broadcastProtocol.validationTime
-        let steps = arrivals.arrivals.last.map {
-            arrivals.path(to: $0.node, validationTime: validationTime)
-        }
-        guard let steps, let last = steps.last, let origin = steps[0].arrival.source,
-            let longest = steps.max(by: { $0.times.total < $1.times.total })
+        let steps = arrivals.path(to: lastNode, validationTime: validationTime)
+        guard let last = steps.last, let origin = steps[0].arrival.source,
+            let slowest = steps.max(by: { $0.times.total < $1.times.total })
         else { return [] }
+
         let names = snapshot.names
-        let route = [origin] + steps.map(\.arrival.node)
+        let route = ([origin] + steps.map(\.arrival.node)).map { names[$0] }.joined(
+            separator: arrow)
         let start = StyledText.label("last \(names[last.arrival.node]): ")
-        let path = route.map { names[$0] }.joined(separator: arrow)
-        let step = names[longest.arrival.source ?? origin] + arrow + names[longest.arrival.node]
-        let pathLine = start + .metric(path.shortened(to: max(0, columns - start.columns)))
-        let time = snapshot.nominalTime(longest.times.total)
-        guard steps.contains(where: { snapshot.nominalTime($0.times.total) < time }) else {
-            return [pathLine]
-        }
+        let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
+
+        // Times are compared without their jitter.
+        let time = snapshot.nominalTime(slowest.times.total)
+        let hasFasterHop = steps.contains { snapshot.nominalTime($0.times.total) < time }
+        guard hasFasterHop else { return [routeLine] }
+
+        let link = names[slowest.arrival.source ?? origin] + arrow + names[slowest.arrival.node]
         let hop: StyledText =
-            .label("slowest hop: ") + .metric(step) + .label(", \(time.wholeMilliseconds) ms")
-        let timed: StyledText = hop + .label(", until ") + .metric(longest.arrival.at.fineClock)
-        let sending = sendingLine(of: longest.arrival, longest.times, within: columns)
-        return [pathLine, timed.columns <= columns ? timed : hop, sending]
+            .label("slowest hop: ") + .metric(link) + .label(", \(time.wholeMilliseconds) ms")
+        let timed: StyledText = hop + .label(", until ") + .metric(slowest.arrival.at.fineClock)
+        let sending = sendingLine(of: slowest.arrival, slowest.times, within: columns)
+        return [routeLine, timed.columns <= columns ? timed : hop, sending]
     }
 
     /// Returns when the value left its sender, and how long the sender had held it: `gossiped at
@@ -174,9 +188,18 @@ struct ValuePane: Pane {
         of arrival: ValueArrivals.Arrival, _ times: HopTimes, within columns: Int
     ) -> StyledText {
         guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
-        let spreading = snapshot.scenario.broadcastProtocol
-        let isRequested = spreading.repair?.scope ?? .allValues != .allValues
-        let verb = kind == .dissemination ? "forwarded" : isRequested ? "served" : "gossiped"
+
+        // "Served" is the word for a repair that covers only some values, such as IHAVE and IWANT.
+        let repairScope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
+        let verb =
+            if kind == .dissemination {
+                "forwarded"
+            } else if repairScope == .allValues {
+                "gossiped"
+            } else {
+                "served"
+            }
+
         let wait = times[.validation] + times[.waiting] + times[.queue]
         let start = StyledText.label("\(verb) at ") + .metric((sentAt + times[.queue]).fineClock)
         guard wait >= .milliseconds(1) else { return start + .label(", at once") }

@@ -2,7 +2,7 @@ import Drawing
 import Engine
 import Text
 
-/// The mistakes of real nodes while they run, and then the verdict on them.
+/// The mistakes of real nodes (programs under test) while they run, and then the verdict on them.
 ///
 /// ```
 ///  VALID  every value that was acknowledged is there in the end.
@@ -14,49 +14,77 @@ struct VerdictPane: Pane {
     var keys = KeyMap.standard
 
     var title: String {
+        let subject =
+            if nodes.verdict != nil {
+                "verdict"
+            } else if nodes.counterexample != nil {
+                "what went wrong"
+            } else {
+                "mistakes"
+            }
         let count = nodes.mistakes.count
-        return
-            (nodes.verdict != nil
-            ? "verdict" : nodes.counterexample == nil ? "mistakes" : "what went wrong")
-            + (count > 1 && nodes.counterexample == nil ? " ── one of \(count) mistakes" : "")
+        guard count > 1, nodes.counterexample == nil else { return subject }
+        return "\(subject) ── one of \(count) mistakes"
     }
 
     func summary(within columns: Int) -> StyledText {
         .label((nodes.advice ?? placeholder).abridged(to: columns))
     }
 
+    /// The lines of the pane, by their purpose, from top to bottom.
+    private struct Report {
+        /// The statement of the result, or of what went wrong.
+        var finding: [StyledText] = []
+        /// The details that support the finding.
+        var evidence: [StyledText] = []
+        var advice: [StyledText] = []
+    }
+
     func draw(on canvas: inout Canvas, in area: Rect) {
-        var (finding, evidence, advice) = ([StyledText](), [StyledText](), [StyledText]())
+        let report = report(in: area)
+        let hint = [rerunHint].compactMap(\.self)
+
+        // If space is tight, the evidence is dropped first and the advice last.
+        let room = max(0, area.rows - hint.count)
+        let advice = report.advice.abridged(toRows: room - 1)
+        let finding = report.finding.abridged(toRows: room - advice.count)
+        let evidence = report.evidence.abridged(toRows: room - finding.count - advice.count)
+        canvas.write(Array([finding, evidence, advice, hint].joined()), in: area)
+    }
+
+    /// Returns all that there is to say, wrapped to the width of `area`.
+    private func report(in area: Rect) -> Report {
+        var report = Report()
         if let verdict = nodes.verdict {
-            finding = wrapped(verdict.reason, after: verdict.word, verdict.status.style, in: area)
+            report.finding = wrapped(
+                verdict.reason, after: verdict.word, verdict.status.style, in: area)
         }
-        if let flaw = nodes.flaw { evidence += wrapped(flaw, .warning, in: area) }
+        if let flaw = nodes.flaw { report.evidence += wrapped(flaw, .warning, in: area) }
+
         if let counterexample = nodes.counterexample {
-            // The summary is the reason for the verdict.
-            if nodes.verdict == nil { finding += wrapped(counterexample.summary, .fail, in: area) }
-            evidence += counterexample.lines.flatMap { wrapped($0, .metric, in: area) }
-            advice += wrapped(counterexample.advice, in: area)
+            // A verdict already has the summary as its reason.
+            if nodes.verdict == nil {
+                report.finding += wrapped(counterexample.summary, .fail, in: area)
+            }
+            report.evidence += counterexample.lines.flatMap { wrapped($0, .metric, in: area) }
+            report.advice += wrapped(counterexample.advice, in: area)
         }
+
         // Later mistakes may be mere consequences. They appear in the tabs of their nodes.
         if let mistake = nodes.mistakes.first {
             let reason = nodes.verdict?.reason.lowercased() ?? ""
-            if !reason.contains(mistake.brief.dropLast().lowercased()) {
-                finding += mistake.brief.wrapped(to: area.columns, style: .fail)
+            let isNamedByVerdict = reason.contains(mistake.brief.dropLast().lowercased())
+            if !isNamedByVerdict {
+                report.finding += mistake.brief.wrapped(to: area.columns, style: .fail)
             }
             if !mistake.evidenceLine.isEmpty {
-                evidence.append(.metric(mistake.evidenceLine.shortened(to: area.columns)))
+                report.evidence.append(.metric(mistake.evidenceLine.shortened(to: area.columns)))
             }
-            advice += wrapped(mistake.adviceLine, in: area)
+            report.advice += wrapped(mistake.adviceLine, in: area)
         } else if nodes.verdict == nil && nodes.counterexample == nil {
-            finding.append(.faint(placeholder))
+            report.finding.append(.faint(placeholder))
         }
-        let last = [remark].compactMap(\.self)
-        // If space is tight, the evidence is dropped first and the advice last.
-        let room = max(0, area.rows - last.count)
-        advice = advice.abridged(toRows: room - 1)
-        finding = finding.abridged(toRows: room - advice.count)
-        evidence = evidence.abridged(toRows: room - finding.count - advice.count)
-        canvas.write(finding + evidence + advice + last, in: area)
+        return report
     }
 
     private var placeholder: String {
@@ -64,13 +92,15 @@ struct VerdictPane: Pane {
     }
 
     /// The hint on running the program again; nil while it runs, and for recordings.
-    private var remark: StyledText? {
+    private var rerunHint: StyledText? {
         guard nodes.verdict != nil, !nodes.isRecording else { return nil }
         let start = nodes.changedProgram.map { "\($0) has changed: " } ?? ""
         return .label(start) + StyledText(keys.label(for: .run(.again)), .key)
             + .label(" runs \(start.isEmpty ? "the program" : "it") again.")
     }
 
+    /// Returns `text` in lines of the width of `area`. If a `word` such as `VALID` precedes it,
+    /// only that word has the `style`.
     private func wrapped(
         _ text: String, after word: String = "", _ style: Style = .label, in area: Rect
     ) -> [StyledText] {
