@@ -3,8 +3,11 @@ import Engine
 import Formats
 import Text
 
-/// The sentences about a change of the batch interval. Each comes in several lengths, longest
-/// first.
+/// The sentences of a `ChangeSummary` about a change of the batch interval. Each comes in several
+/// lengths, longest first.
+///
+/// Batching is a trade: values that wait for a batch share a message (the `gain`), but arrive later
+/// (the `price`). The `baseline` side has the old interval, and the `changed` side the present one.
 struct BatchingTrade {
     private let comparison: Comparison
     private let measure: LatencyMeasure
@@ -18,7 +21,7 @@ struct BatchingTrade {
         batchings = comparison.change.difference.scenarios.map(\.broadcastProtocol.batching)
     }
 
-    private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     /// The batch intervals; zero for no batches.
     private var intervals: Pair<TimeSpan> { batchings.map { $0.interval ?? .zero } }
@@ -40,7 +43,8 @@ struct BatchingTrade {
     /// The title while no saving is known.
     var title: String {
         guard interval > .zero else { return "no batches" }
-        return "batches \(spreading.hasPoissonBatches ? "about " : "")every \(interval.spaced)"
+        return
+            "batches \(broadcastProtocol.hasPoissonBatches ? "about " : "")every \(interval.spaced)"
     }
 
     // MARK: Messages
@@ -91,14 +95,13 @@ struct BatchingTrade {
         } else {
             clauses = waitAtEachHop
         }
-        return clauses.map { clause in
-            followsGain
-                ? "In return, \(clause)." : clause.prefix(1).uppercased() + "\(clause.dropFirst())."
-        }
+
+        if followsGain { return clauses.map { "In return, \($0)." } }
+        return clauses.map { $0.prefix(1).uppercased() + "\($0.dropFirst())." }
     }
 
-    /// The maxima in whole milliseconds; nil until both are known, and if they are not the effect
-    /// of the batches.
+    /// The sides' maximum latencies in whole milliseconds; nil until both are known, and if
+    /// they are not the effect of the batches.
     private var maxima: Pair<TimeSpan>? {
         guard let sides = comparison.sides, !hasOtherChanges, !hasLoadEnded, !sides.isDisturbed,
             let maxima = sides.maxima(measure, in: snapshot)
@@ -106,6 +109,7 @@ struct BatchingTrade {
         return maxima.map { .milliseconds(Int64($0.inMilliseconds.rounded())) }
     }
 
+    /// Returns the clauses that compare the maxima, whose `times` are in milliseconds.
     private func measuredPrice(_ times: Pair<String>) -> [String] {
         let time = "\(times.changed) ms"
         guard measure != .stable else {
@@ -121,15 +125,16 @@ struct BatchingTrade {
         ]
     }
 
+    /// The clause that stands in for the `measuredPrice` while there are no `maxima`.
     private var waitAtEachHop: [String] {
         guard interval > .zero else { return ["no value waits for a batch"] }
         let wait =
-            spreading.hasPoissonBatches
+            broadcastProtocol.hasPoissonBatches
             ? "\(interval.spaced) on average" : "up to \(interval.spaced)"
         return ["a value waits \(waitsLonger ? "" : "only ")\(wait) at each hop"]
     }
 
-    /// Returns the remark on the `maximum` of the longer interval, if that is not the higher one.
+    /// Returns the remark for a longer interval whose `maximum` has not turned out higher.
     private func luck(of maximum: TimeSpan) -> [String] {
         let fact = "The \(maximum.wholeMilliseconds) ms is luck"
         let longer = intervals[longerSide].spaced

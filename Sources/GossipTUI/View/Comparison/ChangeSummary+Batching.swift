@@ -7,6 +7,7 @@ import Text
 /// sentence show its gain in messages, and the histograms and the second sentence its price
 /// in time.
 extension ChangeSummary {
+    /// Fills in the summary, with the sentences of `BatchingTrade`.
     mutating func compareBatches(
         in comparison: Comparison, by measure: LatencyMeasure, with commands: ClusterCommands
     ) {
@@ -14,6 +15,7 @@ extension ChangeSummary {
         let trade = BatchingTrade(comparison, measure: measure, snapshot: snapshot)
         titles = [trade.title]
 
+        // The bars, and the first sentence: the gain, or a remark on why the bars show none.
         var remark: [String] = []
         if comparison.sides != nil, let outcome = comparison.result, !trade.hasLoadEnded {
             let names = comparison.change.difference.names.map(\.short)
@@ -22,6 +24,7 @@ extension ChangeSummary {
         }
         reason = remark.isEmpty ? trade.gain : remark
 
+        // The second sentence: what the user must do to get a comparison, or else the price.
         let step = comparison.requiredStep(
             to: ["see the effect of batches", "compare"], with: commands)
         consequence = step.isEmpty ? trade.price(followsGain: remark.isEmpty) : step
@@ -42,6 +45,7 @@ extension ChangeSummary {
                 return Bar(label: names[side], length: 0, number: "pending")
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
+            // From 9.95 on, a count would round to 10.0, and so goes without its decimal.
             let number = isChallenge || count < 9.95 ? count.withOneDecimal : count.whole
             let style: Style = side == .baseline ? .faint : .bar
             return Bar(label: names[side], length: count, number: number, style: style)
@@ -52,6 +56,8 @@ extension ChangeSummary {
         return pair
     }
 
+    /// Returns the headings of the bars. They name the load if it has bursts, or more than one
+    /// value a second.
     private static func costHeadings(under workload: Workload) -> [String] {
         let plain = "messages per value"
         if workload.rate > 0, workload.rest != nil {
@@ -74,9 +80,8 @@ extension ChangeSummary {
 
         let shorter = pair[trade.longerSide.opposite]
         let longer = pair[trade.longerSide]
-        guard longer.length < shorter.length, longer.number != shorter.number else {
-            return trade.lackOfGain
-        }
+        let showsSaving = longer.length < shorter.length && longer.number != shorter.number
+        guard showsSaving else { return trade.lackOfGain }
 
         titles = [trade.hasUnbatchedSide ? "batches save messages" : "longer batches save messages"]
         return []

@@ -5,6 +5,8 @@ import Text
 /// The summary of a change of topology. The bars are the maxima of the two histograms, and the
 /// title follows from the bars. The graphs only supply the explanation.
 extension ChangeSummary {
+    /// Fills in the summary, as far as the values have been measured. The `baseline` side is the
+    /// previous topology, and the `changed` side the present one.
     mutating func compare(
         _ topologies: TopologyComparison, in comparison: Comparison, by measure: LatencyMeasure,
         with commands: ClusterCommands
@@ -19,7 +21,8 @@ extension ChangeSummary {
         guard let sides = comparison.sides else {
             let purposes = ["compare \(names.changed) and \(names.baseline)", "compare them"]
             let step = comparison.requiredStep(to: purposes, with: commands)
-            return consequence = step.isEmpty ? explanation.consequence : step
+            consequence = step.isEmpty ? explanation.consequence : step
+            return
         }
 
         headings = measure.maximumHeadings(from: sides.changed.origin.map { snapshot.names[$0] })
@@ -30,18 +33,21 @@ extension ChangeSummary {
         guard !sides.isDisturbed else {
             reportMissedNodes(of: sides, in: pair)
             reason = explanation.missedNodes(of: sides)
-            return consequence = explanation.causeOfMisses
+            consequence = explanation.causeOfMisses
+            return
         }
 
         bars = pair.both
         consequence = explanation.consequence
-        if !pair.changed.unit.isEmpty { result = (pair.changed.number, "ms, \(names.changed)") }
+        let hasChangedTime = !pair.changed.unit.isEmpty
+        if hasChangedTime { result = (pair.changed.number, "ms, \(names.changed)") }
 
         // 3. Once both times are known, the title names the winner.
         guard let maxima = sides.maxima(measure, in: snapshot) else { return }
         titles = Self.verdict(on: pair, with: maxima)
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
 
+        // 4. If gossip has distorted a time, saying so matters more than the distances.
         let remark = explanation.gossipRemark(on: maxima, measure)
         if !remark.isEmpty {
             reason = remark
@@ -81,6 +87,7 @@ extension ChangeSummary {
         return ["\(names[winner]) beats \(names[winner.opposite])", "\(names[winner]) wins"]
     }
 
+    /// Returns the bar of a side's maximum latency; an empty bar without a unit if there is none.
     private static func bar(
         of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot

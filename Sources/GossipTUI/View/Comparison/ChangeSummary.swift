@@ -1,8 +1,20 @@
 import Drawing
 import Engine
 
-/// The answer to a change: two bars, and at most two sentences. Every text comes in several
-/// lengths, longest first.
+/// The content of `ChangeSummaryPane`, which tells the user what the latest change has done: a
+/// title, two bars, and at most two sentences.
+///
+/// ```
+/// heap beats grid                   titles
+/// max time to the last node         headings
+/// grid ■■■■■■■■■■■■■■■■■■ 800 ms    bars
+/// heap ■■■■■■■■■          400 ms
+/// At worst: grid 8 hops, heap 5.    reason
+/// The heap's reach can double …     consequence
+/// ```
+///
+/// Each `[String]` holds one text in several lengths, longest first, from which the pane picks what
+/// fits. An extension for each kind of change fills in the fields from a `Comparison`.
 ///
 /// A student must understand each sentence alone, so none is about the way in which a figure was
 /// obtained; the manual has that. If a figure would lead to a wrong conclusion, a remark that names
@@ -10,6 +22,7 @@ import Engine
 struct ChangeSummary {
     struct Bar {
         let label: String
+        /// The measured quantity, in any unit that the bars share.
         let length: Double
         let number: String
         var unit = ""
@@ -56,9 +69,11 @@ extension Comparison {
         guard sides == nil, let result, !result.isFull, let step = commands.stepToComparison else {
             return []
         }
-        // The repair of a cut is shown first.
-        let later = commands.toggleHeals ? ["\(step) to \(purposes[0]) after the repair."] : []
-        return later + purposes.map { "\(step) to \($0)." }
+
+        // After the healing of a cut, the dashboard first shows the repair.
+        let afterRepair =
+            commands.toggleHeals ? ["\(step) to \(purposes[0]) after the repair."] : []
+        return afterRepair + purposes.map { "\(step) to \($0)." }
     }
 }
 

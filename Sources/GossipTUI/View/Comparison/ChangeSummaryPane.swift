@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The summary of the latest change. A high pane also has large digits and the plot of origins.
+/// The pane beside the map that draws a `ChangeSummary`: what the latest change has done. A high
+/// pane adds the result in large digits and, for two topologies, an `OriginPlot`.
 ///
 /// ```
 /// ╭ heap beats grid ───────────────╮
@@ -18,6 +19,7 @@ struct ChangeSummaryPane: Pane {
     private static let shortestBarColumns = 8
 
     private let content: ChangeSummary
+    /// The topologies for the plot of origins; nil if there is no such plot.
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
@@ -29,7 +31,8 @@ struct ChangeSummaryPane: Pane {
         let present = cluster.snapshot.scenario
         scenario = present
 
-        // Where links differ, the plot shows times in the present network, which both sides need.
+        // Where links differ, the plot shows times, which are computed for the present network.
+        // That is fair only if the other side has the same latencies.
         let change = cluster.comparison?.change
         let isPlotFair =
             present.network.hasEqualLinks || change?.difference.changesLatencies == false
@@ -52,10 +55,13 @@ struct ChangeSummaryPane: Pane {
         return .joining(parts, within: columns)
     }
 
+    /// Draws the bars, and gives the spare rows to the other parts in the order of importance. Each
+    /// part takes the longest of its forms that still fits.
     func draw(on canvas: inout Canvas, in area: Rect) {
         let bars = barLines(columns: area.columns)
         var spare = area.rows - bars.count
-        /// Returns the first of `choices` that leaves `reserve` rows, and takes its rows.
+        /// Returns the first of `choices` that leaves `reserve` rows, and takes its rows; empty if
+        /// none fits.
         func take(_ choices: [[StyledText]], reserve: Int = 0) -> [StyledText] {
             let lines = choices.first { $0.count + reserve <= spare } ?? []
             spare -= lines.count
@@ -73,29 +79,31 @@ struct ChangeSummaryPane: Pane {
         sentences += take(consequences)
         let gap = bars.isEmpty ? [] : take([[.empty]])
 
-        // Only a high pane has more, so that nothing comes and goes with the length of a sentence.
+        // The extras need a high pane. In a low pane, they would appear and vanish as the sentences
+        // change their length.
         let isHigh = area.rows > 12
         let plot = isHigh ? take(originPlots(columns: area.columns)) : []
         if isHigh, digits.isEmpty { digits = take([[.empty] + large]) }
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
     }
 
+    /// Returns the heading, and a line for each bar; empty if there are no bars.
     private func barLines(columns: Int) -> [StyledText] {
         guard let longest = content.bars.map(\.length).max() else { return [] }
         let textColumns = content.bars.map(\.text.columns).reduce(0, max)
         // A label that names several settings matters more than the length of its bar.
         let labelLimit = max(columns * 2 / 5, columns - textColumns - 2 - Self.shortestBarColumns)
         let labelColumns = min(labelLimit, content.bars.map(\.label.columns).reduce(0, max))
-        let room = max(0, columns - labelColumns - textColumns - 2)
+        let barColumns = max(0, columns - labelColumns - textColumns - 2)
 
         let heading =
             content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
         let bars = content.bars.map { bar -> StyledText in
             let share = bar.length / (content.fullLength ?? longest)
-            let count = bar.length > 0 ? max(1, Int((share * Double(room)).rounded())) : 0
+            let count = bar.length > 0 ? max(1, Int((share * Double(barColumns)).rounded())) : 0
             let label = StyledText.label(
                 bar.label.shortened(to: labelColumns).padded(to: labelColumns + 1))
-            return label + StyledText.sign("■", bar.style, count: count).padded(to: room + 1)
+            return label + StyledText.sign("■", bar.style, count: count).padded(to: barColumns + 1)
                 + .metric(bar.text.rightAligned(to: textColumns))
         }
         return [StyledText(heading, .title)] + bars

@@ -1,12 +1,15 @@
 import Engine
 import Text
 
-/// The unit in which computed floods are shown.
+/// The unit of the axis of an `OriginPlot`: hops, milliseconds or seconds.
+///
+/// The plot shows floods that are computed from the graph, and not simulated. A flood's *length* is
+/// its way from the origin to the last node, in hops or in microseconds.
 struct FloodScale {
     let unit: String
     private let countsHops: Bool
-    /// The `length` of a flood per unit.
-    private let size: Int64
+    /// The length that makes one `unit`.
+    private let lengthPerUnit: Int64
 
     /// Creates the scale of `floods`. Hops are certain, whereas a computed time would compete with
     /// the measured one, so times are used only if the links differ.
@@ -16,13 +19,13 @@ struct FloodScale {
 
         if countsHops {
             unit = "hops"
-            size = 1
+            lengthPerUnit = 1
         } else if longest < .seconds(100) {
             unit = "ms"
-            size = 1_000
+            lengthPerUnit = 1_000
         } else {
             unit = "s"
-            size = 1_000_000
+            lengthPerUnit = 1_000_000
         }
     }
 
@@ -31,9 +34,9 @@ struct FloodScale {
         countsHops ? Int64(flood.hopCount) : flood.length
     }
 
-    /// Returns the `length` of a flood without its unit.
+    /// Returns a `length` as a number of units, with a decimal if it is a fraction below 10.
     func number(_ length: Int64) -> String {
-        let number = Double(length) / Double(size)
-        return number < 10 && length % size != 0 ? number.withOneDecimal : number.whole
+        let number = Double(length) / Double(lengthPerUnit)
+        return number < 10 && length % lengthPerUnit != 0 ? number.withOneDecimal : number.whole
     }
 }

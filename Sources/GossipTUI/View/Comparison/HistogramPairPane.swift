@@ -2,8 +2,14 @@ import Drawing
 import Engine
 import Text
 
-/// The live histogram after a change: the baseline in grey, above the changed side in colour.
-/// It gives the `sides` of the `Comparison` their headings, and `HistogramPair` draws them.
+/// The latency histograms after a change: the `baseline` side, without the change, in grey, above
+/// the `changed` side in colour. This pane words their headings, and `HistogramPair` draws them.
+///
+/// A heading has the side's name on the left, such as `heap, 3 values`, and its figures on the
+/// right, such as `max 400 ms`. Both come in several lengths, and the figures choose first.
+///
+/// For a setting, the baseline may come from a *control run*, which repeats the same values without
+/// the change; `comparison.result` is then not nil.
 ///
 /// For a partition, these are the values before and since the cut. An extra column counts the
 /// deliveries that the cut has held up.
@@ -31,14 +37,19 @@ struct HistogramPairPane: Pane {
         // Beside the map, the last node is the subject, unless a challenge limits the median. The
         // heap, for example, wins at the last node, and not at an average node.
         let isDetailed = view != .map && !mode.traits.isNarrated
-        percents = isDetailed ? [50, 95, 99] : measure == .stable ? [50] : []
+        if isDetailed {
+            percents = [50, 95, 99]
+        } else {
+            percents = measure == .stable ? [50] : []
+        }
     }
 
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        // Other changes have a summary that explains a shortcut. If only one side has gossip, its
-        // heading says so.
+        // The title mentions gossip if that has brought a value ahead of the dissemination (a
+        // shortcut), and nothing else says so. A change's summary would explain the shortcut, and
+        // if only one side has gossip, its heading names it.
         let change = comparison.change
         let hasSameGossip = !change.difference.scenarios.differs {
             $0.broadcastProtocol.antiEntropy
@@ -68,13 +79,15 @@ struct HistogramPairPane: Pane {
             return canvas.write(headings.both, in: area)
         }
 
-        // The axis begins as that of a flood without batches, so that `i` does not change it.
+        // The axis begins as that of a flood without batches, so that it stays the same when the
+        // user changes the batch interval.
         var unbatched = snapshot.scenario
         unbatched.broadcastProtocol.batching = .eager
         var growth = LatencyChart.Growth(of: measure, in: unbatched)
         if sides.baseline.scenario.network != unbatched.network { growth.hop = .zero }
 
-        // After `t`, the value starts where it has the longest way to go in one of the topologies.
+        // After a change of topology, the value starts where it has the longest way to go in one of
+        // the two graphs, so the axis must cover the larger diameter.
         if let graphs = comparison.change.topologies?.graphs {
             let hopCount = graphs.both.compactMap(\.profile.diameter).reduce(0, max)
             growth.expectedLatency = max(
@@ -115,6 +128,8 @@ struct HistogramPairPane: Pane {
         return snapshot.phase == .operating ? "" : "The clients have stopped."
     }
 
+    /// The label of the extra column: the word for its samples, or `held up` if they are of several
+    /// kinds.
     private var heldUpLabel: String {
         let words = Set(sides.both.flatMap(heldUpParts).map(\.word))
         return words.count > 1 ? "held up" : words.first ?? ""
@@ -141,29 +156,38 @@ struct HistogramPairPane: Pane {
     /// Returns the names of a side, longest first.
     private func names(of side: ComparisonSide) -> [String] {
         let compared = sides[side]
-        let place = compared.origin.map { " from \(snapshot.names[$0])" }
+        let fromOrigin = compared.origin.map { " from \(snapshot.names[$0])" }
         let values =
             (comparison.result?.isFull == true ? "first " : "")
             + compared.valueCount.grouped("value")
+
+        // `since the cut, 3 values`
         if isAboutPartition {
             let plain = namesAroundCut(of: side)
             guard compared.valueCount > 0, !compared.includesEarlierValues else { return plain }
-            guard let place else { return ["\(plain[0]), \(values)"] + plain }
-            return ["\(plain[0]), \(values)\(place)", "\(plain[0]),\(place)"] + plain
+            let longest = plain[0]
+            guard let fromOrigin else { return ["\(longest), \(values)"] + plain }
+            return ["\(longest), \(values)\(fromOrigin)", "\(longest),\(fromOrigin)"] + plain
         }
 
+        // `the same values on the grid`
         let name = comparison.change.difference.names[side]
         let plain = [name.long, name.short]
-        if side == .baseline, comparison.result != nil {
+        let isControlRun = side == .baseline && comparison.result != nil
+        if isControlRun {
             let same = compared.valueCount == 1 ? "same value" : "same values"
-            return ["the \(same) \(name.phrase)", "\(same) \(name.phrase)"]
-                + plain.map { "\(same), \($0)" } + ["same, \(name.short)", name.short]
+            return [
+                "the \(same) \(name.phrase)", "\(same) \(name.phrase)", "\(same), \(name.long)",
+                "\(same), \(name.short)", "same, \(name.short)", name.short,
+            ]
         }
 
+        // `heap, 1 value from n0`
         guard compared.valueCount > 0 else { return plain }
-        guard let place else { return plain.map { "\($0), \(values)" } + plain }
-        return ["\(name.long), \(values)\(place)"] + plain.map { "\($0),\(place)" } + [
-            "\(name.short)\(place)"
+        guard let fromOrigin else { return plain.map { "\($0), \(values)" } + plain }
+        return [
+            "\(name.long), \(values)\(fromOrigin)", "\(name.long),\(fromOrigin)",
+            "\(name.short),\(fromOrigin)", "\(name.short)\(fromOrigin)",
         ]
     }
 
@@ -178,10 +202,13 @@ struct HistogramPairPane: Pane {
         return ["\(word) the cut, \(setting)", "\(word), \(setting)", word]
     }
 
-    /// Returns the figures of a side, longest first.
+    /// Returns the figures of a side, longest first: its times if they are known, and a note on the
+    /// samples that are pending or held up.
     private func figures(of side: ComparisonSide) -> [StyledText] {
         let compared = sides[side]
-        // Late deliveries are the result of a partition. Its maximum is known once all have come.
+
+        // Late deliveries are the very effect of a partition, so its times include them. Its
+        // maximum is then known only once all of them have arrived.
         let includesLate = isAboutPartition && side == .changed && compared.isHeldUp
         let hasMaximum = includesLate ? !compared.backlog.isDisturbed : compared.hasFinishedValue
         let latencies = includesLate ? compared.period.latencies(measure) : compared.timely(measure)
@@ -196,7 +223,7 @@ struct HistogramPairPane: Pane {
             return times.map { .joining([$0, pending], by: ", ") }
         }
 
-        // In the end, the label of the extra column must explain the number.
+        // The shortest form has only the number, which the label of the extra column explains.
         let count = StyledText(compared.heldUpCount(measure).grouped, .lagging)
         let pairs = times.flatMap { time in notes.map { [time, $0] } } + [[shortestTime, count]]
         return pairs.map { .joining($0, by: includesLate ? ", " : " + ") }
@@ -216,9 +243,10 @@ struct HistogramPairPane: Pane {
         func quantile(_ percent: Int) -> StyledText {
             let measured = latencies.quantile(Double(percent) / 100) ?? .zero
             let time = snapshot.shownTime(measured, measure, of: side)
-            let name = percent == 50 ? "median" : percent == 100 ? "max" : "p\(percent)"
+            let name = LatencyPane.name(ofPercentile: percent)
             return .label("\(name) ") + .metric(time.wholeMilliseconds)
         }
+
         let quantiles = percents.map(quantile)
         let maximum = quantile(100)
         let lines = (0...quantiles.count).reversed().map {

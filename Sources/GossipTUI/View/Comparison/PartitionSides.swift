@@ -4,6 +4,9 @@ import Text
 
 /// The live nodes of a partitioned cluster in two groups, named as the user sees them. With more
 /// than two sides, the groups are the side of a value's origin and all other sides.
+///
+/// A group is called `left` or `right` if the map shows it there. Otherwise it is named by its
+/// members or, if their list is too long, by the first of them, as in `n0's side`.
 struct PartitionSides {
     struct Side {
         var name: String
@@ -14,6 +17,7 @@ struct PartitionSides {
     let count: Int
     /// The two groups; if there are two sides, in the order of `ClusterSnapshot.sides`.
     private(set) var both: [Side]
+    /// The index in `both` of the origin's group.
     private let homeIndex: Int
     private var isFirstOnTheRight = false
     /// True if the sides are called left and right.
@@ -28,9 +32,10 @@ struct PartitionSides {
         count = (sides.max() ?? 0) + 1
         homeIndex = count == 2 ? sides[origin.index] : 0
 
-        let first = count == 2 ? 0 : sides[origin.index]
+        let sideOfFirstGroup = count == 2 ? 0 : sides[origin.index]
         both = [true, false].map { isFirst in
-            let members = sides.indices.filter { (sides[$0] == first) == isFirst }.map(NodeID.init)
+            let members = sides.indices.filter { (sides[$0] == sideOfFirstGroup) == isFirst }.map(
+                NodeID.init)
             let live = members.filter { snapshot.nodeStates[$0.index] != .down }
             return Side(name: Self.name(of: members, snapshot.names), nodes: NodeSet(live))
         }
@@ -57,26 +62,38 @@ struct PartitionSides {
         return list.columns <= 10 || members.count == 1 ? list : "\(names[first])'s side"
     }
 
-    /// Calls the sides left and right if that is true in every row of the map, and they are
-    /// clearly apart.
+    /// Calls the sides left and right if the map shows them so. `positions` has the cell of each
+    /// node.
     private mutating func nameByPlace(_ positions: [Point]) {
-        let places = both.map { side in side.nodes.map { positions[$0.index] } }
-        var orders: Set<Bool> = []
-        for one in places[0] {
-            for other in places[1] where other.row == one.row {
-                orders.insert(one.column < other.column)
-            }
+        let first = both[0].nodes.map { positions[$0.index] }
+        let second = both[1].nodes.map { positions[$0.index] }
+        func meanColumn(of points: [Point]) -> Int {
+            points.reduce(0) { $0 + $1.column } / max(1, points.count)
         }
 
-        let isBalanced = places.allSatisfy { $0.count * 3 >= positions.count }
-        let middles = places.map { $0.reduce(0) { $0 + $1.column } / max(1, $0.count) }
-        let width =
-            positions.map(\.column).reduce(0, max) - positions.map(\.column).reduce(.max, min)
-        guard isBalanced, abs(middles[0] - middles[1]) * 3 > width,
-            orders == [middles[0] < middles[1]]
-        else { return }
+        // 1. Each side has at least a third of the nodes.
+        guard min(first.count, second.count) * 3 >= positions.count else { return }
+
+        // 2. Their centres are more than a third of the map's width apart.
+        let columns = positions.map(\.column)
+        let width = columns.reduce(0, max) - columns.reduce(.max, min)
+        let offset = meanColumn(of: first) - meanColumn(of: second)
+        guard abs(offset) * 3 > width else { return }
+
+        // 3. Some row has nodes of both sides, and in every such row they are in the same order as
+        // the centres.
+        let isFirstOnTheLeft = offset < 0
+        var sharesRow = false
+        for point in first {
+            for other in second where other.row == point.row {
+                guard (point.column < other.column) == isFirstOnTheLeft else { return }
+                sharesRow = true
+            }
+        }
+        guard sharesRow else { return }
+
         arePlaces = true
-        isFirstOnTheRight = middles[0] > middles[1]
+        isFirstOnTheRight = offset > 0
         both[0].name = isFirstOnTheRight ? "right" : "left"
         both[1].name = isFirstOnTheRight ? "left" : "right"
     }

@@ -15,10 +15,14 @@ struct SettingName: Hashable {
     let short: String
     /// The words after "the same values": `in 50 ms batches`.
     let phrase: String
-    /// True if several settings differ, so that none of them alone explains the result.
+    /// True if the sides differ in several independent settings, so that none of them alone
+    /// explains the result. Both sides have the same value here. This has nothing to do with the
+    /// combinations of a Pareto search.
     var isCombination = false
 }
 
+/// The naming of the two sides, `baseline` and `changed`. A label lists the topology, the
+/// dissemination rule and the other settings, each only if the sides differ in it.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
 
@@ -27,61 +31,68 @@ extension ScenarioDifference {
         Self.cache.value(for: self) {
             let settings = settings
             let parts = Pair { side in names(of: settings, on: side) }
-            let subjectCount = settings.count { !isDetail($0, among: settings) }
-            let isCombination = subjectCount + (hasOtherRule ? 1 : 0) > 1
+            let independentCount = settings.count { !isDetail($0, among: settings) }
+            let differsInSeveralSettings = independentCount + (hasOtherRule ? 1 : 0) > 1
 
             return Pair { side in
-                // Two versions of a file have the same name.
+                // A side is called the old or the new setting if its parts do not tell it from the
+                // other side, as with two versions of a file.
                 let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
                 let own =
-                    isDistinct ? parts[side] : [SettingName("\(side.age) setting", with: "the ")]
-                return SettingName(joining: own, isCombination: isCombination)
+                    isDistinct ? parts[side] : [SettingName("\(side.age) setting", article: "the ")]
+                return SettingName(joining: own, isCombination: differsInSeveralSettings)
             }
         }
     }
 
+    /// True if the sides have different dissemination rules.
     private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
     /// Returns the names of the values that `side` has for the differing `settings`.
     private func names(of settings: [Setting], on side: ComparisonSide) -> [SettingName] {
         let scenario = scenarios[side]
         let topology = changesTopology ? [topologyName(on: side)] : []
-        let headline = hasOtherRule ? protocolSettings(on: side) : []
+        let protocolSettings = hasOtherRule ? protocolSettings(on: side) : []
 
-        // What a side lacks, or has only by default, goes without saying.
-        let spoken = ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + headline : [])
+        // Leave out the settings that other parts of the label name, those that have an effect only
+        // on the other side, and the details that only have their defaults.
+        let namedElsewhere =
+            ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + protocolSettings : [])
         let implied = scenario.impliedSettings.map(\.name)
         var others = settings.filter { setting in
             let isLacking =
                 !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])
             let isDefault = isDetail(setting, among: settings) && implied.contains(setting.name)
-            return !spoken.contains(setting.name) && !isLacking && !isDefault
+            return !namedElsewhere.contains(setting.name) && !isLacking && !isDefault
         }
 
-        // So does a setting without a value, unless it is all that the side can be named by.
+        // Leave out a setting without a value too, unless nothing else could name the side.
         let isAlone = others.count == 1 && !changesTopology && !hasOtherRule
         if !isAlone { others.removeAll { $0.value(scenario) == .absent } }
 
         // Nodes that only gossip have no rule to name, so their gossip is their protocol.
         let rule = scenario.broadcastProtocol.rule
         let ruleName = hasOtherRule && !rule.sendsNothing ? [SettingName(rule.name)] : []
-        let values = (headline.compactMap(Setting.named) + others).map {
+        let values = (protocolSettings.compactMap(Setting.named) + others).map {
             SettingName(of: $0, in: scenario, isAlone: isAlone)
         }
         return topology + ruleName + values
     }
 
     /// Returns true if `setting` differs only as a part of another of the `settings`: of the
-    /// protocol, of batches or gossip that one side lacks, or of its leader.
+    /// protocol, of batches or gossip that one side lacks, or of its `leader`, the setting whose
+    /// change also sets it.
     private func isDetail(_ setting: Setting, among settings: [Setting]) -> Bool {
         guard setting.isOfProtocol else { return false }
         return hasOtherRule || scenarios.differs(in: setting.isActive)
             || settings.contains { $0.name == setting.leader }
     }
 
+    /// Returns the title of a side's topology or, if both have the same title, `old links` or
+    /// `new links`.
     private func topologyName(on side: ComparisonSide) -> SettingName {
         guard scenarios.differs(in: \.overlay.title) else {
-            return SettingName("\(side.age) links", with: "the ")
+            return SettingName("\(side.age) links", article: "the ")
         }
         let overlay = scenarios[side].overlay
         return SettingName(
@@ -101,8 +112,8 @@ extension ScenarioDifference {
 }
 
 extension SettingName {
-    /// Creates the name of something that the values are `with`, after an optional `article`.
-    fileprivate init(_ name: String, short: String? = nil, with article: String = "") {
+    /// Creates a name whose phrase is "with", the `article` and the name: `with the old links`.
+    fileprivate init(_ name: String, short: String? = nil, article: String = "") {
         self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
     }
 

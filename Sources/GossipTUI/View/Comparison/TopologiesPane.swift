@@ -10,6 +10,9 @@ import Text
 /// › heap         48    5 hops         500 ms     49-50  █████
 /// heap beats grid: no node is more than 5 hops from another, …
 /// ```
+///
+/// The figures are not measured, but computed from each graph for a flood from its worst origin.
+/// `›` marks the present topology.
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
@@ -69,26 +72,43 @@ struct TopologiesPane: Pane {
         guard table.isShown else {
             return canvas.write("The topologies that you try are compared here.", wrappedIn: area)
         }
-        // The heading and the two rows that are compared come first, then the verdict.
-        let room = max(1, area.rows - min(1 + table.rows.count, max(3, area.rows - 3)))
+
+        // The heading and the two compared rows have priority. Then comes the verdict, and the
+        // other rows take what is left.
+        let tableRows = min(1 + table.rows.count, max(3, area.rows - Self.verdictRows))
+        let verdictRoom = max(1, area.rows - tableRows)
         let verdict =
             verdicts.map { $0.wrapped(to: area.columns, style: .metric) }
-            .first { $0.count <= room } ?? []
+            .first { $0.count <= verdictRoom } ?? []
         let shown = shownRows(count: max(1, area.rows - verdict.count - 1))
-        let lines = lines(of: shown, within: area.columns)
-        let width = lines[0].columns
-        let isBeside = area.columns - width >= 10
-        let isBelow = !isBeside && area.rows >= 1 + 2 * shown.count + verdict.count
-        let heading = area.columns - width >= 15 ? "  worst latency" : "  latency"
-        var text = [isBeside ? lines[0] + .label(heading) : lines[0]]
-        for (index, line) in zip(shown, lines.dropFirst()) {
-            let bar =
-                StyledText.label("  ")
-                + bar(index, cells: isBeside ? area.columns - width - 2 : width - 2)
-            text += isBeside ? [line + bar] : isBelow ? [line, bar] : [line]
-        }
+
+        var text = linesWithBars(of: shown, columns: area.columns, rows: area.rows - verdict.count)
         if text.count + verdict.count < area.rows { text.append(.empty) }
         canvas.write(text + verdict, in: area)
+    }
+
+    /// Returns the heading and the `shown` rows. Each row has its bar beside it or else below it,
+    /// if there is room for either.
+    private func linesWithBars(of shown: [Int], columns: Int, rows: Int) -> [StyledText] {
+        let lines = lines(of: shown, within: columns)
+        let heading = lines[0]
+        let spareColumns = columns - heading.columns
+        let indent = StyledText.label("  ")
+
+        if spareColumns >= 10 {
+            var text = [heading + .label(spareColumns >= 15 ? "  worst latency" : "  latency")]
+            for (index, line) in zip(shown, lines.dropFirst()) {
+                text.append(line + (indent + bar(index, cells: spareColumns - 2)))
+            }
+            return text
+        }
+
+        guard rows >= 1 + 2 * shown.count else { return lines }
+        var text = [heading]
+        for (index, line) in zip(shown, lines.dropFirst()) {
+            text += [line, indent + bar(index, cells: heading.columns - 2)]
+        }
+        return text
     }
 
     /// Returns the indices of `count` rows in order: the two that are compared, and the newest.
@@ -108,46 +128,73 @@ struct TopologiesPane: Pane {
         return .sign("■", index == table.current ? .bar : .comparison, count: count)
     }
 
+    /// A way to write the table.
+    private struct Form {
+        let headings: [String]
+        /// The number of blanks between two columns.
+        let gap: Int
+        /// False if the diameter goes without the word "hops".
+        var hasUnits = true
+    }
+
+    /// The forms of the table, widest first.
+    private static let forms = [
+        Form(
+            headings: ["topology", "links", "diameter", "worst latency", "flood messages"], gap: 2),
+        Form(headings: ["topology", "links", "diameter", "worst", "messages"], gap: 2),
+        Form(headings: ["", "links", "diameter", "worst", "msgs"], gap: 1),
+        Form(headings: ["", "links", "hops", "worst", "msgs"], gap: 1, hasUnits: false),
+    ]
+
     /// Returns the heading and the rows, with the longest headings and units that fit.
     private func lines(of shown: [Int], within columns: Int) -> [StyledText] {
-        let headings: [[String]] = [
-            ["topology", "links", "diameter", "worst latency", "flood messages"],
-            ["topology", "links", "diameter", "worst", "messages"],
-            ["", "links", "diameter", "worst", "msgs"], ["", "links", "hops", "worst", "msgs"],
-        ]
-        var (cells, widths, gap) = ([[String]](), [Int](), 2)
-        for (form, var heading) in headings.enumerated() {
+        let markerColumns = 2
+        let gapCount = 4
+
+        // Take the first form that fits, or else the last.
+        var cells: [[String]] = []
+        var widths: [Int] = []
+        var gap = 0
+        for form in Self.forms {
+            var heading = form.headings
             if shown.count < table.rows.count {
                 heading[0] = "\(shown.count) of \(table.rows.count)"
             }
-            cells = [heading] + shown.map { self.cells(of: table.rows[$0], hasUnits: form < 3) }
+            cells =
+                [heading] + shown.map { self.cells(of: table.rows[$0], hasUnits: form.hasUnits) }
             widths = heading.indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
-            gap = form < 2 ? 2 : 1
-            if 2 + widths.reduce(0, +) + 4 * gap <= columns { break }
+            gap = form.gap
+            if markerColumns + widths.reduce(0, +) + gapCount * gap <= columns { break }
         }
-        let nameColumns = max(
-            4, min(widths[0], columns - 2 - widths.dropFirst().reduce(4 * gap, +)))
+
+        // If the table is still too wide, the names in the first column are shortened.
+        let numberColumns = widths.dropFirst().reduce(0, +) + gapCount * gap
+        let nameColumns = max(4, min(widths[0], columns - markerColumns - numberColumns))
         return cells.enumerated().map { position, row in
             let isCurrent = position > 0 && shown[position - 1] == table.current
             let name = row[0].shortened(to: nameColumns).padded(to: nameColumns)
             let numbers = zip(row, widths).dropFirst().map { $0.rightAligned(to: $1 + gap) }
-            let style: Style = position == 0 ? .label : isCurrent ? .metric : .plain
+            let rowStyle: Style = isCurrent ? .metric : .plain
+            let style = position == 0 ? .label : rowStyle
             return StyledText((isCurrent ? "› " : "  ") + name + numbers.joined(), style)
         }
     }
 
+    /// Returns a topology's name, links, diameter, worst latency and messages.
     private func cells(of row: TopologyTable.Row, hasUnits: Bool) -> [String] {
         let profile = row.profile
         // In a large graph, the longest path that was found is a lower bound.
         let bound = profile.isExact ? "" : "+"
-        let hops = profile.diameter.map { count in
-            count.grouped + bound + (hasUnits ? (count == 1 ? " hop " : " hops") : "")
+        let hops = profile.diameter.map { count -> String in
+            let unit = count == 1 ? " hop " : " hops"
+            return count.grouped + bound + (hasUnits ? unit : "")
         }
         let time = profile.worstLatency.map { time in
             time < .seconds(10)
                 ? "\(time.wholeMilliseconds)\(bound) ms" : "\(time.inSeconds.whole)\(bound) s"
         }
-        // Empty batches are sent with or without values.
+
+        // Nodes that send empty batches send messages with or without values, so they get no count.
         let counts = spreading.batching.sendsEmpty ? nil : profile.hops?.floodMessageCounts
         // The count may depend on the origin.
         let messages = counts?.grouped

@@ -3,11 +3,16 @@ import Engine
 import Formats
 import Text
 
-/// The sentences that explain the measured times of two topologies. Each comes in several lengths,
-/// longest first, and is empty if it does not apply.
+/// The sentences of a `ChangeSummary` that explain the measured times of two topologies: the
+/// previous (`baseline`) and the present (`changed`). Each comes in several lengths, longest first,
+/// and is empty if it does not apply.
 ///
-/// They state facts of the graphs, which hold under any protocol and any fault. Only the bars give
-/// a time, or name a winner.
+/// The usual first sentence is `distances`, and the second `consequence`. They state facts of the
+/// graphs, which hold under any protocol and any fault, and leave it to the bars to give a time or
+/// name a winner. Other sentences replace them if gossip or a fault has distorted the times.
+///
+/// The *winner* and the *loser* here are those by the graphs alone, as `TopologyComparison` ranks
+/// them. A *shortcut* is a delivery that gossip made before the dissemination did.
 struct TopologyExplanation {
     private let topologies: TopologyComparison
     private let comparison: Comparison
@@ -45,7 +50,7 @@ struct TopologyExplanation {
         let end = "and \(names.changed) \(hops.changed.grouped)"
         let counts = Pair { "\(titles[$0]) \(hops[$0])" }
 
-        // One origin must not be taken for the worst case.
+        // Add the worst case if it is longer, so that the reader does not take this origin for it.
         let worstCases = Pair<String> { side in
             let profile = graphs[side].profile
             guard profile.isExact, let worst = profile.diameter, worst > hops[side] else {
@@ -64,7 +69,7 @@ struct TopologyExplanation {
     /// are several, or if the values need not follow the shortest paths.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
         guard let origin = comparison.sides?.changed.origin, verdict.countsHops,
-            verdict.isAboutFlood, fault == nil,
+            verdict.isAboutFlood, faultClause == nil,
             let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount })
         else { return nil }
         return (snapshot.names[origin], hops)
@@ -74,7 +79,9 @@ struct TopologyExplanation {
     /// have different latencies: the graphs' times are computed for the present network only.
     private var longestDistances: [String] {
         guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.result }
-        guard verdict.countsHops || comparison.change.difference.changesLatencies else {
+
+        let comparesTimes = !verdict.countsHops && !comparison.change.difference.changesLatencies
+        if comparesTimes {
             guard !topologies.isTie else { return [] }
             let winner = topologies.winner.overlay
             let loser = topologies.loser.overlay
@@ -86,20 +93,21 @@ struct TopologyExplanation {
 
         // In a large graph, only some origins have been searched.
         let bound = graphs.both.allSatisfy(\.profile.isExact) ? "" : "at least "
-        let first = hops.baseline.grouped("hop")
-        let start = "The farthest nodes are \(bound)\(first) apart"
+        let baselineHops = hops.baseline.grouped("hop")
+        let start = "The farthest nodes are \(bound)\(baselineHops) apart"
         guard hops.baseline != hops.changed else {
-            return ["\(start) on both topologies.", "At worst: \(first) on both."]
+            return ["\(start) on both topologies.", "At worst: \(baselineHops) on both."]
         }
 
-        let second = hops.changed.grouped
+        let changedHops = hops.changed.grouped
         let sentences = [
-            "\(start) on \(names.baseline), and \(second) on \(names.changed).",
-            "At worst: \(titles.baseline) \(first), \(titles.changed) \(second).",
+            "\(start) on \(names.baseline), and \(changedHops) on \(names.changed).",
+            "At worst: \(titles.baseline) \(baselineHops), \(titles.changed) \(changedHops).",
         ]
         guard snapshot.isLargeTree else { return sentences }
 
-        // At 80 columns, larger numbers would take the room of the sentence on `doubling`.
+        // A large tree has larger numbers, and needs a shorter form to leave room for `doubling` on
+        // a screen of 80 columns.
         let counts = Pair { "\(titles[$0]) \(hops[$0].grouped)" }
         return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
@@ -137,15 +145,15 @@ struct TopologyExplanation {
     /// The price of the shorter paths, if they take more messages.
     private var cost: [String] {
         guard isDecidedByGraphs, !snapshot.sendsBatches, !topologies.isTie,
-            let own = topologies.winner.profile.hops?.floodMessageCounts,
-            let other = topologies.loser.profile.hops?.floodMessageCounts,
-            own.lowerBound > other.upperBound
+            let winnerCounts = topologies.winner.profile.hops?.floodMessageCounts,
+            let loserCounts = topologies.loser.profile.hops?.floodMessageCounts,
+            winnerCounts.lowerBound > loserCounts.upperBound
         else { return [] }
 
         let winner = topologies.winner.overlay.nameInSentence
         return [
-            "However, \(winner) sends \(own.grouped) messages per value instead "
-                + "of \(other.grouped).", "But \(winner) sends more messages.",
+            "However, \(winner) sends \(winnerCounts.grouped) messages per value instead "
+                + "of \(loserCounts.grouped).", "But \(winner) sends more messages.",
         ]
     }
 
@@ -187,15 +195,18 @@ struct TopologyExplanation {
         guard let figures = comparison.result?.sides else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
 
+        // Gossip has either sped a side up by a shortcut, or delivered its slowest value.
         let shortened = figures.sides(where: \.hasShortcut).filter {
             isTooFast($0, among: maxima, measure)
         }
         let waiting = figures.sides(where: \.isSlowestByGossip).filter { !shortened.contains($0) }
 
-        if let fault, let side = waiting.max(by: { maxima[$0] < maxima[$1] }) {
+        // Under a fault, the wait for gossip is reported first, for the slower side.
+        if let faultClause, let side = waiting.max(by: { maxima[$0] < maxima[$1] }) {
             let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
-            return ["\(fact), because \(fault).", "\(fact)."]
+            return ["\(fact), because \(faultClause).", "\(fact)."]
         }
+
         guard let side = shortened.first else { return [] }
         guard shortened.count == 1 else {
             return [
@@ -209,7 +220,7 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns true if the longer paths have not lost, only because gossip has shortened them.
+    /// Returns true if the side with the longer paths has won or tied, and has had a shortcut.
     func isDecidedByGossip(_ maxima: Pair<TimeSpan>) -> Bool {
         guard let figures = comparison.result?.sides else { return false }
         return figures.sides(where: \.hasShortcut).contains { shouldHaveLost($0, among: maxima) }
@@ -231,7 +242,7 @@ struct TopologyExplanation {
     /// Returns true if a `side` has the longer path, but not the longer time.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
         let other = side.opposite
-        guard isDecidedByGraphs, fault == nil, let floods = graphs.mapBoth(slowestFlood),
+        guard isDecidedByGraphs, faultClause == nil, let floods = graphs.mapBoth(slowestFlood),
             floods[side].length > floods[other].length
         else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
@@ -240,13 +251,13 @@ struct TopologyExplanation {
     // MARK: Faults
 
     /// The lasting fault that both sides have met, as a clause; nil if there is none.
-    private var fault: String? {
-        if let downNodes { return downNodes }
+    private var faultClause: String? {
+        if let downNodesClause { return downNodesClause }
         return scenario.network.loss > 0 ? "messages get lost" : nil
     }
 
     /// `n3 is down`; nil unless a node was down while the values spread.
-    private var downNodes: String? {
+    private var downNodesClause: String? {
         guard comparison.result?.hasDownNodes == true else { return nil }
         let down = Array(snapshot.downNodes)
         return switch down.count {
@@ -256,9 +267,12 @@ struct TopologyExplanation {
         }
     }
 
+    /// A warning that values may not take the shortest paths, because a node was down.
     private var detour: [String] {
-        guard let downNodes else { return [] }
-        return ["Values may need a detour, because \(downNodes).", "Also, \(downNodes)."]
+        guard let downNodesClause else { return [] }
+        return [
+            "Values may need a detour, because \(downNodesClause).", "Also, \(downNodesClause).",
+        ]
     }
 
     /// Returns the sentence on the values of the `sides` that some node lacks.
@@ -275,9 +289,9 @@ struct TopologyExplanation {
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
         guard graphs.both.allSatisfy({ $0.profile.diameter != nil }) else { return verdict.result }
-        guard let fault, !scenario.broadcastProtocol.repairsLosses else { return [] }
+        guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
-            "That is because \(fault), and gossip is off.", "That is because \(fault).",
+            "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",
         ]
     }
 }

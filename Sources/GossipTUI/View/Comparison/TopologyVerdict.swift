@@ -3,7 +3,12 @@ import Engine
 import Formats
 import Text
 
-/// The sentences about a comparison of topologies. Each comes in several lengths, longest first.
+/// The verdict on two topologies, from their graphs alone: `heap beats grid: no node is more than 5
+/// hops from another, against 8.` `TopologiesPane` shows it, and `TopologyExplanation` borrows from
+/// it. Each text comes in several lengths, longest first, and is empty if it does not apply.
+///
+/// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
+/// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
 struct TopologyVerdict: Equatable {
     let comparison: TopologyComparison
     let scenario: Scenario
@@ -17,8 +22,8 @@ struct TopologyVerdict: Equatable {
 
     private var winner: TopologyTable.Row { comparison.winner }
     private var loser: TopologyTable.Row { comparison.loser }
-    private var first: String { winner.overlay.title }
-    private var second: String { loser.overlay.title }
+    private var winnerName: String { winner.overlay.title }
+    private var loserName: String { loser.overlay.title }
 
     /// True if all links have the same latency, so that hops decide. Otherwise the time of the
     /// slowest path at mean latencies takes their place.
@@ -27,88 +32,111 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The result without its reason, unless it is a tie. Shorter paths win only in a flood.
+    /// The start of a result that is not a tie. Shorter paths win only in a flood.
     private var title: String {
-        isAboutFlood ? "\(first) beats \(second)" : "\(first) has shorter paths"
+        isAboutFlood ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
     }
 
     /// The start of a short result.
-    private var winning: String { isAboutFlood ? "\(first) wins" : first }
+    private var shortTitle: String { isAboutFlood ? "\(winnerName) wins" : winnerName }
 
-    /// The result with its reason, and the exceptions if there is room.
+    /// The `result`, followed in its longer forms by the `remainingGap` or else the `exception`.
     var texts: [String] {
         let results = result
-        guard isAboutFlood, let long = (remainingGap + exception).first,
-            let brief = (remainingGap.last ?? exception.last)
-        else { return results }
-        let short = results[results.count / 2]
-        return ["\(results[0]) \(long)", "\(short) \(long)", "\(short) \(brief)"] + results
+        guard isAboutFlood else { return results }
+        let gap = remainingGap
+        let addition = gap.isEmpty ? exception : gap
+        guard let longAddition = addition.first, let briefAddition = addition.last else {
+            return results
+        }
+
+        let longResult = results[0]
+        let shorterResult = results[results.count / 2]
+        return [
+            "\(longResult) \(longAddition)", "\(shorterResult) \(longAddition)",
+            "\(shorterResult) \(briefAddition)",
+        ] + results
     }
 
     /// The result with its reason.
     var result: [String] {
+        // A graph has no diameter if some node cannot reach another.
         guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
-            return ["Neither \(first) nor \(second) links all nodes.", "Both are disconnected."]
-        }
-        guard let more = loser.profile.diameter, let longer = loser.profile.worstLatency else {
             return [
-                "In \(second), some nodes cannot reach each other.", "\(second) is disconnected.",
+                "Neither \(winnerName) nor \(loserName) links all nodes.", "Both are disconnected.",
             ]
         }
+        guard let loserHops = loser.profile.diameter, let loserTime = loser.profile.worstLatency
+        else {
+            return [
+                "In \(loserName), some nodes cannot reach each other.",
+                "\(loserName) is disconnected.",
+            ]
+        }
+
         guard !comparison.isTie else { return tie(hops: hops) }
         guard countsHops else {
-            let times = "\(time.wholeMilliseconds) ms, not \(longer.wholeMilliseconds)"
-            return ["\(title): its slowest path takes \(times).", "\(winning): \(times)."]
+            let times = "\(time.wholeMilliseconds) ms, not \(loserTime.wholeMilliseconds)"
+            return ["\(title): its slowest path takes \(times).", "\(shortTitle): \(times)."]
         }
-        let counts = "\(hops.grouped("hop")), not \(more.grouped)"
+
+        let counts = "\(hops.grouped("hop")), not \(loserHops.grouped)"
         guard winner.profile.isExact else {
-            return ["\(title): the longest path found has \(counts).", "\(first): \(counts)."]
+            return ["\(title): the longest path found has \(counts).", "\(winnerName): \(counts)."]
         }
         return [
             "\(title): no node is more than \(hops.grouped("hop")) from another, "
-                + "against \(more.grouped).",
-            "\(winning): at most \(counts).", "\(winning): \(counts).",
+                + "against \(loserHops.grouped).",
+            "\(shortTitle): at most \(counts).", "\(shortTitle): \(counts).",
         ]
     }
 
     /// Returns the texts for equally fast topologies, between which the cost decides.
     private func tie(hops: Int) -> [String] {
-        let sides = comparison.ranking.sorted {
-            $0.profile.messageCount ?? 0 < $1.profile.messageCount ?? 0
+        func messageCount(of topology: TopologyTable.Row) -> Int {
+            topology.profile.messageCount ?? 0
         }
-        let (costs, name) = (sides.map { $0.profile.messageCount ?? 0 }, sides[0].overlay.title)
+        let isLoserCheaper = messageCount(of: loser) < messageCount(of: winner)
+        let cheaper = isLoserCheaper ? loser : winner
+        let lowCount = messageCount(of: cheaper)
+        let highCount = messageCount(of: isLoserCheaper ? winner : loser)
+
         let both =
             countsHops
             ? "Both need \(hops.grouped("hop")) at worst" : "Both are equally fast at worst"
-        guard isAboutFlood, costs[0] < costs[1] else {
+        guard isAboutFlood, lowCount < highCount else {
             return ["\(both).", "At worst, it is a tie."]
         }
+        let name = cheaper.overlay.title
         return [
-            "\(both), but \(name) sends \(costs[0].grouped("message")), not \(costs[1].grouped).",
+            "\(both), but \(name) sends \(lowCount.grouped("message")), not \(highCount.grouped).",
             "A tie at worst; \(name) is cheaper.",
         ]
     }
 
-    /// The two farthest nodes if the user's edits have not been enough, which shows where the next
-    /// link belongs.
+    /// The two farthest nodes, if the user has edited links without beating the previous topology.
+    /// They show where the next link belongs.
     var remainingGap: [String] {
         let present = comparison.graphs.changed
         let isStillSlower = comparison.winningSide == .baseline || comparison.isTie
         guard isStillSlower, !present.overlay.edits.isEmpty, countsHops,
             let longest = present.profile.hops?.longest
         else { return [] }
-        let (one, other) = (names[longest.origin], names[longest.farthest])
+
+        let one = names[longest.origin]
+        let other = names[longest.farthest]
         return [
             "From \(one) to \(other) it is \(longest.hopCount.grouped("hop")).",
             "Farthest: \(one), \(other).",
         ]
     }
 
-    /// The origins from which the loser is faster.
+    /// The sentence on the origins from which the loser is faster, with the best as an example.
     private var exception: [String] {
-        let floods = loser.profile.floods
+        // `own` is a flood in the loser, and `other` the flood from the same origin in the winner.
         let exceptions = comparison.exceptions()
         guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
+
         let ownNames = loser.overlay.nodeNames
         let node = (ownNames.list.isEmpty ? names : ownNames)[best.own.origin]
         let margin =
@@ -116,20 +144,28 @@ struct TopologyVerdict: Equatable {
             ? "\(best.own.hopCount.grouped("hop")) against \(best.other.hopCount.grouped)"
             : "\(best.own.time.wholeMilliseconds) ms against \(best.other.time.wholeMilliseconds)"
         let example = exceptions.count > 1 ? "such as \(node)" : node
-        let radius = floods.map(\.length).min()
-        guard countsHops, loser.profile.isExact, loser.overlay.edits.isEmpty,
-            exceptions.allSatisfy({ $0.own.length == radius }),
-            2 * floods.count(where: { $0.length == radius }) < floods.count
-        else {
+
+        guard areAllFromMiddle(exceptions.map(\.own)) else {
             let share =
-                "\(second) wins from \(exceptions.count.grouped) of \(originCount(of: loser))"
+                "\(loserName) wins from \(exceptions.count.grouped) of \(originCount(of: loser))"
             return ["\(share), \(example): \(margin).", "\(share)."]
         }
-        let middle = "\(second) wins only from its middle"
+        let middle = "\(loserName) wins only from its middle"
         return [
             "\(middle), \(example): \(margin).", "\(middle), \(example).",
-            exceptions.count > 1 ? "\(middle)." : "\(second) wins only from \(node).",
+            exceptions.count > 1 ? "\(middle)." : "\(loserName) wins only from \(node).",
         ]
+    }
+
+    /// Returns true if all of the loser's `floods` start in its middle: at the origins with the
+    /// shortest floods, which must be fewer than half of all origins.
+    private func areAllFromMiddle(_ floods: [FloodProfile.Flood]) -> Bool {
+        guard countsHops, loser.profile.isExact, loser.overlay.edits.isEmpty else { return false }
+
+        let allFloods = loser.profile.floods
+        let radius = allFloods.map(\.length).min()
+        let middleCount = allFloods.count { $0.length == radius }
+        return floods.allSatisfy { $0.length == radius } && 2 * middleCount < allFloods.count
     }
 
     private func originCount(of side: TopologyTable.Row) -> String {
