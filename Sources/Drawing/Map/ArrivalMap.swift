@@ -14,10 +14,20 @@ package enum ArrivalScale: Hashable, Sendable {
 /// The time at which a value arrived at each node, as a colour: orange if the run's record says
 /// that it was late, and otherwise blue, both from bright (early) to dark.
 ///
+/// A colour is given as an "age", which is an index into `ArrivalColor.all`. Pictures without
+/// colours show it as a digit. If the value is expected to reach all nodes in 1.6 s, and the first
+/// late arrival is after 5 s, the ages begin at these times:
+///
+/// ```
+///        blue                          orange (late)
+/// age    0   1    2    3    4    5     6   7    8    9
+/// from   0   0.1  0.3  0.5  0.7  1.1   5   5.2  5.6  6.4 s
+/// ```
+///
 /// Equal times have equal colours in all topologies, as long as values take the expected time.
 ///
 /// The finished map shows the value's whole history: where it started, where a partition delayed
-/// it, and where anti-entropy delivered it.
+/// it, and where anti-entropy delivered it. `ClusterPane` colours its nodes by it.
 package struct ArrivalMap: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the value's latency to node i; nil if the value has not arrived there.
@@ -28,10 +38,11 @@ package struct ArrivalMap: Hashable, Sendable {
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
-    /// The end of the blue scale, which covers all arrivals that are not late.
-    private let usual: TimeSpan
+    /// The end of the blue scale, which covers all arrivals that are not late: the expected time,
+    /// doubled as often as necessary.
+    let usual: TimeSpan
     /// The time of the first late arrival; nil if there is none.
-    private let delay: TimeSpan?
+    let firstLateTime: TimeSpan?
     /// The nodes to which a fault has held the value up, however briefly.
     private let lateNodes: NodeSet
     /// False to leave the expected time out of the legend, where it would answer a question.
@@ -40,13 +51,16 @@ package struct ArrivalMap: Hashable, Sendable {
     /// large tree.
     private(set) var hops: HopCounts?
 
-    /// The upper bounds of the blue colours, in sixteenths of the expected time. They lie between
-    /// the hops of a small cluster, because messages arrive slightly late.
+    /// The upper bounds of the blue colours, in sixteenths of `usual`. They lie between the hops of
+    /// a small cluster, because messages arrive slightly late.
     private static let expectedBounds: [Int64] = [1, 3, 5, 7, 11, 17]
-    /// The upper bounds of all but the last orange colour, measured from `delay` in the same unit.
-    /// The ranges widen, because a value may be late by a hop or by minutes.
-    private static let lateBounds: [Int64] = [2, 6, 14]
+    /// The upper bounds of all but the last orange colour, measured from `firstLateTime` in the
+    /// same unit. The ranges widen, because a value may be late by a hop or by minutes.
+    static let lateBounds: [Int64] = [2, 6, 14]
+    /// The number of blue colours, which is also the age of the first orange colour.
+    static var blueCount: Int { expectedBounds.count }
 
+    /// The character for each hop; `+` stands for 36 and more.
     private static let hopDigits = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ+".unicodeScalars)
 
     /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
@@ -57,7 +71,9 @@ package struct ArrivalMap: Hashable, Sendable {
         _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = [],
         hasRepairs: Bool = true, repairName: String? = nil
     ) {
-        (value, self.repairName) = (arrivals.value, repairName)
+        value = arrivals.value
+        self.repairName = repairName
+
         var times = [TimeSpan?](repeating: nil, count: nodeCount)
         var repairedNodes = NodeSet()
         // A node that lost the value in a crash may get it again; the latest arrival counts.
@@ -74,25 +90,27 @@ package struct ArrivalMap: Hashable, Sendable {
         origin = arrivals.origin
         lateNodes = arrivals.lateNodes
 
-        var longest = TimeSpan.zero
-        var delay: TimeSpan?
+        var longestOnTime = TimeSpan.zero
+        var firstLateTime: TimeSpan?
         for path in [arrivals] + rivals {
+            // Going backwards, the latest arrival at each node is the first to be seen.
             var seen = NodeSet()
             for arrival in path.arrivals.reversed() where !seen.contains(arrival.node) {
                 seen.insert(arrival.node)
                 let time = arrival.at - path.acceptedAt
                 if path.lateNodes.contains(arrival.node) {
-                    delay = min(delay ?? time, time)
+                    firstLateTime = min(firstLateTime ?? time, time)
                 } else {
-                    longest = max(longest, time)
+                    longestOnTime = max(longestOnTime, time)
                 }
             }
         }
-        self.delay = delay
-        self.usual = Self.scale(usual, covering: longest)
+        self.firstLateTime = firstLateTime
+        self.usual = Self.scale(usual, covering: longestOnTime)
     }
 
-    /// Gives the nodes of a large tree the colours of their hops. `path` is that of this map.
+    /// Gives the nodes of a large tree the colours of their hops. `path` must be the arrivals from
+    /// which this map was created.
     package mutating func colorByHop(_ path: ValueArrivals, in snapshot: ClusterSnapshot) {
         hops = HopCounts(
             path, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
@@ -115,16 +133,18 @@ package struct ArrivalMap: Hashable, Sendable {
     /// not arrived.
     func age(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
-        guard let delay, isLate(at: node) else {
-            if let hops { return hops.age(ofHop: hops.hop(of: node)) }
-            return Self.expectedBounds.firstIndex {
-                time.microseconds * 16 < usual.microseconds * $0
-            }
-                ?? Self.expectedBounds.count - 1
+
+        if let firstLateTime, isLate(at: node) {
+            let lateness = (time - firstLateTime).microseconds * 16
+            let orange = Self.lateBounds.firstIndex { lateness < usual.microseconds * $0 }
+            return Self.blueCount + (orange ?? Self.lateBounds.count)
         }
-        let late = (time - delay).microseconds * 16
-        let index = Self.lateBounds.firstIndex { late < usual.microseconds * $0 }
-        return Self.expectedBounds.count + (index ?? Self.lateBounds.count)
+        if let hops { return hops.age(ofHop: hops.hop(of: node)) }
+
+        let blue = Self.expectedBounds.firstIndex {
+            time.microseconds * 16 < usual.microseconds * $0
+        }
+        return blue ?? Self.blueCount - 1
     }
 
     /// Returns the digit that stands for the colour `age` of a node. If hops decide the colours,
@@ -152,7 +172,7 @@ package struct ArrivalMap: Hashable, Sendable {
     }
 
     /// The time for which each unit of a `mark` stands: a hop, in a small cluster.
-    private var markUnit: TimeSpan { .microseconds(max(1, usual.microseconds / 8)) }
+    var markUnit: TimeSpan { .microseconds(max(1, usual.microseconds / 8)) }
 
     /// Returns the arrival time at a node for a picture without colours: `+3` after about three
     /// units, and `++` if it was late. Nil if the value has not arrived.
@@ -164,130 +184,21 @@ package struct ArrivalMap: Hashable, Sendable {
 
     func isLate(at node: Int) -> Bool { lateNodes.contains(NodeID(node)) }
 
-    // MARK: Legend
-
-    /// The scale in one line, at most `columns` wide; empty if that is too narrow.
-    ///
-    /// ```
-    /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
-    /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
-    /// ```
-    package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
-        legends(form).first { $0.columns <= columns } ?? .empty
-    }
-
-    /// The forms of the scale without the times of late arrivals, longest first. The last two have
-    /// no heading.
-    var legendsAfterCut: [StyledText] {
-        let late =
-            Style.heard.dropFirst(Self.expectedBounds.count).map { StyledText.sign(" ", $0) }
-            .reduce(.empty, +) + .faint(" late")
-        return ["reached after ", "latency ", ""].map { .joining([scale($0)[0], late]) } + [late]
-    }
-
-    /// Returns the explanations of the marks, longest first. The last two have no heading.
-    func markLegends(_ form: ArrivalScale) -> [StyledText] {
-        guard namesTimes else { return legends(form) }
-        let time = (markUnit * 4).brief
-        let early = ["+4: reached after about", "+4: after", "+4 ="].map {
-            StyledText.faint("\($0) \(time)")
-        }
-        let sign: StyledText =
-            form == .digits
-            ? .faint("++") : .sign(" ", Self.ground(age: Self.expectedBounds.count, form))
-        let late = delay == nil ? .empty : sign + .faint(" late")
-        return early.map { .joining([$0, late]) } + [early[2]]
-    }
-
-    /// Returns the forms of the scale, longest first. The last two have no heading.
-    func legends(_ form: ArrivalScale) -> [StyledText] {
-        guard namesTimes else { return orderLegends(form) }
-        let mark =
-            repairedNodes.isEmpty || repairName != nil
-            ? .empty : StyledText("◆", .repair) + .faint(" anti-entropy")
-        let heading = "reached after "
-        let (wide, medium, narrow, brief) =
-            form == .colors
-            ? (scale(heading, width: 2), scale(heading), scale("latency "), scale(""))
-            : (
-                key("latency digits: ", form), key("arrival digit ", form), key("digit ", form),
-                key("", form)
-            )
-        let long = [wide + [mark], wide, medium, narrow]
-        // Orange needs its explanation more than blue needs its scale.
-        let shortest = form == .colors && delay != nil ? brief[1] : brief[0]
-        return long.map { .joining($0, by: "   ") } + [.joining(brief), shortest]
-    }
-
-    /// Returns the same forms with only the order of the arrivals.
-    private func orderLegends(_ form: ArrivalScale) -> [StyledText] {
-        let colors = Style.heard.prefix(Self.expectedBounds.count).map { StyledText.sign(" ", $0) }
-        let steps = form == .colors ? colors.reduce(.empty, +) : .faint("0 1 2")
-        return ["reached first ", "first ", ""].map { .faint($0) + steps + .faint(" later") }
-    }
-
-    /// Returns the blue and the orange part of the scale with their time ranges. Each colour is
-    /// `width` cells wide. The orange part is empty if no arrival was late.
-    private func scale(_ heading: String, width: Int = 1) -> [StyledText] {
-        let steps = Style.heard.map { StyledText.sign(" ", $0, count: width) }
-        let count = Self.expectedBounds.count
-        let blue = steps.prefix(count).reduce(.empty, +)
-        var early = .faint("\(heading)0 ") + blue + .faint(" \(usual.brief)")
-        if let hops {
-            let colored = hops.coloredHops
-            let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
-            let more = hops.newNodeCounts.count > colored.upperBound ? "+" : ""
-            early = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
-        }
-        guard let late = lateTimes else { return [early, .empty] }
-
-        let orange = steps.dropFirst(count).reduce(.empty, +)
-        guard !heading.isEmpty else { return [early, orange + .faint(" late")] }
-        return [
-            early,
-            .faint("late: \(late.lowerBound.brief) ") + orange
-                + .faint(" over \(late.upperBound.brief)"),
-        ]
-    }
-
-    /// Returns the times of two digits, for expected and for late arrivals.
-    /// Without a heading, the late arrivals have only their first digit.
-    private func key(_ heading: String, _ form: ArrivalScale) -> [StyledText] {
-        let entry = { (age: Int, time: String) -> StyledText in
-            let cell = Self.cell(age: age, form)
-            return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
-        }
-        let count = Self.expectedBounds.count
-        // The first four digits count eighths of the expected time.
-        var early: StyledText = .faint(heading) + entry(3, "\((markUnit * 3).brief), 4-5 more")
-        if let hops {
-            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
-            early = .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
-        }
-        guard let late = lateTimes else { return [early, .empty] }
-        let first = entry(count, late.lowerBound.brief)
-        let last = entry(count + Self.lateBounds.count, "over \(late.upperBound.brief)")
-        return [early, heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last]
-    }
-
-    /// The times at which the first and the last orange colour begin; nil if no arrival was late.
-    private var lateTimes: ClosedRange<TimeSpan>? {
-        guard let delay, let last = Self.lateBounds.last else { return nil }
-        return delay...delay + .microseconds(usual.microseconds * last / 16)
-    }
+    // MARK: Cells
 
     /// Returns a cell with the colour or digit for `age`. Without colours, late cells are in
     /// reverse video, so that they stand out as a region.
     static func cell(age: Int, _ form: ArrivalScale) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[age]) }
-        let isUsual = age < expectedBounds.count
-        let style = form == .digits && isUsual ? .label : ground(age: age, form)
+        let isBlue = age < blueCount
+        let style = form == .digits && isBlue ? .label : ground(age: age, form)
         return Cell(glyph: GlyphSet.digits[age], style: style)
     }
 
     /// Returns the background style of a named node for `age`.
     static func ground(age: Int, _ form: ArrivalScale) -> Style {
-        Style.heard[
-            form == .digitsOnColors ? (age < expectedBounds.count ? 0 : expectedBounds.count) : age]
+        guard form == .digitsOnColors else { return Style.heard[age] }
+        // This form has only the first blue and the first orange colour.
+        return Style.heard[age < blueCount ? 0 : blueCount]
     }
 }

@@ -1,12 +1,16 @@
-/// A value for each cell of a picture. Cells outside the picture always have the initial value.
+/// A value for each cell of a picture. Cells outside the picture always have the initial value,
+/// and writing to them does nothing, so callers need not check their bounds.
 struct CellMap<Value> {
     private let columns: Int
     private let rows: Int
     private let initial: Value
+    /// The values, row by row.
     private var values: [Value]
 
     init(_ initial: Value, columns: Int, rows: Int) {
-        (self.initial, self.columns, self.rows) = (initial, columns, rows)
+        self.initial = initial
+        self.columns = columns
+        self.rows = rows
         values = Array(repeating: initial, count: columns * rows)
     }
 

@@ -8,9 +8,13 @@ import Engine
 ///       ┏━━━┛
 ///  n3   ┃ n4  n5
 /// ```
+///
+/// A side is a number that the nodes of one part of the partition share. `SeparatingLine` finds the
+/// lines, and `ClusterPicture` draws the wall.
 struct CutWall: Sendable {
-    /// The cells of the line, each with the `Direction.bit` of the sides to which it continues.
+    /// The cells of the line, each with a mask of `Direction.bit` for where the line continues.
     private(set) var cells: [Point: UInt8] = [:]
+    /// Entry i is the side of node i.
     private let sides: [Int]
 
     /// The largest number of sides whose lines leave the picture legible.
@@ -22,21 +26,19 @@ struct CutWall: Sendable {
     /// map then has crosses on the cut links instead.
     init?(between sides: [Int], in plan: LinkPlan) {
         self.sides = sides
+
+        // The nodes of each side, the smallest side first.
         let groups = Dictionary(grouping: sides.indices) { sides[$0] }.values
             .sorted { ($0.count, $0[0]) < ($1.count, $1[0]) }
         guard (2...Self.maxSideCount).contains(groups.count) else { return nil }
 
         for group in groups.dropLast() {
-            let isInside = sides.map { $0 == sides[group[0]] }
-            let line = SeparatingLine(around: isInside, in: plan)
-            let frame = Self.frame(around: group, in: plan)
-            // A frame has four corners.
-            let prefersLine = line.map { $0.isClear && $0.cornerCount < 4 } ?? false
-            guard let path = prefersLine ? line?.path : frame ?? line?.path else { return nil }
+            guard let path = Self.boundary(of: group, sides: sides, in: plan) else { return nil }
             add(path)
         }
 
-        // Where the line cannot avoid an intact link, it passes behind that link.
+        // Where the line cannot avoid an intact link, it passes behind that link. But links that
+        // come and go must not change the line.
         guard !plan.input.isVolatile else { return }
         for cell in plan.cellsOfLinks(within: sides) { cells[cell] = nil }
     }
@@ -44,6 +46,15 @@ struct CutWall: Sendable {
     /// True if the nodes are on different sides.
     func separates(_ one: NodeID, _ other: NodeID) -> Bool {
         max(one.index, other.index) < sides.count && sides[one.index] != sides[other.index]
+    }
+
+    /// Returns the path that parts `group`, the nodes of one side, from the others; nil if there is
+    /// none. A clear line with fewer corners than a frame is best, then a frame, then any line.
+    private static func boundary(of group: [Int], sides: [Int], in plan: LinkPlan) -> [Point]? {
+        let isInside = sides.map { $0 == sides[group[0]] }
+        let line = SeparatingLine(around: isInside, in: plan)
+        if let line, line.isClear, line.cornerCount < 4 { return line.path }
+        return frame(around: group, in: plan) ?? line?.path
     }
 
     /// Adds horizontal and vertical pieces through the points of `path`.
@@ -73,16 +84,16 @@ struct CutWall: Sendable {
             $0.columnRange.overlaps(left...right) && $0.rowRange.overlaps(top...bottom)
         }
         guard enclosedCount == nodes.count else { return nil }
-        return [(left, top), (right, top), (right, bottom), (left, bottom), (left, top)].map(
-            Point.init)
+        let corners = [(left, top), (right, top), (right, bottom), (left, bottom), (left, top)]
+        return corners.map(Point.init)
     }
 }
 
 extension ClusterPicture {
     /// Draws the line between the sides of a cut, under the nodes and the messages.
     mutating func drawWall() {
-        for (cell, sides) in wall?.cells ?? [:] where isVacant(cell) {
-            canvas[cell] = Cell(glyph: LineWeight.heavy[Int(sides)], style: .cut)
+        for (cell, directions) in wall?.cells ?? [:] where isVacant(cell) {
+            canvas[cell] = Cell(glyph: LineWeight.heavy[Int(directions)], style: .cut)
         }
     }
 

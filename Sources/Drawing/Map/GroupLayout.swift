@@ -13,6 +13,9 @@ import Text
 ///            ╰─│ n17  n18  n19  n20  │──╯
 ///              ╰─────────────────────╯
 /// ```
+///
+/// The groups are those of the scenario's latency map. `ClusterLayout` prefers this layout to that
+/// of the topology. The frames are placed first, then the nodes within them, and last the links.
 struct GroupLayout: Hashable {
     typealias NodeSize = ClusterLayout.NodeSize
 
@@ -55,36 +58,50 @@ struct GroupLayout: Hashable {
             map.division.nodes(of: name).flatMap { $0.isEmpty ? nil : Group(name: name, nodes: $0) }
         }
         guard groups.count > 1 else { return nil }
+
+        // 1. Place the frames. Links need gaps that are wide enough for their labels.
         let pairs = GroupLink.all(between: groups, in: map)
         let nameColumns = NodeID(nodeCount - 1).description.columns
-        func position(isLinked: Bool) -> [Group]? {
+        func arrange(isLinked: Bool) -> [Group]? {
             let gap = isLinked ? (pairs.map(\.label.columns).max() ?? 0) + 2 : 1
             return Self.placed(groups, in: picture, gap: gap, isLinked: isLinked)
         }
-        var isLinked = groups.count <= Self.maxLinkedGroups
-        var choice = position(isLinked: isLinked)
-        // With many groups, node names take priority over links.
-        if isLinked && groups.count > Self.maxDistantGroups
-            && choice.flatMap({ Self.nodeSize(in: $0, nameColumns: nameColumns) }) == nil
-        {
-            isLinked = false
-            choice = position(isLinked: false)
+        func hasRoomForNames(_ arrangement: [Group]?) -> Bool {
+            guard let arrangement else { return false }
+            return Self.nodeSize(in: arrangement, nameColumns: nameColumns) != nil
         }
-        guard let placed = choice else { return nil }
+        var isLinked = groups.count <= Self.maxLinkedGroups
+        var arrangement = arrange(isLinked: isLinked)
+        // With many groups, node names take priority over links.
+        if isLinked && groups.count > Self.maxDistantGroups && !hasRoomForNames(arrangement) {
+            isLinked = false
+            arrangement = arrange(isLinked: false)
+        }
+        guard let placed = arrangement else { return nil }
         self.groups = placed
+
+        // 2. Place the nodes within their frames.
         let size = Self.nodeSize(in: placed, nameColumns: nameColumns)
         var groupOfNode = [Int](repeating: 0, count: nodeCount)
         var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
             let count = group.nodes.count
             let cells =
-                size.map { Self.areas(of: count, $0, in: PaneFrame.inside(of: group.frame)) }
-                ?? Self.shares(of: count, in: group.frame.inner)
+                if let size {
+                    Self.areas(of: count, size, in: PaneFrame.inside(of: group.frame))
+                } else {
+                    Self.shares(of: count, in: group.frame.inner)
+                }
             for (node, area) in zip(group.nodes, cells) {
-                (groupOfNode[node.index], areas[node.index]) = (index, area)
+                groupOfNode[node.index] = index
+                areas[node.index] = area
             }
         }
-        (self.groupOfNode, nodeAreas, nodeSize) = (groupOfNode, areas, size)
+        self.groupOfNode = groupOfNode
+        nodeAreas = areas
+        nodeSize = size
+
+        // 3. Route the links between the frames.
         if isLinked { links = GroupLink.routed(pairs, between: placed, of: snapshot, in: picture) }
     }
 
@@ -94,29 +111,33 @@ struct GroupLayout: Hashable {
     // MARK: Groups
 
     /// Returns the groups with their frames, all of one size; nil if there is no room for them.
+    /// `gap` is the least number of columns between two frames.
     private static func placed(
         _ groups: [Group], in picture: Rect, gap: Int, isLinked: Bool
     ) -> [Group]? {
-        let (columns, rows) = (picture.columns, picture.rows)
+        let hasWideGaps = isLinked && groups.count <= maxDistantGroups
+        let columnGap = hasWideGaps ? max(gap, min(picture.columns / 6, 2 * gap)) : gap
+        let rowGap = isLinked ? max(1, min(picture.rows / 8, 4)) : 0
+
+        // Take the first division into rows that leaves the frames large enough.
         for lengths in rowLengths(of: groups.count, isLinked: isLinked) {
             let longest = lengths.max() ?? 1
-            let isWide = isLinked && groups.count <= maxDistantGroups
-            let across = isWide ? max(gap, min(columns / 6, 2 * gap)) : gap
-            let down = isLinked ? max(1, min(rows / 8, 4)) : 0
             // Leave room for a link and its label to pass above the middle of three groups.
             let top = isLinked && longest > 2 ? 2 : 0
-            let width = (columns - (longest - 1) * across) / longest
-            let height = (rows - top - (lengths.count - 1) * down) / lengths.count
+            let width = (picture.columns - (longest - 1) * columnGap) / longest
+            let height = (picture.rows - top - (lengths.count - 1) * rowGap) / lengths.count
             guard width >= smallestFrame.columns, height >= smallestFrame.rows else { continue }
+
             var placed = groups
             var next = 0
             for (row, length) in lengths.enumerated() {
-                let start = (columns - length * width - (length - 1) * across) / 2
+                // Each row is centred.
+                let left = (picture.columns - length * width - (length - 1) * columnGap) / 2
                 for column in 0..<length {
                     placed[next].position = Point(column: column, row: row)
                     placed[next].frame = Rect(
-                        column: start + column * (width + across),
-                        row: top + row * (height + down), columns: width, rows: height)
+                        column: left + column * (width + columnGap),
+                        row: top + row * (height + rowGap), columns: width, rows: height)
                     next += 1
                 }
             }
@@ -125,13 +146,21 @@ struct GroupLayout: Hashable {
         return nil
     }
 
-    /// Returns the possible numbers of groups in each row, the best first.
+    /// Returns the ways to divide `count` groups into rows, the best first. Each lists the number
+    /// of groups in each row: for five groups, `[3, 2]` comes first.
     private static func rowLengths(of count: Int, isLinked: Bool) -> [[Int]] {
-        let usual =
-            count <= 2 ? 1 : isLinked && count <= 8 ? 2 : Int(Double(count).squareRoot().rounded())
-        // Fewer rows need more columns, and the other way round.
-        let choices = (1...count).sorted { abs($0 - usual) < abs($1 - usual) }.map { rowCount in
-            (0..<rowCount).map { count / rowCount + ($0 < count % rowCount ? 1 : 0) }
+        let bestRowCount =
+            if count <= 2 {
+                1
+            } else if isLinked && count <= 8 {
+                2
+            } else {
+                Int(Double(count).squareRoot().rounded())
+            }
+        // The other numbers of rows are for pictures that are too low or too narrow for the best.
+        let rowCounts = (1...count).sorted { abs($0 - bestRowCount) < abs($1 - bestRowCount) }
+        let choices = rowCounts.map { rowCount in
+            (0..<rowCount).map { row in count / rowCount + (row < count % rowCount ? 1 : 0) }
         }
         // With three of four groups in a row, no links need to cross.
         return count == 4 ? [[3, 1]] + choices : choices
@@ -148,19 +177,18 @@ struct GroupLayout: Hashable {
         }
     }
 
-    /// Returns the number of rows for `count` nodes, as few as possible without gaps at the end;
-    /// nil if there is no room.
+    /// Returns the number of rows for `count` nodes that leaves the fewest places empty, and of
+    /// those the smallest; nil if there is no room.
     private static func rowCount(of count: Int, _ size: NodeSize, in area: Rect) -> Int? {
-        let longest = (area.columns + 1) / (size.columns + 1)
+        let maxPerRow = (area.columns + 1) / (size.columns + 1)
         // Tall nodes would merge without a gap.
         let gap = size.rows > 1 ? 1 : 0
-        let most = (area.rows + gap) / (size.rows + gap)
-        guard longest > 0, most > 0, longest * most >= count else { return nil }
-        let least = (count + longest - 1) / longest
-        return (least...max(least, most)).min { one, other in
-            let lengths = [one, other].map { (count + $0 - 1) / $0 }
-            return lengths[0] * one < lengths[1] * other
-        }
+        let maxRows = (area.rows + gap) / (size.rows + gap)
+        guard maxPerRow > 0, maxRows > 0, maxPerRow * maxRows >= count else { return nil }
+
+        func placeCount(rows: Int) -> Int { (count + rows - 1) / rows * rows }
+        let minRows = (count + maxPerRow - 1) / maxPerRow
+        return (minRows...max(minRows, maxRows)).min { placeCount(rows: $0) < placeCount(rows: $1) }
     }
 
     /// Returns the cells of `count` nodes with names, in rows.
@@ -176,14 +204,15 @@ struct GroupLayout: Hashable {
         }
     }
 
-    /// Divides `area` among `count` nodes. Nodes share cells if there are too few.
+    /// Divides `area` among `count` nodes without names. Nodes share cells if cells are too few.
     private static func shares(of count: Int, in area: Rect) -> [Rect] {
         // A cell is twice as high as wide, and nodes look best as squares.
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
         let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
         return (0..<rowCount).flatMap { row in
             let length = count * (row + 1) / rowCount - count * row / rowCount
-            let (top, bottom) = (area.rows * row / rowCount, area.rows * (row + 1) / rowCount)
+            let top = area.rows * row / rowCount
+            let bottom = area.rows * (row + 1) / rowCount
             return (0..<length).map { position in
                 let left = area.columns * position / length
                 let right = max(left + 1, area.columns * (position + 1) / length)

@@ -2,6 +2,15 @@ package import Engine
 import Text
 
 /// The link between two groups of nodes: a line that stands for all links between them.
+///
+/// ```
+/// ╭ eu ───╮  80 ms  ╭ us ───╮
+/// │ n0 n1 │─────────│ n2 n3 │
+/// ╰───────╯         ╰───────╯
+/// ```
+///
+/// `GroupLayout` creates the links with `all(between:in:)`, places the groups' frames with room for
+/// the labels, and then calls `routed(_:between:of:in:)`, which gives the links their lines.
 struct GroupLink: Hashable {
     /// The indices of both groups in the layout, in ascending order.
     let ends: [Int]
@@ -9,13 +18,14 @@ struct GroupLink: Hashable {
     let label: String
     /// The cells of the line, from the first group to the second.
     private(set) var cells: [Point] = []
-    /// The cells of both frames at which the line ends.
+    /// The cell of the first frame and the cell of the second frame at which the line ends.
     private(set) var anchors: [Point] = []
     /// The first cell of the label; nil if there is no room for it.
     private(set) var labelPosition: Point?
 
     /// Returns a link for each pair of groups, still without a line.
     static func all(between groups: [GroupLayout.Group], in map: LatencyMap) -> [GroupLink] {
+        // One node stands for each group.
         let nodes = groups.map { $0.nodes.min() ?? NodeID(0) }
         return groups.indices.flatMap { one in
             (one + 1..<groups.count).map { other in
@@ -31,6 +41,7 @@ struct GroupLink: Hashable {
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
+        // Here any node may send to any other.
         if !snapshot.showsLinks || snapshot.drawnOverlay == .total {
             return one.count * other.count
         }
@@ -47,60 +58,63 @@ struct GroupLink: Hashable {
         _ pairs: [GroupLink], between groups: [GroupLayout.Group], of snapshot: ClusterSnapshot,
         in screen: Rect
     ) -> [GroupLink] {
-        // With equal loads, neighbours come first, and links over other groups last.
-        func order(_ link: GroupLink) -> [Int] {
-            let (one, other) = (groups[link.ends[0]], groups[link.ends[1]])
-            // With up to four groups, all links fit.
-            let load = groups.count > 4 ? load(between: one.nodes, other.nodes, of: snapshot) : 0
-            let down = other.position.row - one.position.row
-            let isAbove = down == 0 && other.position.column - one.position.column > 1
-            return [-load, isAbove ? groups.count : down] + link.ends
-        }
-        let ranked = zip(pairs.map(order), pairs).sorted { $0.0.lexicographicallyPrecedes($1.0) }
+        let ranked = pairs.map { (link: $0, rank: $0.rank(among: groups, of: snapshot)) }
+            .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }
+
         var links: [GroupLink] = []
-        for var link in ranked.map(\.1) {
-            let (one, other) = (groups[link.ends[0]], groups[link.ends[1]])
-            let free = routes(from: one, to: other, among: groups).first { route in
-                !route.isEmpty
-                    && route.allSatisfy { cell in
-                        screen.contains(cell) && !groups.contains { $0.frame.contains(cell) }
-                            && !links.contains { $0.cells.contains(cell) }
-                    }
-            }
-            guard let free, let first = free.first, let last = free.last else { continue }
-            link.cells = free
+        func isFree(_ cell: Point) -> Bool {
+            screen.contains(cell) && !groups.contains { $0.frame.contains(cell) }
+                && !links.contains { $0.cells.contains(cell) }
+        }
+        for var link in ranked.map(\.link) {
+            let (one, other) = link.endGroups(among: groups)
+            let candidates = candidateRoutes(from: one, to: other, among: groups)
+            guard let route = candidates.first(where: { !$0.isEmpty && $0.allSatisfy(isFree) }),
+                let first = route.first, let last = route.last
+            else { continue }
+            link.cells = route
             link.anchors = [one.frame.nearest(to: first), other.frame.nearest(to: last)]
             links.append(link)
         }
+
+        // The labels come after all lines, which they must avoid.
         for index in links.indices {
-            let position = links[index].labelPositions.first { position in
-                let label = links[index].labelArea(at: position)
-                return screen.contains(position) && label.endColumn < screen.endColumn
-                    && !groups.contains { $0.frame.touches(label) }
-                    && !links.contains { other in
-                        other.cells.contains(where: label.contains)
-                            || other.labelPosition.map(other.labelArea)?.touches(label) ?? false
-                    }
+            let link = links[index]
+            let free = link.labelPositions.first { position in
+                link.hasRoomForLabel(at: position, among: links, groups, in: screen)
             }
-            links[index].labelPosition = position ?? links[index].inlineLabelPosition
+            links[index].labelPosition = free ?? link.inlineLabelPosition
         }
         return links
     }
 
-    private func labelArea(at position: Point) -> Rect {
-        Rect(column: position.column, row: position.row, columns: label.columns, rows: 1)
+    private func endGroups(among groups: [GroupLayout.Group])
+        -> (first: GroupLayout.Group, second: GroupLayout.Group)
+    {
+        (groups[ends[0]], groups[ends[1]])
     }
 
-    /// Returns the character for a cell of the line.
+    /// Returns the key by which links are sorted for routing. The busiest come first. With equal
+    /// loads, links over fewer rows come first, and links above another group of their row last.
+    private func rank(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot) -> [Int] {
+        let (one, other) = endGroups(among: groups)
+        // With up to four groups, all links fit.
+        let load = groups.count > 4 ? Self.load(between: one.nodes, other.nodes, of: snapshot) : 0
+        let rowsApart = other.position.row - one.position.row
+        let passesAboveGroup = rowsApart == 0 && other.position.column - one.position.column > 1
+        return [-load, passesAboveGroup ? groups.count : rowsApart] + ends
+    }
+
+    /// Returns the character for `cells[position]`.
     func glyph(at position: Int) -> Unicode.Scalar {
         let cell = cells[position]
-        let others = [
+        let adjacent = [
             position > 0 ? cells[position - 1] : anchors[0],
             position + 1 < cells.count ? cells[position + 1] : anchors[1],
         ]
-        let leadsUp = others.contains { $0.row < cell.row }
-        let leadsDown = others.contains { $0.row > cell.row }
-        let leadsLeft = others.contains { $0.column < cell.column }
+        let leadsUp = adjacent.contains { $0.row < cell.row }
+        let leadsDown = adjacent.contains { $0.row > cell.row }
+        let leadsLeft = adjacent.contains { $0.column < cell.column }
         return switch (leadsUp, leadsDown) {
         case (true, true): "│"
         case (true, false): leadsLeft ? "╯" : "╰"
@@ -109,24 +123,48 @@ struct GroupLink: Hashable {
         }
     }
 
+    // MARK: Label
+
+    private func labelArea(at position: Point) -> Rect {
+        Rect(column: position.column, row: position.row, columns: label.columns, rows: 1)
+    }
+
+    /// True if a label at `position` is on the screen, covers no line, and touches no frame or
+    /// other label.
+    private func hasRoomForLabel(
+        at position: Point, among links: [GroupLink], _ groups: [GroupLayout.Group], in screen: Rect
+    ) -> Bool {
+        let area = labelArea(at: position)
+        guard screen.contains(position), area.endColumn < screen.endColumn else { return false }
+        if groups.contains(where: { $0.frame.touches(area) }) { return false }
+
+        for link in links {
+            if link.cells.contains(where: area.contains) { return false }
+            if let taken = link.labelPosition, link.labelArea(at: taken).touches(area) {
+                return false
+            }
+        }
+        return true
+    }
+
     /// The position of a label within the longest horizontal segment; nil if that segment is too
     /// short.
     private var inlineLabelPosition: Point? {
         let rows = Dictionary(grouping: cells, by: \.row).values
-        guard let level = rows.max(by: { ($0.count, $0[0].row) < ($1.count, $1[0].row) }),
-            level.count >= label.columns + 4, let left = level.map(\.column).min()
+        guard let segment = rows.max(by: { ($0.count, $0[0].row) < ($1.count, $1[0].row) }),
+            segment.count >= label.columns + 4, let left = segment.map(\.column).min()
         else { return nil }
-        return Point(column: left + (level.count - label.columns) / 2, row: level[0].row)
+        return Point(column: left + (segment.count - label.columns) / 2, row: segment[0].row)
     }
 
-    /// The candidate positions of the label, best first: above the middle of a horizontal line, or
-    /// beside a vertical line.
+    /// The candidate positions of the label, best first: from the middle of the line outwards,
+    /// above or below a horizontal line, and beside any other.
     private var labelPositions: [Point] {
-        let order = cells.indices.sorted { one, other in
+        let middleFirst = cells.indices.sorted { one, other in
             abs(2 * one - cells.count + 1) < abs(2 * other - cells.count + 1)
         }
         let isLevel = cells.first?.row == cells.last?.row
-        return order.flatMap { index in
+        return middleFirst.flatMap { index in
             let cell = cells[index]
             let middle = cell.column - label.columns / 2
             let beside = [cell.column - label.columns - 1, cell.column + 2]
@@ -135,67 +173,14 @@ struct GroupLink: Hashable {
                 : beside.map { Point(column: $0, row: cell.row) }
         }
     }
-
-    // MARK: Routing
-
-    /// Returns the candidate routes between two groups, best first.
-    private static func routes(
-        from first: GroupLayout.Group, to second: GroupLayout.Group,
-        among groups: [GroupLayout.Group]
-    ) -> [[Point]] {
-        let (one, other) = (first.frame, second.frame)
-        let middle = one.middle.column
-        if first.position.row == second.position.row {
-            return [
-                (one.endColumn..<other.column).map { Point(column: $0, row: one.middle.row) },
-                (middle...other.middle.column).map { Point(column: $0, row: one.row - 1) },
-            ]
-        }
-        let bottom = other.middle.row
-        let down = (one.endRow...bottom).map { Point(column: middle, row: $0) }
-        // Down and to the side, or straight down where one group is below the other.
-        let across =
-            middle < other.column
-            ? Array(middle + 1..<other.column)
-            : Array(stride(from: middle - 1, through: other.endColumn, by: -1))
-        let (left, right) = (max(one.column, other.column), min(one.endColumn, other.endColumn))
-        let shared = (left + right) / 2
-        let straight = (one.endRow..<other.row).map { Point(column: shared, row: $0) }
-        let isBelow = left < shared && shared < right - 1
-        return (across.isEmpty ? [] : [down + across.map { Point(column: $0, row: bottom) }])
-            + (isBelow ? [straight] : []) + detours(from: first, to: second, among: groups)
-    }
-
-    /// Returns routes through the gap between two rows of groups. Each group has a separate exit
-    /// for every group in the other row, so that few routes cross.
-    private static func detours(
-        from first: GroupLayout.Group, to second: GroupLayout.Group,
-        among groups: [GroupLayout.Group]
-    ) -> [[Point]] {
-        guard second.position.row == first.position.row + 1 else { return [] }
-        func exit(of group: GroupLayout.Group, to other: GroupLayout.Group) -> Int {
-            let count = groups.count { $0.position.row == other.position.row }
-            return group.frame.column + group.frame.columns * (other.position.column + 1)
-                / (count + 1)
-        }
-        let (start, end) = (exit(of: first, to: second), exit(of: second, to: first))
-        let gap = first.frame.endRow..<second.frame.row
-        let routes = gap.map { row in
-            let across = start <= end ? Array(start...end) : Array((end...start).reversed())
-            return (gap.lowerBound..<row).map { Point(column: start, row: $0) }
-                + across.map { Point(column: $0, row: row) }
-                + (row + 1..<max(row + 1, gap.upperBound)).map { Point(column: end, row: $0) }
-        }
-        // Long routes pass below short routes.
-        return abs(start - end) > first.frame.columns ? routes.reversed() : routes
-    }
 }
 
 extension ClusterLayout {
     /// True if groups of nodes have frames, with a line for all links between two.
     package var isGrouped: Bool { groups != nil }
 
-    /// Returns the nodes at both ends of each line between groups that a straight line crosses.
+    /// Returns the nodes of both groups for each `GroupLink` that the straight line from `start` to
+    /// `end` crosses.
     package func groupsCrossed(from start: Point, to end: Point) -> [(NodeSet, NodeSet)] {
         guard let groups else { return [] }
         let path = LinkPath(from: start, to: end, resolution: .cell)
@@ -207,13 +192,6 @@ extension ClusterLayout {
 }
 
 extension Rect {
-    /// Returns the cell of the area that is nearest to `point`.
-    func nearest(to point: Point) -> Point {
-        Point(
-            column: min(max(point.column, column), endColumn - 1),
-            row: min(max(point.row, row), endRow - 1))
-    }
-
     /// True if the areas share a cell, or are side by side in a row.
     fileprivate func touches(_ other: Rect) -> Bool {
         column <= other.endColumn && other.column <= endColumn && row < other.endRow

@@ -7,10 +7,14 @@ import Text
 /// 2 4 8 … 64 █128█ ████256████ ████████489████████
 /// new nodes per hop   hop 8          hop 9
 /// ```
+///
+/// `ClusterPane` draws it below the tree. The parts have the same colours as the nodes on the map.
 struct HopBar {
+    /// A section of the bar: a hop, the nodes that a fault has made late, or `…` for omitted hops.
     private struct Part {
         /// The number of nodes; 0 for hops that are left out.
         let count: Int
+        /// The text within the part.
         let label: String
         let style: Style
         /// The text below the part.
@@ -19,7 +23,7 @@ struct HopBar {
 
     /// An empty row, the bar and its labels.
     static let rows = 3
-    /// The first and the last hops that are shown even in a narrow bar.
+    /// The number of parts at each end that are shown even in a narrow bar.
     private static let keptCount = 3
 
     private let parts: [Part]
@@ -46,26 +50,31 @@ struct HopBar {
 
         let parts = shownParts(within: area.columns)
         var rest = area.line(1)
-        for (part, width) in zip(parts, widths(of: parts, within: area.columns))
-        where width <= rest.columns {
+        for (part, width) in zip(parts, widths(of: parts, within: area.columns)) {
+            guard width <= rest.columns else { continue }
             let place = rest.leftmost(width)
             canvas.fill(place, with: Cell(glyph: " ", style: part.style))
             canvas.write(StyledText(part.label, part.style), centeredIn: place)
-            if place.column > area.column + heading.columns, part.name.columns <= width {
+            let isPastHeading = place.column > area.column + heading.columns
+            if isPastHeading, part.name.columns <= width {
                 canvas.write(.faint(part.name), centeredIn: place.line(1))
             }
             rest = rest.droppingColumns(width + 1)
         }
     }
 
-    /// Returns the parts without as many of the middle hops as it takes to leave the last hops room
-    /// for their lengths.
+    /// Returns the parts with `…` in place of some middle hops, if the labels would otherwise take
+    /// more than two thirds of the bar. That leaves room to draw the last hops in proportion.
     private func shownParts(within columns: Int) -> [Part] {
+        func isCrowded(_ parts: [Part]) -> Bool {
+            let labelColumns = parts.reduce(0) { $0 + $1.label.columns + 1 }
+            return 3 * labelColumns > 2 * columns
+        }
+
         var shown = parts
+        // The number of parts after the `…`, which at first replaces two parts.
         var lastCount = parts.count - Self.keptCount - 2
-        while lastCount >= Self.keptCount,
-            3 * shown.reduce(0, { $0 + $1.label.columns + 1 }) > 2 * columns
-        {
+        while lastCount >= Self.keptCount, isCrowded(shown) {
             let gap = Part(count: 0, label: "…", style: .label)
             shown = Array(parts.prefix(Self.keptCount)) + [gap] + parts.suffix(lastCount)
             lastCount -= 1
@@ -76,7 +85,10 @@ struct HopBar {
     /// Returns the width of each part: in proportion to its nodes, but enough for its label. The
     /// nodes that lack the value keep their share of the bar empty.
     private func widths(of shown: [Part], within columns: Int) -> [Int] {
+        // The origin has the value, but belongs to no hop.
         let missingCount = max(0, nodeCount - 1 - parts.reduce(0) { $0 + $1.count })
+
+        // Find the greatest `length` for all nodes at which the parts and their gaps fit.
         for length in (0...columns).reversed() {
             let widths = shown.map { max($0.label.columns, $0.count * length / nodeCount) }
             let used = widths.reduce(shown.count - 1, +) + missingCount * length / nodeCount

@@ -1,6 +1,7 @@
 package import Engine
 
-/// A link that the user is drawing, shown as a rubber band.
+/// A link that the user is drawing, shown as a rubber band from its source to the chosen node,
+/// or else to the mouse pointer: `[n3]•••••••[n7]`. `ClusterPane` draws it over the finished map.
 package struct LinkDraft: Hashable, Sendable {
     package let source: NodeID
     /// The node at the other end; nil if the pointer is on none.
@@ -9,27 +10,34 @@ package struct LinkDraft: Hashable, Sendable {
     package let pointer: Point?
 
     package init(from source: NodeID, to destination: NodeID?, pointer: Point? = nil) {
-        (self.source, self.destination, self.pointer) = (source, destination, pointer)
+        self.source = source
+        self.destination = destination
+        self.pointer = pointer
     }
 
     /// Draws a dotted line that passes behind the nodes, and a bracket on both sides of its ends.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, glyphs: ClusterGlyphs) {
-        let ends = [source, destination ?? source].map(\.index)
+        let farEnd = destination ?? source
+        let ends = [source.index, farEnd.index]
         guard ends.allSatisfy(layout.positions.indices.contains) else { return }
+
+        // In a territory, the nodes' areas fill the picture, so the line avoids only its ends.
         var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
         for node in layout.isTerritory ? ends : Array(layout.positions.indices) {
             isCovered.fill(layout.area(of: node), with: true)
         }
-        let end = destination == nil ? pointer : nil
-        let path = LinkPath(
-            from: layout.positions[source.index], to: end ?? layout.positions[ends[1]],
-            resolution: .cell)
+
+        let loosePointer = destination == nil ? pointer : nil
+        let end = loosePointer ?? layout.positions[farEnd.index]
+        let path = LinkPath(from: layout.positions[source.index], to: end, resolution: .cell)
         for cell in (0...path.lastStep).map(path.cell) where !isCovered[cell] {
             canvas[cell] = Cell(glyph: glyphs.useful, style: .addedLink)
         }
+
         for box in ends.map(layout.area) {
             // At the edge of the picture, the bracket is inside the node.
-            let (left, right) = (max(0, box.column - 1), min(canvas.columns - 1, box.endColumn))
+            let left = max(0, box.column - 1)
+            let right = min(canvas.columns - 1, box.endColumn)
             canvas[left, box.middle.row] = Cell(glyph: "[", style: .addedLink)
             canvas[right, box.middle.row] = Cell(glyph: "]", style: .addedLink)
         }
@@ -42,7 +50,10 @@ extension Overlay {
     var addedArcs: Set<LinkPlan.Arc> {
         var arcs: Set<LinkPlan.Arc> = []
         for case .link(let one, let other, let isOneWay) in edits {
-            let (source, destination) = (node(withEditNumber: one), node(withEditNumber: other))
+            // Edits name nodes by numbers that stay the same when other nodes are removed. If a
+            // number does not map back to itself, its own node has been removed.
+            let source = node(withEditNumber: one)
+            let destination = node(withEditNumber: other)
             guard editNumber(of: source) == one, editNumber(of: destination) == other else {
                 continue
             }

@@ -1,6 +1,8 @@
 /// The straight path between the middles of two cells, in steps of one dot.
 ///
-/// It covers the same dots in both directions.
+/// A dot is a part of a cell, as given by the `Resolution`. The path covers the same dots in both
+/// directions, because it is always computed from the end that comes first in reading order. Unlike
+/// a `LinkRoute`, it includes both end cells, and avoids nothing on its way.
 struct LinkPath {
     /// The number of dots in a cell.
     struct Resolution: Hashable {
@@ -29,12 +31,14 @@ struct LinkPath {
         let last = Self.middle(of: isReversed ? from : to, resolution: resolution)
         let distance = (x: last.x - first.x, y: last.y - first.y)
         lastStep = max(abs(distance.x), abs(distance.y))
+
+        // Adding half a dot to the start makes `dot(at:)` round to the nearest dot.
         let steps = max(1, lastStep)
         start = (first.x * Self.one + Self.one / 2, first.y * Self.one + Self.one / 2)
         slope = (distance.x * Self.one / steps, distance.y * Self.one / steps)
     }
 
-    /// The nearest of the four directions; a cell is twice as high as wide.
+    /// The one of the four directions that is nearest to the path; a cell is twice as high as wide.
     var heading: Direction {
         let sign = isReversed ? -1 : 1
         let across = sign * slope.x * resolution.down
@@ -49,13 +53,16 @@ struct LinkPath {
         return ((start.x + step * slope.x) >> 16, (start.y + step * slope.y) >> 16)
     }
 
+    /// Returns the cell that contains the dot after `step` steps.
     func cell(at step: Int) -> Point {
         let dot = dot(at: step)
         return Point(column: dot.x / resolution.across, row: dot.y / resolution.down)
     }
 
+    /// The number 1 in 16.16 fixed point.
     private static let one = 1 << 16
 
+    /// Returns the dot in the middle of a cell, or the nearest dot above and to the left of that.
     private static func middle(of cell: Point, resolution: Resolution) -> (x: Int, y: Int) {
         (cell.column * resolution.across, cell.row * resolution.down + (resolution.down - 1) / 2)
     }

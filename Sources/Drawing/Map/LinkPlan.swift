@@ -1,75 +1,27 @@
 import Engine
 import Text
 
-/// The lines and labels of all links: a function of the nodes' boxes and the adjacency lists, which
-/// is computed once for all frames.
+/// The way in which each link of a cluster is drawn: as a line between its nodes, or as a label
+/// such as `→n6` at its source.
 ///
-/// A link is the first of these that passes behind no other node: a straight line, a slanted line,
-/// an arc, an orthogonal detour. If none does, it is a label at its source. In a directed tree, all
-/// arcs but those from a parent to its children are labels.
+/// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so it is
+/// computed once for all frames. `ClusterPicture` draws it, and moves messages along its lines. An
+/// arc is one direction of a link. The plan is made in three steps:
 ///
-/// A line that passed behind a node would seem to join that node. The heap's arcs outside its tree
-/// have no line, and its messages there no path, because they would cross the whole tree.
-/// Undirected graphs lose most arrowheads, and dense graphs most links, because those would hide
-/// the messages.
+/// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
+///    are parents and their children; other arcs would cross the whole tree, so they are labels.
+///    Dense graphs lose most links, which would hide the messages.
+/// 2. Route each line with a `LinkRouter`, in the simplest shape that passes behind no other node:
+///    straight, slanted, curved, or an orthogonal detour. A line that passed behind a node would
+///    seem to join that node.
+/// 3. Give labels to the arcs that are left without a line, with a `LabelPlacement`.
 struct LinkPlan: Sendable {
-    /// Everything that the plan depends on.
-    struct Input: Equatable, Sendable {
-        var boxes: [Rect]
-        /// Entry i holds the nodes that node i sends to; empty to draw no links.
-        var neighbors: [[NodeID]]
-        var bounds: Rect
-        var glyphs = GlyphSet.braille
-        var names = NodeNames()
-        /// The number of children per node, if the boxes form a tree in heap order.
-        var arity: Int?
-        /// Entry i is the place of node i in that order; empty if it is i.
-        var ranks: [Int] = []
-        /// True for the heap, which is directed even if it is so small that each arc has a reverse.
-        var isHeap = false
-        /// True if the boxes form a line that turns at the ends of its rows.
-        var isSerpentine = false
-        /// The arcs that edits have added. They always get a line, and are routed last.
-        var added: Set<Arc> = []
-        /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
-        var isMoving = false
-        /// True if the links may change from frame to frame. Then no line depends on another, so
-        /// that each stays in its place.
-        var isVolatile = false
-    }
-
-    struct Arc: Hashable, Sendable {
-        let source: Int
-        let destination: Int
-
-        init(_ source: Int, _ destination: Int) {
-            (self.source, self.destination) = (source, destination)
-        }
-
-        init(from source: NodeID, to destination: NodeID) {
-            self.init(source.index, destination.index)
-        }
-    }
-
-    /// One line, for the arc from `source` to `destination` and perhaps the reverse arc.
-    struct Link: Sendable {
-        let source: NodeID
-        let destination: NodeID
-        let isMutual: Bool
-        let route: LinkRoute
-        /// True if an edit has added the link.
-        var isAdded = false
-
-        /// Returns the route as seen from `end`, which is one of its two nodes.
-        func route(from end: NodeID) -> LinkRoute {
-            end == source ? route : LinkRoute(reversing: route)
-        }
-    }
-
     let input: Input
+    /// The links that have a line.
     private(set) var links: [Link] = []
+    /// The labels that stand in for lines.
     private(set) var labels: [LinkLabel] = []
-    /// The explanation of a tree's labels, where there is room for it.
+    /// The explanation of a tree's labels, such as `→n6: sends to n6`, where there is room for it.
     private(set) var key: [(text: StyledText, area: Rect)] = []
     /// True if some links have neither a line nor a label, because there are too many.
     private(set) var omitsLinks = false
@@ -80,24 +32,26 @@ struct LinkPlan: Sendable {
     private(set) var hasAllArrowheads = false
     /// The router, with the cells of all boxes, lines and labels.
     private(set) var router: LinkRouter
-    /// The lines.
+    /// The picture of the lines alone.
     private(set) var canvas: Canvas
     /// Entry i lists the arcs from node i that have a route, with their indices in `links`.
     private var arcs: [[(destination: NodeID, link: Int)]]
-    /// The arcs that never have a line, with their indices in `labels`; -1 if there is no room.
+    /// The arcs that are meant to have a label instead of a line, with their indices in `labels`,
+    /// or `unplacedLabel`.
     private var labelIndices: [Arc: Int] = [:]
 
+    /// The entry in `labelIndices` for an arc whose label has not been placed.
+    private static let unplacedLabel = -1
     /// The largest cluster whose undirected links have arrowheads.
     private static let largestWithAllArrowheads = 9
     /// The number of arcs above which no lines are planned.
     private static let maxArcs = 4_000
-    /// The total length of the lines, in dots per cell, above which they would merge into a blob.
-    private static let maxDensity = 3.2
-    /// The bulges of arcs in columns, best first. Positive bulges lead towards the middle.
+    /// The least `LinkRouter.searchBudget` for the links that edits have added.
+    private static let searchBudgetForAddedLinks = 200_000
+    /// The distances of a curve's apex from the straight line, in columns, best first. Positive
+    /// bulges lead towards the middle of the picture.
     static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
     private static let cache = Cache<Input, LinkPlan>()
-
-    private typealias Pair = (source: Int, destination: Int, isMutual: Bool)
 
     /// Returns the plan, from the cache if possible.
     static func plan(for input: Input) -> LinkPlan {
@@ -110,42 +64,35 @@ struct LinkPlan: Sendable {
             boxes: input.boxes, bounds: input.bounds, hasDots: input.glyphs == .braille)
         canvas = Canvas(columns: input.bounds.columns, rows: input.bounds.rows)
         arcs = Array(repeating: [], count: input.boxes.count)
+
         guard input.neighbors.reduce(0, { $0 + $1.count }) <= Self.maxArcs else {
             omitsLinks = true
             return
         }
-        var (pairs, labelled) = classifyArcs()
-        for pair in labelled { labelIndices[Arc(pair.source, pair.destination)] = -1 }
-        let added = pairs.filter(isAdded)
-        pairs.removeAll(where: isAdded)
-        if isDense(pairs) { (pairs, omitsLinks) = (pairs.filter(isExample), true) }
-        // Between rows that touch, a few detours at the edges would suggest another graph.
-        if hasNames, input.arity == nil, !input.isSerpentine,
-            2 * pairs.count(where: isStacked) > input.boxes.count
-        {
-            (pairs, omitsLinks) = (pairs.filter { !isStacked($0) }, true)
+
+        // Choose the pairs that get a line, and set aside those that edits have added.
+        let classified = classifyArcs()
+        isDirected = classified.isDirected
+        for pair in classified.labelled {
+            labelIndices[Arc(pair.source, pair.destination)] = Self.unplacedLabel
         }
-        let labelRows = Set(labelled.map { input.boxes[$0.source].row })
-        let unrouted = route(pairs, clearingLabelsOf: labelRows)
-        label(labelled + (omitsLinks || !hasNames ? [] : unrouted))
+        let added = classified.lines.filter(isAdded)
+        let original = omittingClutter(from: classified.lines.filter { !isAdded($0) })
+
+        // Route and label the topology's own links.
+        let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
+        let unrouted = route(original, clearingLabelsOf: labelRows)
+        addLabels(for: classified.labelled + (labelsUnroutedPairs ? unrouted : []))
+
+        // Added links come last, so that they move no other line.
         let unroutedAdded = route(added: added)
-        if !omitsLinks && hasNames { label(unroutedAdded) }
+        if labelsUnroutedPairs { addLabels(for: unroutedAdded) }
+
+        // The key takes whatever room is left.
         if input.arity != nil { key = LabelPlacement(input, router: router).key(to: labels) }
         for line in key { router.reserve(line.area) }
-        for link in links {
-            for step in link.route.steps {
-                canvas[step.cell] = Cell(
-                    glyph: (router.strokes[step.cell] ?? step.stroke).glyph, style: .link)
-            }
-        }
-        let count = input.neighbors.count
-        let isSimple = links.allSatisfy { link in
-            guard link.route.steps.count >= 3 else { return false }
-            if case .box = link.route.steps[0].stroke { return true }
-            return links.count <= count
-        }
-        hasAllArrowheads =
-            isDirected || isSimple && input.arity == nil && count <= Self.largestWithAllArrowheads
+        drawLines()
+        hasAllArrowheads = isDirected || hasRoomForArrowheads
     }
 
     /// Returns the index in `links` of the line for an arc; nil if it has none.
@@ -155,7 +102,8 @@ struct LinkPlan: Sendable {
     }
 
     /// True if a message must not cross the picture, but is shown at its label and its receiver.
-    /// In the heap, that holds for all messages outside the lines, with or without a label.
+    /// In the heap topology, that holds for all messages outside the lines, with or without a
+    /// label.
     func isIndirect(from source: NodeID, to destination: NodeID) -> Bool {
         if input.isHeap && max(source, destination).index < input.neighbors.count {
             return link(from: source, to: destination) == nil
@@ -165,136 +113,137 @@ struct LinkPlan: Sendable {
 
     /// Returns the label for an arc; nil if it has none.
     func label(from source: NodeID, to destination: NodeID) -> LinkLabel? {
-        labelIndices[Arc(from: source, to: destination)].flatMap { $0 < 0 ? nil : labels[$0] }
+        guard let index = labelIndices[Arc(from: source, to: destination)] else { return nil }
+        return index == Self.unplacedLabel ? nil : labels[index]
     }
 
     /// False if the nodes are single cells, which labels could not name, and which are too close
     /// for detours.
     private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
-    // MARK: Choosing the links
+    /// True if a pair for whose line there is no room gets a label instead.
+    private var labelsUnroutedPairs: Bool { !omitsLinks && hasNames }
 
-    /// Returns the pairs of nodes that get a line, and the arcs that get a label.
-    private mutating func classifyArcs() -> (lines: [Pair], labels: [Pair]) {
-        let count = input.neighbors.count
-        var all = Set<Int>()
-        var ordered: [(Int, Int)] = []
-        for (source, destinations) in input.neighbors.enumerated() {
-            for node in destinations
-            where node.index < count && all.insert(source * count + node.index).inserted {
-                ordered.append((source, node.index))
+    /// True if the graph is small and no tree, and all its lines are long and simple enough for an
+    /// arrowhead at each end.
+    private var hasRoomForArrowheads: Bool {
+        let nodeCount = input.neighbors.count
+        guard input.arity == nil, nodeCount <= Self.largestWithAllArrowheads else { return false }
+        return links.allSatisfy { link in
+            guard link.route.steps.count >= 3 else { return false }
+            if case .box = link.route.steps[0].stroke { return true }
+            // Slanted and curved lines qualify only in a graph as sparse as a ring.
+            return links.count <= nodeCount
+        }
+    }
+
+    /// Returns `pairs` without those whose lines would make the picture illegible, and notes in
+    /// `omitsLinks` that it has thinned them out.
+    private mutating func omittingClutter(from pairs: [Pair]) -> [Pair] {
+        var kept = pairs
+        if isDense(kept) {
+            kept = kept.filter(isExample)
+            omitsLinks = true
+        }
+
+        // Rows of nodes that touch have no room for lines between them. A few of these links could
+        // make detours at the edges, but that would suggest another graph.
+        if hasNames, input.arity == nil, !input.isSerpentine,
+            2 * kept.count(where: isStacked) > input.boxes.count
+        {
+            kept = kept.filter { !isStacked($0) }
+            omitsLinks = true
+        }
+        return kept
+    }
+
+    private mutating func drawLines() {
+        for link in links {
+            for step in link.route.steps {
+                // Where lines share a cell, the router has their combined stroke.
+                let stroke = router.strokes[step.cell] ?? step.stroke
+                canvas[step.cell] = Cell(glyph: stroke.glyph, style: .link)
             }
         }
-        isDirected =
-            input.isHeap && !ordered.isEmpty
-            || ordered.contains { !all.contains($1 * count + $0) }
-        let labelsOthers = isDirected && input.arity != nil
-        var (lines, labels): ([Pair], [Pair]) = ([], [])
-        for (source, destination) in ordered {
-            let isNew = input.added.contains(Arc(source, destination))
-            let isMutual =
-                all.contains(destination * count + source)
-                && (!labelsOthers || isNew && input.added.contains(Arc(destination, source)))
-            if source == destination || labelsOthers && !isNew && !isBranch(source, destination) {
-                labels.append((source, destination, false))
-            } else if !isMutual || source < destination {
-                lines.append((source, destination, isMutual))
-            }
-        }
-        return (lines, labels)
-    }
-
-    /// True if the arc leads from a parent to its child in the tree that the boxes form.
-    private func isBranch(_ source: Int, _ destination: Int) -> Bool {
-        guard let arity = input.arity else { return false }
-        let (parent, child) =
-            input.ranks.isEmpty
-            ? (source, destination) : (input.ranks[source], input.ranks[destination])
-        return child > 0 && (child - 1) / arity == parent
-    }
-
-    private func isAdded(_ pair: Pair) -> Bool {
-        input.added.contains(Arc(pair.source, pair.destination))
-            || pair.isMutual && input.added.contains(Arc(pair.destination, pair.source))
-    }
-
-    /// True if one node is right above the other, with no row between them.
-    private func isStacked(_ pair: Pair) -> Bool {
-        let (one, other) = (input.boxes[pair.source], input.boxes[pair.destination])
-        return one.middle.column == other.middle.column
-            && (one.endRow == other.row || other.endRow == one.row)
-    }
-
-    /// Returns the length of a straight line in braille dots.
-    private func length(of pair: Pair) -> Int {
-        let (one, other) = (input.boxes[pair.source].middle, input.boxes[pair.destination].middle)
-        return max(2 * abs(one.column - other.column), 4 * abs(one.row - other.row))
-    }
-
-    private func isDense(_ pairs: [Pair]) -> Bool {
-        let hidden = 2 * (input.boxes.first?.columns ?? 0)
-        let dots = pairs.reduce(0) { $0 + max(0, length(of: $1) - hidden) }
-        return pairs.count > 2 * input.boxes.count + 4
-            && Double(dots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
-    }
-
-    /// True if the link is drawn as an example of the hidden links: it joins consecutive nodes or,
-    /// in a complete graph, crosses the circle.
-    private func isExample(_ pair: Pair) -> Bool {
-        let count = input.neighbors.count
-        let around = abs(pair.source - pair.destination)
-        let distance = min(around, count - around)
-        let isLarge = canvas.columns * canvas.rows > 1_500
-        guard input.neighbors[pair.source].count >= count - 1 else { return distance == 1 }
-        return distance == 1 || distance == count / 2 && (isLarge || pair.source % 2 == 0)
-            || distance == count / 3 && isLarge
     }
 
     // MARK: Routing
 
-    /// Adds the lines, simplest first, and returns the pairs for which there is no room. The forks
-    /// of a tree leave room for the labels of nodes that start in `labelRows`.
+    // Each function that routes adds the lines that it finds, and returns the remaining pairs.
+
+    /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
+    /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
+    /// the labels of nodes that start in `labelRows`.
     private mutating func route(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int> = [])
         -> [Pair]
     {
         var rest = pairs
-        if input.isSerpentine && !input.isMoving {
-            rest = rest.filter { pair in
-                let (source, destination) = (pair.source, pair.destination)
-                let turn = isStacked(pair) ? router.turn(from: source, to: destination) : nil
-                return !add(pair, turn ?? router.straight(from: source, to: destination))
-            }
-        }
+        if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
         if input.isMoving || !hasNames {
             return rest.filter { !add($0, direct(from: $0.source, to: $0.destination)) }
         }
-        if input.isVolatile {
-            return rest.filter { pair in
-                let (source, destination) = (pair.source, pair.destination)
-                let route =
-                    router.straight(from: source, to: destination)
-                    ?? router.curve(from: source, to: destination, bulges: Self.bulges)
-                return !add(pair, route ?? direct(from: source, to: destination))
-            }
+        if input.isVolatile { return routeWithoutDetours(rest) }
+
+        rest = routeBranches(rest, clearingLabelsOf: labelRows)
+        rest = rest.filter { !add($0, router.straight(from: $0.source, to: $0.destination)) }
+
+        // Among horizontal and vertical lines, a detour looks better than a curve.
+        let isRectilinear = input.arity != nil || 4 * rest.count < pairs.count
+        return routeAroundNodes(rest, prefersDetours: isRectilinear)
+    }
+
+    /// Adds straight lines within the rows of a winding line of nodes, and U-turns between rows
+    /// that touch.
+    private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let turn = isStacked(pair) ? router.turn(from: pair.source, to: pair.destination) : nil
+            return !add(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
         }
+    }
+
+    /// Adds straight or curved lines, or else lines that pass behind nodes.
+    private mutating func routeWithoutDetours(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { pair in
+            let route =
+                router.straight(from: pair.source, to: pair.destination)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? direct(from: pair.source, to: pair.destination)
+            return !add(pair, route)
+        }
+    }
+
+    /// Adds the forks from the parents of a tree to their children.
+    private mutating func routeBranches(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int>)
+        -> [Pair]
+    {
+        guard input.arity != nil else { return pairs }
+
         // Parents without room are pushed to the left, so those on the right get the upper rows.
-        rest = (input.arity == nil ? rest : rest.reversed()).filter { pair in
+        let rightToLeft: [Pair] = pairs.reversed()
+        return rightToLeft.filter { pair in
             guard isBranch(pair.source, pair.destination) else { return true }
             let stem = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
             let elbow = router.elbow(from: pair.source, to: pair.destination, stem: stem)
             return !add(pair, elbow, bundle: pair.source)
         }
-        rest = rest.filter { !add($0, router.straight(from: $0.source, to: $0.destination)) }
-        // Among horizontal and vertical lines, a detour looks better than an arc.
-        let isRectilinear = input.arity != nil || 4 * rest.count < pairs.count
-        return rest.sorted { length(of: $0) < length(of: $1) }.filter { pair in
-            let (source, destination) = (pair.source, pair.destination)
-            let areTouching = direct(from: source, to: destination) == nil
-            let bulges = input.arity != nil || areTouching ? [] : isRectilinear ? [0] : Self.bulges
+    }
+
+    /// Adds slanted lines, curves and detours, for the shortest links first.
+    private mutating func routeAroundNodes(_ pairs: [Pair], prefersDetours: Bool) -> [Pair] {
+        pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
+            let areTouching = direct(from: pair.source, to: pair.destination) == nil
+            let bulgesBeforeDetour: [Double] =
+                if input.arity != nil || areTouching {
+                    []
+                } else if prefersDetours {
+                    [0]
+                } else {
+                    Self.bulges
+                }
             let route =
-                router.curve(from: source, to: destination, bulges: bulges)
-                ?? router.detour(from: source, to: destination, mayOverlap: false)
-                ?? router.curve(from: source, to: destination, bulges: Self.bulges)
+                router.curve(from: pair.source, to: pair.destination, bulges: bulgesBeforeDetour)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
             return !add(pair, route)
         }
     }
@@ -303,20 +252,27 @@ struct LinkPlan: Sendable {
     /// pairs for which there is no room.
     private mutating func route(added pairs: [Pair]) -> [Pair] {
         if input.isMoving || !hasNames { return route(pairs) }
-        router.searchBudget = max(router.searchBudget, 200_000)
+
+        router.searchBudget = max(router.searchBudget, Self.searchBudgetForAddedLinks)
         return pairs.filter { pair in
-            let (source, destination) = (pair.source, pair.destination)
-            // A slanted line needs a few cells of its own, or it is a speck that hides a link.
-            let slanted = router.curve(from: source, to: destination, bulges: [0]).flatMap { line in
-                line.steps.count { router.strokes[$0.cell] == nil } > 2 ? line : nil
-            }
+            let slanted = visibleSlantedLine(for: pair)
             let route =
-                router.straight(from: source, to: destination) ?? slanted
-                ?? router.detour(from: source, to: destination, mayOverlap: false)
-                ?? router.curve(from: source, to: destination, bulges: Self.bulges)
-                ?? router.detour(from: source, to: destination, mayOverlap: true)
+                router.straight(from: pair.source, to: pair.destination) ?? slanted
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
+                ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
+                ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
             return !add(pair, route)
         }
+    }
+
+    /// Returns the slanted line for a pair; nil if it is blocked, or has so few cells of its own
+    /// that it would be a speck that hides another link.
+    private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
+        guard let line = router.curve(from: pair.source, to: pair.destination, bulges: [0]) else {
+            return nil
+        }
+        let ownCellCount = line.steps.count { router.strokes[$0.cell] == nil }
+        return ownCellCount > 2 ? line : nil
     }
 
     /// Returns the straight line between two nodes, whatever it passes.
@@ -326,10 +282,13 @@ struct LinkPlan: Sendable {
             hasDots: router.hasDots)
     }
 
-    /// Adds a link, and returns true, unless `route` is nil.
+    /// Adds a link, and returns true, unless `route` is nil. Lines with the same `bundle` may join;
+    /// by default, a line has a bundle of its own.
     private mutating func add(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
-        let (source, destination) = (NodeID(pair.source), NodeID(pair.destination))
+
+        let source = NodeID(pair.source)
+        let destination = NodeID(pair.destination)
         router.add(route, bundle: bundle ?? input.boxes.count + links.count)
         arcs[pair.source].append((destination, links.count))
         if pair.isMutual { arcs[pair.destination].append((source, links.count)) }
@@ -340,17 +299,25 @@ struct LinkPlan: Sendable {
         return true
     }
 
+    // MARK: Labels
+
     /// Adds labels for both directions of the pairs. Later lines go around the labels.
-    private mutating func label(_ pairs: [Pair]) {
+    private mutating func addLabels(for pairs: [Pair]) {
         guard !pairs.isEmpty, !input.isMoving else { return }
-        guard hasNames else { return omitsLinks = true }
+        guard hasNames else {
+            omitsLinks = true
+            return
+        }
+
         var targets = [[NodeID]](repeating: [], count: input.boxes.count)
         for pair in pairs {
             targets[pair.source].append(NodeID(pair.destination))
             if pair.isMutual { targets[pair.destination].append(NodeID(pair.source)) }
         }
+
         var placement = LabelPlacement(input, router: router)
         if !placement.place(targets) { omitsLinks = true }
+
         for label in placement.labels {
             for node in label.destinations {
                 labelIndices[Arc(from: label.source, to: node)] = labels.count

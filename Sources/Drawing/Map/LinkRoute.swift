@@ -1,4 +1,8 @@
 /// The cells of a link's line, from its source to its destination, without those of both nodes.
+///
+/// `LinkRouter` chooses the shape, and `LinkPlan` keeps a route for each link. A route consists
+/// either of horizontal and vertical box-drawing lines, or of a slanted or curved line, which is
+/// drawn in braille dots if the terminal has them. A braille cell has 2 dots across and 4 down.
 struct LinkRoute: Sendable {
     /// The part of a line within one cell.
     enum Stroke: Equatable, Sendable {
@@ -18,6 +22,7 @@ struct LinkRoute: Sendable {
         }
     }
 
+    /// One cell of the line.
     struct Step: Sendable {
         let cell: Point
         var stroke: Stroke
@@ -34,6 +39,7 @@ struct LinkRoute: Sendable {
     /// Returns the start of the route, up to the step with this index.
     func prefix(through index: Int) -> LinkRoute { LinkRoute(steps: Array(steps[...index])) }
 
+    /// Creates the same line from its destination to its source.
     init(reversing route: LinkRoute) {
         steps = route.steps.reversed().map {
             Step(cell: $0.cell, stroke: $0.stroke, forward: $0.backward, backward: $0.forward)
@@ -57,33 +63,11 @@ struct LinkRoute: Sendable {
     ///
     /// The line is a parabola whose apex is `bulge` columns to the side of the straight line.
     init?(from source: Rect, to destination: Rect, bulge: Double, hasDots: Bool) {
-        // In braille dots, which are about as wide as high.
-        let (x, y) = (Double(2 * source.middle.column) + 0.5, Double(4 * source.middle.row) + 1.5)
-        let across = Double(2 * (destination.middle.column - source.middle.column))
-        let down = Double(4 * (destination.middle.row - source.middle.row))
-        let bend = 8 * bulge / max(1, (across * across + down * down).squareRoot())
-        let count = max(1, Int(max(abs(across), abs(down)) + 6 * abs(bulge)))
-        var steps: [Step] = []
-        for index in 0...count {
-            let share = Double(index) / Double(count)
-            let (side, turn) = (bend * share * (1 - share), bend * (1 - 2 * share))
-            let dotX = Int((x + across * share - down * side).rounded(.down))
-            let dotY = Int((y + down * share + across * side).rounded(.down))
-            let cell = Point(column: dotX >> 1, row: dotY >> 2)
-            if source.contains(cell) || destination.contains(cell) { continue }
-            let bit = Self.brailleBits[(dotY & 3) * 2 + (dotX & 1)]
-            if let last = steps.last, last.cell == cell {
-                if case .dots(let dots) = last.stroke {
-                    steps[steps.count - 1].stroke = .dots(dots | bit)
-                }
-                continue
-            }
-            let heading = Direction(across: across - down * turn, down: down + across * turn)
-            steps.append(
-                Step(cell: cell, stroke: .dots(bit), forward: heading, backward: heading.opposite))
-        }
+        var steps = Self.parabola(from: source, to: destination, bulge: bulge)
         guard let first = steps.first, let last = steps.last else { return nil }
-        // An arrowhead points at its node, from whichever side the line arrives.
+
+        // An arrowhead points at its node, from whichever side the line arrives. The first step may
+        // also be the last, so its `forward` is read again.
         steps[steps.count - 1] = Step(
             cell: last.cell, stroke: last.stroke,
             forward: destination.side(facing: last.cell) ?? last.forward, backward: last.backward)
@@ -93,11 +77,51 @@ struct LinkRoute: Sendable {
         self.steps = hasDots ? steps : Self.slanted(steps)
     }
 
+    /// Plots a parabola dot by dot, and returns its cells outside both nodes.
+    private static func parabola(from source: Rect, to destination: Rect, bulge: Double) -> [Step] {
+        // Lengths are in braille dots, which are about as wide as high.
+        let startX = Double(2 * source.middle.column) + 0.5
+        let startY = Double(4 * source.middle.row) + 1.5
+        let across = Double(2 * (destination.middle.column - source.middle.column))
+        let down = Double(4 * (destination.middle.row - source.middle.row))
+        // The apex is at `bend / 4` times the line's length, which is `2 * bulge` dots.
+        let bend = 8 * bulge / max(1, (across * across + down * down).squareRoot())
+        let lastSample = max(1, Int(max(abs(across), abs(down)) + 6 * abs(bulge)))
+
+        var steps: [Step] = []
+        for sample in 0...lastSample {
+            // Go `share` of the way along the straight line, then `offset` at a right angle to it.
+            let share = Double(sample) / Double(lastSample)
+            let offset = bend * share * (1 - share)
+            let dotX = Int((startX + across * share - down * offset).rounded(.down))
+            let dotY = Int((startY + down * share + across * offset).rounded(.down))
+            let cell = Point(column: dotX >> 1, row: dotY >> 2)
+            if source.contains(cell) || destination.contains(cell) { continue }
+
+            // A dot in the same cell as the previous dot joins its step.
+            let bit = brailleBits[(dotY & 3) * 2 + (dotX & 1)]
+            if let last = steps.last, last.cell == cell {
+                if case .dots(let dots) = last.stroke {
+                    steps[steps.count - 1].stroke = .dots(dots | bit)
+                }
+                continue
+            }
+
+            // The heading follows the tangent; `slope` is the derivative of `offset`.
+            let slope = bend * (1 - 2 * share)
+            let heading = Direction(across: across - down * slope, down: down + across * slope)
+            steps.append(
+                Step(cell: cell, stroke: .dots(bit), forward: heading, backward: heading.opposite))
+        }
+        return steps
+    }
+
     /// The bits of a cell's dots, row by row.
     private static let brailleBits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 
     /// Returns the line in `─`, `│`, `/` and `\`, one cell thick.
     private static func slanted(_ steps: [Step]) -> [Step] {
+        // Leave out each step whose neighbours touch diagonally.
         var thin: [Step] = []
         for (index, step) in steps.enumerated() {
             if let last = thin.last?.cell, index + 1 < steps.count {
@@ -106,12 +130,20 @@ struct LinkRoute: Sendable {
             }
             thin.append(step)
         }
+
+        // Each step points at the next one; the last step continues the previous direction.
         for index in thin.indices {
             let from = thin[max(0, min(index, thin.count - 2))].cell
             let to = thin[min(index + 1, thin.count - 1)].cell
             let slope = (to.column - from.column) * (to.row - from.row)
             let isLevel = from == to ? thin[index].forward.isHorizontal : from.row == to.row
-            thin[index].stroke = .slant(slope > 0 ? "\\" : slope < 0 ? "/" : isLevel ? "─" : "│")
+            let glyph: Unicode.Scalar =
+                switch slope.signum() {
+                case 1: "\\"
+                case -1: "/"
+                default: isLevel ? "─" : "│"
+                }
+            thin[index].stroke = .slant(glyph)
         }
         return thin
     }
@@ -120,56 +152,9 @@ struct LinkRoute: Sendable {
     var middle: Point { steps[steps.count / 2].cell }
 }
 
-/// The variants of a box-drawing line. Each table is indexed by a mask of `Direction.bit`.
-enum LineWeight {
-    static let light = Array(" ─│╭──╮┬│╰│├╯┴┤┼".unicodeScalars)
-    /// A link with much traffic.
-    static let heavy = Array(" ━┃┏━━┓┳┃┗┃┣┛┻┫╋".unicodeScalars)
-    /// A link of the selected node.
-    static let double = Array(" ═║╔══╗╦║╚║╠╝╩╣╬".unicodeScalars)
-}
-
-extension Direction {
-    static let all: [Direction] = [.right, .down, .left, .up]
-
-    /// Creates the direction nearest to a vector.
-    init(across: Double, down: Double) {
-        self = abs(across) >= abs(down) ? (across >= 0 ? .right : .left) : down > 0 ? .down : .up
-    }
-
-    /// Creates the direction nearest to the line between two cells, which are twice as high as
-    /// wide.
-    init(from: Point, to: Point) {
-        self.init(across: Double(to.column - from.column), down: Double(2 * (to.row - from.row)))
-    }
-
-    var bit: UInt8 { 1 << UInt8(rawValue) }
-    var opposite: Direction { Self.all[rawValue ^ 2] }
-    var isHorizontal: Bool { self == .right || self == .left }
-}
-
-extension Point {
-    /// Returns the adjacent cell in a direction.
-    func moved(_ direction: Direction) -> Point {
-        switch direction {
-        case .right: Point(column: column + 1, row: row)
-        case .down: Point(column: column, row: row + 1)
-        case .left: Point(column: column - 1, row: row)
-        case .up: Point(column: column, row: row - 1)
-        }
-    }
-}
-
-extension Rect {
-    /// Returns the direction in which one step leads from `cell` into the area; nil if none does.
-    func side(facing cell: Point) -> Direction? {
-        Direction.all.first { contains(cell.moved($0)) }
-    }
-}
-
 extension Range<Int> {
     /// Returns the numbers by their distance from `start`; of two equally distant, the higher
-    /// first.
+    /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
     func ordered(from start: Int) -> some Sequence<Int> {
         (0...2 * count).lazy.map { $0.isMultiple(of: 2) ? start - $0 / 2 : start + $0 / 2 + 1 }
             .filter { contains($0) }

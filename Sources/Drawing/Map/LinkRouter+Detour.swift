@@ -1,55 +1,70 @@
-/// Orthogonal routing around boxes: an A* search over cells and headings, in which bends, crossings
-/// and cells beside a box cost extra.
+/// The search for a line of horizontal and vertical pieces that leads around the boxes of other
+/// nodes. `LinkPlan` uses it where simpler lines are blocked.
+///
+/// It is an A* search. A step across costs 1, and a step up or down 2, because a cell is twice as
+/// high as wide. Bends, crossings and cells beside a box cost extra.
+///
+/// A state of the search is a cell together with the heading in which the line enters it. It has
+/// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.
 extension LinkRouter {
     private static let bendCost = 5
     private static let crossingCost = 6
+    /// The cost of a cell in which the line runs along another line, or bends on it.
     private static let overlapCost = 12
+    /// The parent of a state at which a line starts, or which has not been reached.
+    private static let noParent = -1
 
     /// Returns the cheapest line of horizontal and vertical pieces; nil if there is none, or if the
     /// search budget is spent. With `mayOverlap`, it may run along other lines.
     mutating func detour(from source: Int, to destination: Int, mayOverlap: Bool) -> LinkRoute? {
         guard searchBudget > 0 else { return nil }
-        let (start, goal, columns) = (boxes[source], boxes[destination], bounds.columns)
-        // A state is a cell and the heading with which the line enters it. One more is the goal.
-        let goalState = 4 * columns * bounds.rows
+        let start = boxes[source]
+        let goal = boxes[destination]
+        let goalState = 4 * bounds.columns * bounds.rows
+
+        // The cost of the cheapest known way to each state, and the previous state on that way.
         var costs = [Int32](repeating: .max, count: goalState + 1)
-        var parents = [Int32](repeating: -1, count: goalState + 1)
+        var parents = [Int32](repeating: Int32(Self.noParent), count: goalState + 1)
+        // An entry has the estimated total cost in its upper 32 bits, and the state in the lower.
         var queue = MinHeap()
+        // Setting up the arrays takes time too.
         searchBudget -= goalState / 64
-        func cell(of state: Int) -> Point {
-            Point(column: state / 4 % columns, row: state / 4 / columns)
-        }
-        func estimate(_ state: Int) -> Int {
-            guard state != goalState else { return 0 }
-            let (from, to) = (cell(of: state), goal.nearest(to: cell(of: state)))
-            return abs(to.column - from.column) + 2 * abs(to.row - from.row)
-        }
+
+        /// Records a way into `cell`, unless the cell is blocked or a way as cheap is known.
         func reach(_ cell: Point, _ heading: Direction, cost: Int, from parent: Int) {
-            let isGoal = owners[cell] == destination && parent >= 0
-            guard isGoal || bounds.contains(cell) && owners[cell] < 0 else { return }
-            let state =
-                isGoal ? goalState : 4 * (cell.row * columns + cell.column) + heading.rawValue
+            let isGoal = owners[cell] == destination && parent != Self.noParent
+            guard isGoal || (bounds.contains(cell) && !isCovered(cell)) else { return }
+            let state = isGoal ? goalState : self.state(entering: cell, heading)
             let total = cost + (isGoal ? goal.portCost(at: cell, heading) : 0)
             guard total < costs[state] else { return }
-            (costs[state], parents[state]) = (Int32(total), Int32(parent))
-            queue.insert((total + estimate(state)) << 32 | state)
+
+            costs[state] = Int32(total)
+            parents[state] = Int32(parent)
+            let remaining = isGoal ? 0 : leastCost(from: cell, to: goal)
+            queue.insert((total + remaining) << 32 | state)
         }
+
+        // The line may start at any free cell around the source.
         for row in start.rowRange {
             for column in start.columnRange {
                 let port = Point(column: column, row: row)
                 for heading in Direction.all {
-                    reach(
-                        port.moved(heading), heading, cost: start.portCost(at: port, heading),
-                        from: -1)
+                    let cost = start.portCost(at: port, heading)
+                    reach(port.moved(heading), heading, cost: cost, from: Self.noParent)
                 }
             }
         }
+
         while let entry = queue.popMin() {
             let state = entry & 0xFFFF_FFFF
             if state == goalState { break }
-            guard entry >> 32 == Int(costs[state]) + estimate(state) else { continue }
+            let here = cell(of: state)
+            // An entry is out of date if a cheaper way to its state has been found since.
+            let isCurrent = entry >> 32 == Int(costs[state]) + leastCost(from: here, to: goal)
+            guard isCurrent else { continue }
+
             searchBudget -= 1
-            let (here, heading) = (cell(of: state), Direction.all[state % 4])
+            let heading = Direction.all[state % 4]
             for next in Direction.all where next != heading.opposite {
                 guard let step = cost(at: here, heading, next, mayOverlap: mayOverlap) else {
                     continue
@@ -57,15 +72,37 @@ extension LinkRouter {
                 reach(here.moved(next), next, cost: Int(costs[state]) + step, from: state)
             }
         }
+        return traceBack(from: goalState, through: parents, start: start, goal: goal)
+    }
+
+    /// Returns the line that the search has found; nil if it has not reached `goalState`.
+    private func traceBack(from goalState: Int, through parents: [Int32], start: Rect, goal: Rect)
+        -> LinkRoute?
+    {
         var state = Int(parents[goalState])
-        guard state >= 0 else { return nil }
+        guard state != Self.noParent else { return nil }
+
         var path = [goal.nearest(to: cell(of: state))]
-        while state >= 0 {
+        while state != Self.noParent {
             path.append(cell(of: state))
             state = Int(parents[state])
         }
         path.append(start.nearest(to: path[path.count - 1]))
         return LinkRoute(orthogonal: path.reversed())
+    }
+
+    private func state(entering cell: Point, _ heading: Direction) -> Int {
+        4 * (cell.row * bounds.columns + cell.column) + heading.rawValue
+    }
+
+    private func cell(of state: Int) -> Point {
+        Point(column: state / 4 % bounds.columns, row: state / 4 / bounds.columns)
+    }
+
+    /// Returns the cost of the steps from `cell` to a box without any extras: the heuristic of A*.
+    private func leastCost(from cell: Point, to box: Rect) -> Int {
+        let nearest = box.nearest(to: cell)
+        return abs(nearest.column - cell.column) + 2 * abs(nearest.row - cell.row)
     }
 
     /// Returns the cost of entering a cell with one heading and leaving it with the next; nil if
@@ -74,29 +111,35 @@ extension LinkRouter {
         -> Int?
     {
         var cost = (next.isHorizontal ? 1 : 2) + (heading == next ? 0 : Self.bendCost)
-        let sides = heading.opposite.bit | next.bit
-        for side in Direction.all where sides & side.bit == 0 && owners[cell.moved(side)] >= 0 {
-            cost += closenessCost
+        let usedSides = heading.opposite.bit | next.bit
+        for side in Direction.all where usedSides & side.bit == 0 {
+            if isCovered(cell.moved(side)) { cost += closenessCost }
         }
         // An arrowhead is easier to read after a straight piece.
-        if heading != next && owners[cell.moved(next)] >= 0 { cost += Self.bendCost }
+        if heading != next && isCovered(cell.moved(next)) { cost += Self.bendCost }
         if isReserved[cell] { cost += Self.crossingCost }
         guard let stroke = strokes[cell] else { return cost }
-        // At a node, a crossing would look like a junction.
-        if owners[cell.moved(next)] >= 0 || owners[cell.moved(heading.opposite)] >= 0 {
+
+        // Another line passes through the cell. At a node, a crossing would look like a junction.
+        if isCovered(cell.moved(next)) || isCovered(cell.moved(heading.opposite)) {
             cost += 4 * Self.crossingCost
         }
-        guard case .box(let taken) = stroke, taken & sides != 0 || heading != next else {
-            return cost + Self.crossingCost
-        }
+        guard case .box(let takenSides) = stroke else { return cost + Self.crossingCost }
+        let crossesAtRightAngle = heading == next && takenSides & usedSides == 0
+        if crossesAtRightAngle { return cost + Self.crossingCost }
         return mayOverlap ? cost + Self.overlapCost : nil
     }
+
+    /// True if a box or a label covers the cell.
+    @inline(__always)
+    private func isCovered(_ cell: Point) -> Bool { owners[cell] >= 0 }
 }
 
 extension Rect {
     /// Returns the cost of attaching a line at a cell of the edge; the middle of a side is best.
     fileprivate func portCost(at cell: Point, _ heading: Direction) -> Int {
-        let (across, down) = (abs(cell.column - middle.column), abs(cell.row - middle.row))
+        let across = abs(cell.column - middle.column)
+        let down = abs(cell.row - middle.row)
         let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
         return (heading.isHorizontal ? 2 * down : across) + (isCorner ? 8 : 0)
     }
@@ -119,12 +162,16 @@ private struct MinHeap {
     mutating func popMin() -> Int? {
         guard let last = items.popLast() else { return nil }
         guard let least = items.first else { return last }
-        var (index, child) = (0, 1)
+
+        // Sift the last item down from the root.
+        var index = 0
+        var child = 1
         while child < items.count {
             if child + 1 < items.count && items[child + 1] < items[child] { child += 1 }
             if items[child] >= last { break }
             items[index] = items[child]
-            (index, child) = (child, 2 * child + 1)
+            index = child
+            child = 2 * index + 1
         }
         items[index] = last
         return least

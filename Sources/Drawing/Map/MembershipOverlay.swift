@@ -1,7 +1,11 @@
 package import Engine
 import Text
 
-/// The failure detector on the cluster's picture: the status of each node, and an indirect probe.
+/// Draws a failure detector's view over the cluster's finished picture: the status of each node
+/// (alive, suspect or dead), and an indirect probe. `ClusterPane` calls it.
+///
+/// In an indirect probe, a node whose ping got no answer asks helpers to ping the target. Here n3
+/// has failed to reach n7, which is suspect, and tries the helper n9:
 ///
 /// ```
 ///  ✓n3 ••••••✗•••• ?n7
@@ -11,14 +15,17 @@ import Text
 package struct MembershipOverlay {
     /// Entry i is the status of node i.
     package let statuses: [MemberStatus]
-    /// The node whose list is shown; nil if each node has the worst status that any node gives it.
+    /// The node whose view is shown; nil if each node has the worst status that any node gives it.
     package let observer: NodeID?
+    /// The indirect probe to draw; nil for none.
     package let probe: MembershipMatrix.IndirectProbe?
 
     package init(
         statuses: [MemberStatus], observer: NodeID?, probe: MembershipMatrix.IndirectProbe?
     ) {
-        (self.statuses, self.observer, self.probe) = (statuses, observer, probe)
+        self.statuses = statuses
+        self.observer = observer
+        self.probe = probe
     }
 
     /// Returns the meaning of the symbols in at most `columns`.
@@ -37,14 +44,15 @@ package struct MembershipOverlay {
 
     /// Returns true if every node has room for the sign of a live member. Otherwise none gets it.
     private static func marksAlive(in layout: ClusterLayout, of pane: ClusterPane) -> Bool {
-        layout.isTerritory
-            || layout.positions.indices.allSatisfy { index in
-                let columns = layout.area(of: index).columns
-                return columns < 2
-                    || name(of: NodeID(index), within: columns, pane).columns < columns
-            }
+        if layout.isTerritory { return true }
+        return layout.positions.indices.allSatisfy { index in
+            let columns = layout.area(of: index).columns
+            // A node of one column shows the sign in place of a name.
+            return columns < 2 || name(of: NodeID(index), within: columns, pane).columns < columns
+        }
     }
 
+    /// Returns the node's name, or only its number in a node of two columns.
     private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
         columns == 2
             ? "\(pane.snapshot.overlay.editNumber(of: node))"
@@ -70,6 +78,8 @@ package struct MembershipOverlay {
         }
     }
 
+    /// Draws a node without a name as one cell: its status or, if it is believed to be alive, a
+    /// real outage.
     private func drawDot(
         _ node: NodeID, on canvas: inout Canvas, at point: Point, of pane: ClusterPane
     ) {
@@ -81,31 +91,38 @@ package struct MembershipOverlay {
         canvas[point] = cell
     }
 
+    /// The place of a node that has room for its name.
     private struct Tile {
         let area: Rect
+        /// True if the sign of the node's status is drawn.
         let hasSign: Bool
     }
 
-    /// Draws the status before the name, and a real outage after it.
+    /// Draws the status before the name, and a real outage (a crash or a pause) after it.
     private func drawNode(
         _ node: NodeID, on canvas: inout Canvas, in tile: Tile, of pane: ClusterPane
     ) {
         let area = tile.area
         let status = statuses[node.index]
-        let isProbing = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
-        let style = isProbing && status == .alive ? .useful : status.fillStyle
+        let takesPartInProbe = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
+        let isShownProbing = takesPartInProbe && status == .alive
+        let style = isShownProbing ? .useful : status.fillStyle
         canvas.fill(area, with: Cell(glyph: " ", style: style))
-        let word = isProbing && status == .alive ? "probing" : "\(status)"
+
+        let word = isShownProbing ? "probing" : "\(status)"
         if area.rows > 1, word.columns <= area.columns {
             canvas.write(StyledText(word, style), centeredIn: area.lowest(1))
         }
+
         let name = Self.name(of: node, within: area.columns, pane)
         let start = area.column + (area.columns - name.columns + 1) / 2
         let row = area.row + (area.rows - 1) / 2
         canvas.write(
             name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
+
         // Without room inside the node, only a suspect or dead node takes a cell beside it.
         if tile.hasSign {
+            // At the left edge of the picture, the sign goes after the name.
             let column = start > 0 ? start - 1 : name.columns
             canvas[column, row] = Cell(glyph: status.sign, style: style)
         }
@@ -127,6 +144,7 @@ package struct MembershipOverlay {
                 resolution: .cell)
             return (0...path.lastStep).map(path.cell)
         }
+
         let signs = ClusterGlyphs(glyphs)
         let dot = Cell(glyph: signs.pick("·", "·", "."), style: .useful)
         for helper in probe.helpers {
@@ -134,10 +152,13 @@ package struct MembershipOverlay {
                 cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
             for cell in detour { canvas[cell] = dot }
         }
+
         let direct = cells(from: probe.source, to: probe.target)
         for cell in direct {
             canvas[cell] = Cell(glyph: signs.pick("•", "•", "*"), style: .missing)
         }
+
+        // The cross goes in the middle of the cells that no node will cover.
         let free = direct.filter { cell in
             layout.isTerritory
                 || !layout.positions.indices.contains { layout.area(of: $0).contains(cell) }

@@ -1,8 +1,17 @@
 import Engine
 
-/// The colours and symbols of a node.
+/// The colours and symbols with which `ClusterPicture` draws one node.
+///
+/// A node is filled if it holds the value in focus, which is the value that the picture follows.
+/// Each of these then overrides those before it:
+///
+/// 1. the time at which the value arrived, which gives the colour;
+/// 2. a mistake that the node has made;
+/// 3. isolation from most other nodes;
+/// 4. an outage, that is, a crash or a pause.
 struct NodeAppearance {
-    /// True if the node holds the value in focus or, without a focus, is up to date.
+    /// True if the node has no outage, and holds the value in focus or, without a focus, is up to
+    /// date.
     let isFilled: Bool
     /// True if it is known only from messages that the node holds the value.
     let isPresumed: Bool
@@ -21,6 +30,7 @@ struct NodeAppearance {
 
     init(of node: NodeID, in picture: ClusterPicture) {
         let snapshot = picture.snapshot
+        // Without a focus, real nodes are judged by their answers to clients.
         let answers = picture.pane.focus == nil ? snapshot.answers : nil
         let holds = answers?.isCurrent(at: node) ?? picture.filledNodes.contains(node)
         let outage = snapshot.nodeStates[node.index].sign(in: picture.glyphs)
@@ -28,21 +38,8 @@ struct NodeAppearance {
         isPresumed = picture.pane.focus?.presumedHolders.contains(node) ?? false
         if picture.scale == .colors { textStyle = .tile }
         lineStyle = holds ? .informed : .frame
-        if holds, let age = picture.pane.arrivalMap?.age(at: node.index) {
-            self.age = age
-            fillStyle = ArrivalMap.ground(age: age, picture.scale)
-            if picture.scale != .colors {
-                digit = picture.pane.arrivalMap?.digit(at: node.index, age: age)
-            }
-            if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
-            // Other tiles have this mark beside them.
-            let layout = picture.layout
-            if layout.size == .dot || (layout.isGrouped && layout.size.columns > 3),
-                picture.pane.arrivalMap?.repairedNodes.contains(node) == true
-            {
-                sign = picture.glyphs.repair
-            }
-        }
+
+        if holds { showArrival(at: node, in: picture) }
         if picture.pane.misbehaving.contains(node) {
             fillStyle = .outdated
             age = nil
@@ -58,6 +55,26 @@ struct NodeAppearance {
             }
         }
         if let outage { markFault(with: outage.glyph, style: outage.style) }
+    }
+
+    /// Shows when the value arrived at the node, if that is known, and whether a repair brought it.
+    private mutating func showArrival(at node: NodeID, in picture: ClusterPicture) {
+        guard let age = picture.pane.arrivalMap?.age(at: node.index) else { return }
+        self.age = age
+        fillStyle = ArrivalMap.ground(age: age, picture.scale)
+        if picture.scale != .colors {
+            digit = picture.pane.arrivalMap?.digit(at: node.index, age: age)
+        }
+        // The value crossed a healed partition to or from this node.
+        if picture.crossingEnds.contains(node) { fillStyle = .crossingEnd }
+
+        // Other nodes have the sign of a repair beside them.
+        let layout = picture.layout
+        let hasRepairSignInside =
+            layout.size == .dot || (layout.isGrouped && layout.size.columns > 3)
+        if hasRepairSignInside, picture.pane.arrivalMap?.repairedNodes.contains(node) == true {
+            sign = picture.glyphs.repair
+        }
     }
 
     private mutating func markFault(with sign: Unicode.Scalar, style: Style) {

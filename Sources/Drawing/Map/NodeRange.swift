@@ -1,6 +1,8 @@
 import Engine
 
-/// Consecutive values that one node holds.
+/// Consecutive values that one node holds, such as the `0-4` in its value set `{0-4 7}`.
+///
+/// A `HeldRange` has all holders of some values; the function below extracts one node's values.
 struct NodeRange {
     var values: ClosedRange<Int>
     /// True if only messages show that the node has them.
@@ -14,6 +16,7 @@ extension [HeldRange] {
         var held: [NodeRange] = []
         for range in self where range.holders.contains(node) {
             let isPresumed = separatesPresumed && range.presumedHolders.contains(node)
+            // Extend the previous range if this one continues it, and is of the same kind.
             if let last = held.last, last.isPresumed == isPresumed,
                 last.values.upperBound + 1 == range.values.lowerBound
             {

@@ -1,6 +1,7 @@
 package import Engine
 import GraphLayout
 
+/// The division of a topology into two halves, for a partition through the middle of the cluster.
 extension Overlay {
     /// Returns the nodes on either side of a cut through the middle of a cluster.
     ///
@@ -9,33 +10,41 @@ extension Overlay {
     /// of a grid, a whole branch of a tree, and otherwise consecutive nodes. The exception is a
     /// star, where the side without the hub falls apart.
     package func halves(nodeCount: Int) -> (NodeSet, NodeSet) {
-        let first: NodeSet
+        let first = firstHalf(nodeCount: nodeCount)
+        return (first, first.complement(nodeCount: nodeCount))
+    }
+
+    private func firstHalf(nodeCount: Int) -> NodeSet {
+        let needsBisection = !Self.all.contains(self) && !isTree
+        // The nodes of a real cluster need not match its topology.
+        if needsBisection, (fixedNodeCount ?? nodeCount) == nodeCount {
+            let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
+            return NodeSet(isInSecond.indices.filter { !isInSecond[$0] }.map(NodeID.init))
+        }
+
         switch outline {
-        case _
-        where !Self.all.contains(self) && !isTree && fixedNodeCount ?? nodeCount == nodeCount:
-            let sides = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
-            first = NodeSet(sides.indices.filter { !sides[$0] }.map(NodeID.init))
         case .square where nodeCount > Self.gridSide(nodeCount: nodeCount):
+            // The grid has more than one row.
             let side = Self.gridSide(nodeCount: nodeCount)
             let rows = stride(from: 0, to: nodeCount, by: side).map {
                 NodeSet(($0..<min($0 + side, nodeCount)).map(NodeID.init))
             }
-            first = rows.union(nearestTo: nodeCount / 2)
-        case .tree(let arity): first = Self.largestBranch(nodeCount, arity: arity)
+            return rows.union(nearestTo: nodeCount / 2)
+        case .tree(let arity): return Self.largestBranch(nodeCount, arity: arity)
         case .square, .line, .circle, .star, .free:
-            first = NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
+            return NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
         }
-        return (first, first.complement(nodeCount: nodeCount))
     }
 
-    /// Returns the first child of the root of a tree in heap order, with everything below it.
+    /// Returns the first child of the root of a tree in heap order, with everything below it. In
+    /// that order, the children of node i are `arity * i + 1` to `arity * i + arity`.
     private static func largestBranch(_ nodeCount: Int, arity: Int) -> NodeSet {
         guard nodeCount > 1 else { return NodeSet([NodeID(0)]) }
         var branch = NodeSet()
         var layer = 1...1
         while layer.lowerBound < nodeCount {
             for node in layer.clamped(to: 0...nodeCount - 1) { branch.insert(NodeID(node)) }
-            layer = arity * layer.lowerBound + 1...arity * layer.upperBound + arity
+            layer = (arity * layer.lowerBound + 1)...(arity * layer.upperBound + arity)
         }
         return branch
     }
@@ -55,7 +64,6 @@ extension Scenario {
         }
         return overlay.halves(nodeCount: nodeCount)
     }
-
 }
 
 extension ClusterSnapshot {
@@ -90,6 +98,7 @@ extension Overlay {
         case .square:
             let side = Self.gridSide(nodeCount: nodeCount)
             let rows = (nodeCount + side - 1) / side
+            // An even number of rows or columns has two in the middle; an odd number has one.
             let indices = [(rows - 1) / 2, rows / 2].flatMap { row in
                 [(side - 1) / 2, side / 2].map { row * side + $0 }
             }

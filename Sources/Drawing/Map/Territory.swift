@@ -1,17 +1,23 @@
 /// The division of a picture among the nodes of a cluster that is too large for names and links.
 /// A node may have several cells, or share a cell with other nodes.
+///
+/// `TileGrid` and `TreeLevels` are the two kinds, and `TerritoryPicture` draws them. Nodes are
+/// given by their indices.
 protocol Territory: Sendable {
     /// Returns the middle cell of a node's area.
     func middle(of node: Int) -> Point
 
-    /// Returns the nodes in a cell, the upper ones first; empty for a cell between the nodes.
+    /// Returns the nodes in a cell, as a range for each row of a grid or level of a tree, the upper
+    /// ones first; empty for a cell between the nodes.
     func nodes(in cell: Point) -> [Range<Int>]
 
-    /// Returns a node whose side of a partition a cell belongs to; nil if it belongs to none.
+    /// Returns the node that decides on which side of a partition a cell lies, even if the cell
+    /// shows no node; nil if it lies on no side.
     func owner(of cell: Point) -> Int?
 }
 
-/// A territory with the nodes of each cell, which would take too long to find in every frame.
+/// A territory together with a cached table of the nodes in each cell, which would take too long to
+/// find in every frame.
 struct TerritoryMap: Sendable {
     let territory: any Territory
     let nodes: CellMap<[Range<Int>]>
@@ -26,6 +32,7 @@ struct TerritoryMap: Sendable {
 
     /// Creates the map for a layout that is a territory in a picture of this size.
     init(_ layout: ClusterLayout, in bounds: Rect) {
+        // The territory ends above the `HopBar`, if there is one.
         let area = bounds.highest(layout.hopBar?.row ?? bounds.rows)
         let key = Key(levels: layout.levels, nodeCount: layout.positions.count, area: area)
         self = Self.cache.value(for: key) {

@@ -2,7 +2,14 @@
 /// centred above their children, and equal subtrees look the same.
 ///
 /// After Reingold and Tilford, "Tidier Drawings of Trees" (1981), with whole contours instead of
-/// threads: O(n · depth).
+/// threads: O(n · depth). `ClusterLayout` uses it for tree topologies, and `SpreadLayout` for the
+/// tree over which a value spread.
+///
+/// ```
+///         n0           n0 is at 1.25
+///     n1      n2       n1 at 0.5, n2 at 2
+///   n3  n4    n5       n3 at 0, n4 at 1, n5 at 2
+/// ```
 struct TidyTree {
     /// Entry i is the column of node i; the leftmost one is 0.
     let positions: [Double]
@@ -10,32 +17,41 @@ struct TidyTree {
     /// The distance from the leftmost to the rightmost node.
     let width: Double
 
-    /// Creates a tree of points in heap order.
+    /// Creates a tree of nodes without width in heap order, that is, numbered level by level.
     init(nodeCount: Int, arity: Int) {
         self.init(parents: (0..<nodeCount).map { $0 == 0 ? nil : ($0 - 1) / arity })
     }
 
-    /// Creates any tree. A parent comes before its children, and siblings are in their order.
+    /// Creates any tree. Entry i of `parents` is the parent of node i; nil for the root. A parent
+    /// comes before its children, and siblings are in their order.
     ///
     /// With `cells`, positions are whole numbers, and entry i has the cells that node i takes,
-    /// counted from its position. From `firstCovering` on, nodes also take the cells above their
-    /// children.
+    /// counted from its position. Nodes with an index of `firstCovering` or more also take the
+    /// cells above their children.
     init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
+
+        // 1. From the leaves up, find each node's offset from its parent.
         var offsets = [Double](repeating: 0, count: parents.count)
         var contours = [Contour](repeating: Contour(), count: parents.count)
         for node in parents.indices.reversed() {
+            // Push the subtrees together. For now, offsets count from the first child.
             var merged = Contour()
             for child in children[node] { offsets[child] = merged.append(contours[child]) }
             let span = children[node].last.map { offsets[$0] } ?? 0
+
+            // Put the node above the middle of its children, and count from there.
             var middle = span / 2
             if cells != nil {
-                // A line that misses a child by one cell would look like a flaw.
+                // Prefer to be right above an inner child that is near the middle, because a line
+                // that misses a child by one cell would look like a flaw.
                 let inner = children[node].dropFirst().dropLast().map { offsets[$0] }
                 middle = inner.first { abs($0 - span / 2) < 2 } ?? middle.rounded(.down)
             }
             for child in children[node] { offsets[child] -= middle }
+
+            // The node's own cells become the top layer of its contour.
             let coversChildren = node >= firstCovering
             let own = cells?[node] ?? 0...0
             let left = min(Double(own.lowerBound), coversChildren ? -middle : 0)
@@ -43,6 +59,8 @@ struct TidyTree {
             contours[node].left = [left] + merged.left.map { $0 - middle }
             contours[node].right = [right] + merged.right.map { $0 - middle }
         }
+
+        // 2. From the root down, add the offsets up to positions.
         for case (let node, let parent?) in parents.enumerated() {
             offsets[node] += offsets[parent]
         }
@@ -56,7 +74,7 @@ struct TidyTree {
         positions.map { Int(((width > 0 ? $0 / width : 0.5) * Double(count - 1)).rounded()) }
     }
 
-    /// The ends of a subtree's layers, from the root down.
+    /// The outline of a subtree: the left and the right end of each layer, from the top down.
     private struct Contour {
         var left: [Double] = []
         var right: [Double] = []
@@ -64,7 +82,11 @@ struct TidyTree {
         /// Places `other` as close as possible to the right of this contour, and returns its
         /// offset.
         mutating func append(_ other: Contour) -> Double {
-            let shift = zip(right, other.left).map { $0 + 1 - $1 }.max() ?? 0
+            let shift =
+                zip(right, other.left).map { end, otherStart in end + 1 - otherStart }.max() ?? 0
+
+            // `other` now forms the right ends of its layers, and also the left ends of any layers
+            // that are deeper than this contour.
             right.replaceSubrange(
                 0..<min(right.count, other.right.count), with: other.right.map { $0 + shift })
             left += other.left.dropFirst(left.count).map { $0 + shift }

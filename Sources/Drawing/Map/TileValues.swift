@@ -1,7 +1,10 @@
 import Engine
 
-/// The value sets in the tiles of one picture. All have the same form: a set, such as `{0-4 7}`, if
-/// those of every node fit, and otherwise how many values the node lacks, such as `-8` or `all`.
+/// The texts below the names of the nodes on the map, which say what values each node holds. A tile
+/// is the box of a node.
+///
+/// All texts of one picture have the same form: a set, such as `{0-4 7}`, if those of every node
+/// fit, and otherwise how many values the node lacks, such as `-8`, or `all` if it lacks none.
 struct TileValues {
     /// Entry i is the text of node i.
     let texts: [String]
@@ -21,14 +24,15 @@ struct TileValues {
         let workload = snapshot.scenario.workload
         let isUnderLoad =
             workload.isStream || (!workload.isPaced && workload.rate > Self.maxOrderlyRate)
-        // Gaps that come and go would change the form from frame to frame.
+        // If values overtake each other, gaps in the sets come and go. Without room for a gap, the
+        // form would change from frame to frame.
         let expectsGaps = isUnderLoad || (workload.rate > 0 && snapshot.sendsBatches)
         let digitCount = "\(snapshot.valueCount)".utf8.count
         // As in `{0-12 15}`.
         let hasRoomForGap = columns >= 3 * digitCount + 4
+        let triesSets = allowsSets && (!expectsGaps || hasRoomForGap)
         let sets =
-            !allowsSets || (expectsGaps && !hasRoomForGap)
-            ? nil : Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns)
+            triesSets ? Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns) : nil
 
         areCounts = sets == nil
         isComplete = snapshot.phase != .operating && snapshot.valueStates.incomplete.isEmpty
@@ -40,9 +44,8 @@ struct TileValues {
         -> [String]?
     {
         let known = heldRanges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
-        guard known.reduce(0, { $0 + $1.values.count }) >= snapshot.valueStates.acceptedCount else {
-            return nil
-        }
+        let knownCount = known.reduce(0) { $0 + $1.values.count }
+        guard knownCount >= snapshot.valueStates.acceptedCount else { return nil }
 
         var texts: [String] = []
         for index in snapshot.nodeStates.indices {
@@ -54,6 +57,8 @@ struct TileValues {
         return texts
     }
 
+    /// Returns how many values each node lacks: `all` for none, `-8`, or if that is too wide,
+    /// `-12k` or `-…`.
     private static func lackingCounts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
         let incomplete = snapshot.valueStates.incomplete
         return snapshot.nodeStates.indices.map { index in

@@ -1,8 +1,9 @@
 import Engine
 import Text
 
-/// The territory of a large tree in heap order. The top is drawn as a tree. Below that, the nodes
-/// merge into a band for each level, whose height is in proportion to its nodes.
+/// The division of a picture among the nodes of a tree in heap order that is too large for names.
+/// The top is drawn as a tree. Below that, the nodes merge into a band for each level, whose height
+/// is in proportion to its nodes.
 ///
 /// ```
 ///   1 node       █
@@ -13,6 +14,10 @@ import Text
 /// 489    ██████████████
 ///        ██████████████
 /// ```
+///
+/// Heap order numbers the nodes level by level. A slot is a place in a level, counted from the
+/// left; the last level may have empty slots. A fork is the line from a parent to its children.
+/// `TerritoryPicture` fills the cells, and calls `drawOutline` for the forks and the labels.
 struct TreeLevels: Hashable, Sendable {
     /// The rows of one level, or of several that share them.
     private struct Band: Hashable {
@@ -20,6 +25,7 @@ struct TreeLevels: Hashable, Sendable {
         let area: Rect
     }
 
+    /// The number of children per node.
     private let arity: Int
     /// Entry i holds the nodes of level i. Only the last level may lack some.
     private let levels: [Range<Int>]
@@ -52,9 +58,11 @@ struct TreeLevels: Hashable, Sendable {
     /// Adds the levels below the forks, each band below an empty row.
     private mutating func addBands(in area: Rect) {
         // With four rows for each, the bands have room to grow.
-        let wanted = max(min(3, area.rows / 2), area.rows / 4)
-        let count = min(levels.count - forkedCount, wanted)
-        let firstSingle = levels.count - count + 1
+        let maxBandCount = max(min(3, area.rows / 2), area.rows / 4)
+        let bandCount = min(levels.count - forkedCount, maxBandCount)
+
+        // The lowest levels get a band each, and the levels above them share the first band.
+        let firstSingle = levels.count - bandCount + 1
         let groups = [forkedCount..<firstSingle] + (firstSingle..<levels.count).map { $0..<$0 + 1 }
 
         // A last level that is half empty needs the height of a full one for the same area.
@@ -62,8 +70,11 @@ struct TreeLevels: Hashable, Sendable {
             let level = group.upperBound - 1
             return min(slotCount(of: level), 2 * levels[level].count)
         }
+
+        // Each band takes an empty row and a row of nodes. The other rows are shared out by weight.
+        let spareRows = area.rows - 2 * bandCount
         var rest = area
-        for (group, extraRows) in zip(groups, weights.apportioning(area.rows - 2 * count)) {
+        for (group, extraRows) in zip(groups, weights.apportioning(spareRows)) {
             let rows = rest.droppingRows(1).highest(1 + extraRows)
             bands.append(Band(levels: group, area: rows))
             rest = rest.droppingRows(1 + rows.rows)
@@ -76,11 +87,12 @@ struct TreeLevels: Hashable, Sendable {
     /// Returns the nodes of `level` at a cell of its band. They fill the band column by column.
     private func nodes(of level: Int, at cell: Point, in band: Band) -> Range<Int> {
         let area = band.area
-        let column = Self.part(
+        let slotsOfColumn = Self.part(
             cell.column - area.column, of: area.columns, in: slotCount(of: level))
-        let row = Self.part(max(0, cell.row - area.row), of: area.rows, in: column.count)
-        let first = levels[level].lowerBound + column.lowerBound + row.lowerBound
-        return (first..<first + row.count).clamped(to: levels[level])
+        let withinColumn = Self.part(
+            max(0, cell.row - area.row), of: area.rows, in: slotsOfColumn.count)
+        let first = levels[level].lowerBound + slotsOfColumn.lowerBound + withinColumn.lowerBound
+        return (first..<first + withinColumn.count).clamped(to: levels[level])
     }
 
     /// Returns one of `partCount` parts of `0..<count`. If there are fewer elements than parts,
@@ -94,8 +106,9 @@ struct TreeLevels: Hashable, Sendable {
     /// Returns the middle column of a node in a level that has a column for each.
     private func column(ofSlot slot: Int, in level: Int) -> Int {
         let area = bands[0].area
-        let edges = [slot, slot + 1].map { $0 * area.columns / slotCount(of: level) }
-        return area.column + (edges[0] + edges[1]) / 2
+        let left = slot * area.columns / slotCount(of: level)
+        let right = (slot + 1) * area.columns / slotCount(of: level)
+        return area.column + (left + right) / 2
     }
 
     /// Draws the forks, and the number of nodes beside each level.
@@ -111,17 +124,23 @@ struct TreeLevels: Hashable, Sendable {
         }
 
         for parent in 0..<levels[forkedCount - 1].lowerBound {
-            let stem = middle(of: parent)
-            let children = (1...arity).map { middle(of: arity * parent + $0).column }
-            for column in children[0]...children[arity - 1] {
-                let sides: [(Direction, Bool)] = [
-                    (.up, column == stem.column), (.down, children.contains(column)),
-                    (.left, column > children[0]), (.right, column < children[arity - 1]),
-                ]
-                let mask = sides.reduce(0) { $1.1 ? $0 | $1.0.bit : $0 }
-                canvas[column, stem.row + 1] = Cell(
-                    glyph: LineWeight.light[Int(mask)], style: .link)
-            }
+            drawFork(below: parent, on: &canvas)
+        }
+    }
+
+    /// Draws a line such as `╭──┴──╮` from a node to its children.
+    private func drawFork(below parent: Int, on canvas: inout Canvas) {
+        let stem = middle(of: parent)
+        let childColumns = (1...arity).map { middle(of: arity * parent + $0).column }
+        let left = childColumns[0]
+        let right = childColumns[arity - 1]
+        for column in left...right {
+            var sides: UInt8 = 0
+            if column == stem.column { sides |= Direction.up.bit }
+            if childColumns.contains(column) { sides |= Direction.down.bit }
+            if column > left { sides |= Direction.left.bit }
+            if column < right { sides |= Direction.right.bit }
+            canvas[column, stem.row + 1] = Cell(glyph: LineWeight.light[Int(sides)], style: .link)
         }
     }
 }
@@ -136,6 +155,7 @@ extension TreeLevels: Territory {
             return Point(column: column(ofSlot: slot, in: level), row: area.middle.row)
         }
 
+        // Several nodes share a column, and are spread over its rows.
         let column = slot * area.columns / slotCount
         let slots = Self.part(column, of: area.columns, in: slotCount)
         let row = (slot - slots.lowerBound) * area.rows / slots.count
@@ -150,13 +170,15 @@ extension TreeLevels: Territory {
             let nodes = nodes(of: level, at: cell, in: band)
             guard let first = nodes.first else { return nil }
 
-            // Only the last level of a band below the forks has nodes wider than a cell.
+            // Only the last level of a band below the forks has nodes wider than a cell. A node of
+            // any other level shows only in its middle column.
             let fillsBand = level >= forkedCount && level == band.levels.upperBound - 1
             return fillsBand || middle(of: first).column == cell.column ? nodes : nil
         }
     }
 
-    /// A row without nodes belongs to the level below it, so that a cut has no gaps.
+    /// Returns the node that decides on which side of a partition a cell lies. A row without nodes
+    /// belongs to the band below it, so that the wall between the sides has no gaps.
     func owner(of cell: Point) -> Int? {
         guard let band = bands.first(where: { cell.row < $0.area.endRow }),
             band.area.columnRange.contains(cell.column)

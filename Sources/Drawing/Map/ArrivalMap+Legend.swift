@@ -1,0 +1,149 @@
+import Engine
+
+/// The line below the map that explains the colours, digits or marks of the arrival times.
+///
+/// Each explanation comes in several versions, longest first, and the caller takes one that fits.
+/// A version has a part for the arrivals that were on time (blue), and perhaps a part for those
+/// that a fault has made late (orange). An "age" is the index of a colour, and also its digit.
+extension ArrivalMap {
+    private struct LegendParts {
+        var onTime: StyledText
+        /// Empty if no arrival was late.
+        var late = StyledText.empty
+
+        var both: [StyledText] { [onTime, late] }
+    }
+
+    /// The scale in one line, at most `columns` wide; empty if that is too narrow.
+    ///
+    /// ```
+    /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
+    /// latency digits: 3 = 1.0 s, 4-5 more   late: 6 = 4.8 s, 9 = over 7.0 s
+    /// ```
+    package func legend(within columns: Int, _ form: ArrivalScale) -> StyledText {
+        legends(form).first { $0.columns <= columns } ?? .empty
+    }
+
+    /// Returns the versions of the scale, longest first. The last two have no heading.
+    func legends(_ form: ArrivalScale) -> [StyledText] {
+        guard namesTimes else { return orderLegends(form) }
+
+        let wide: LegendParts
+        let medium: LegendParts
+        let narrow: LegendParts
+        let brief: LegendParts
+        if form == .colors {
+            wide = colorScale("reached after ", width: 2)
+            medium = colorScale("reached after ")
+            narrow = colorScale("latency ")
+            brief = colorScale("")
+        } else {
+            wide = digitKey("latency digits: ", form)
+            medium = digitKey("arrival digit ", form)
+            narrow = digitKey("digit ", form)
+            brief = digitKey("", form)
+        }
+
+        let hasAntiEntropy = !repairedNodes.isEmpty && repairName == nil
+        let repairSign: StyledText =
+            hasAntiEntropy ? StyledText("◆", .repair) + .faint(" anti-entropy") : .empty
+        let headed: [[StyledText]] = [
+            wide.both + [repairSign], wide.both, medium.both, narrow.both,
+        ]
+        // Orange needs its explanation more than blue needs its scale.
+        let shortest = form == .colors && firstLateTime != nil ? brief.late : brief.onTime
+        return headed.map { .joining($0, by: "   ") } + [.joining(brief.both), shortest]
+    }
+
+    /// The versions of the scale without the times of late arrivals, longest first. The last two
+    /// have no heading.
+    var legendsAfterCut: [StyledText] {
+        let late = Self.bar(of: Style.heard.dropFirst(Self.blueCount)) + .faint(" late")
+        let headings = ["reached after ", "latency ", ""]
+        return headings.map { .joining([colorScale($0).onTime, late]) } + [late]
+    }
+
+    /// Returns the explanations of the marks `+4` and `++` that `mark(at:)` gives the nodes,
+    /// longest first. The last two have no heading.
+    func markLegends(_ form: ArrivalScale) -> [StyledText] {
+        guard namesTimes else { return legends(form) }
+
+        let time = (markUnit * 4).brief
+        let shortest = StyledText.faint("+4 = \(time)")
+        let onTime: [StyledText] = [
+            .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"), shortest,
+        ]
+        let lateSign: StyledText =
+            form == .digits ? .faint("++") : .sign(" ", Self.ground(age: Self.blueCount, form))
+        let late = firstLateTime == nil ? .empty : lateSign + .faint(" late")
+        return onTime.map { .joining([$0, late]) } + [shortest]
+    }
+
+    /// Returns versions of the scale that name no times, but only the order of the arrivals.
+    private func orderLegends(_ form: ArrivalScale) -> [StyledText] {
+        let steps =
+            form == .colors ? Self.bar(of: Style.heard.prefix(Self.blueCount)) : .faint("0 1 2")
+        return ["reached first ", "first ", ""].map { .faint($0) + steps + .faint(" later") }
+    }
+
+    /// Returns the blue and the orange colours with their time ranges. Each colour is `width` cells
+    /// wide. Without a heading, the orange colours have no times.
+    private func colorScale(_ heading: String, width: Int = 1) -> LegendParts {
+        let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
+        var parts = LegendParts(onTime: .faint("\(heading)0 ") + blue + .faint(" \(usual.brief)"))
+        if let hops {
+            // In a large tree, the colours stand for hops.
+            let colored = hops.coloredHops
+            let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
+            let more = hops.newNodeCounts.count > colored.upperBound ? "+" : ""
+            parts.onTime = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
+        }
+        guard let lateTimes else { return parts }
+
+        let orange = Self.bar(of: Style.heard.dropFirst(Self.blueCount), width: width)
+        if heading.isEmpty {
+            parts.late = orange + .faint(" late")
+        } else {
+            parts.late =
+                .faint("late: \(lateTimes.lowerBound.brief) ") + orange
+                + .faint(" over \(lateTimes.upperBound.brief)")
+        }
+        return parts
+    }
+
+    /// Returns the times for which some of the digits stand. Without a heading, the late arrivals
+    /// have only their first digit.
+    private func digitKey(_ heading: String, _ form: ArrivalScale) -> LegendParts {
+        func entry(age: Int, _ time: String) -> StyledText {
+            let cell = Self.cell(age: age, form)
+            return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
+        }
+
+        // The first four digits count eighths of the expected time.
+        let example = entry(age: 3, "\((markUnit * 3).brief), 4-5 more")
+        var parts = LegendParts(onTime: .faint(heading) + example)
+        if let hops {
+            // In a large tree, the digits stand for hops.
+            let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
+            parts.onTime = .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
+        }
+        guard let lateTimes else { return parts }
+
+        let lastAge = Self.blueCount + Self.lateBounds.count
+        let first = entry(age: Self.blueCount, lateTimes.lowerBound.brief)
+        let last = entry(age: lastAge, "over \(lateTimes.upperBound.brief)")
+        parts.late = heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last
+        return parts
+    }
+
+    /// Returns `width` blank cells in each of the styles.
+    private static func bar(of styles: ArraySlice<Style>, width: Int = 1) -> StyledText {
+        styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
+    }
+
+    /// The times at which the first and the last orange colour begin; nil if no arrival was late.
+    private var lateTimes: ClosedRange<TimeSpan>? {
+        guard let start = firstLateTime, let lastBound = Self.lateBounds.last else { return nil }
+        return start...start + .microseconds(usual.microseconds * lastBound / 16)
+    }
+}

@@ -1,0 +1,232 @@
+import Engine
+import Text
+
+/// Finds room for the labels that a `LinkPlan` shows in place of lines: below or beside their
+/// nodes, or else in a list at the edge of the picture.
+///
+/// ```
+/// n14 → n4 n5      ← listed at the edge
+///         n12
+///         →n0      ← below its node
+///         →n1
+/// ```
+///
+/// A node's targets are the nodes that its label names. The placement is a value, so a copy serves
+/// to try an arrangement without keeping it.
+struct LabelPlacement {
+    /// The labels that have been placed so far.
+    private(set) var labels: [LinkLabel] = []
+    private let input: LinkPlan.Input
+    /// The source of the cells that nodes, lines and earlier labels have taken.
+    private let router: LinkRouter
+    /// True for the cells that this placement has taken.
+    private var isLabel: CellMap<Bool>
+
+    /// One row of a label, with the nodes that it names.
+    private typealias Line = (text: String, destinations: [NodeID])
+
+    /// The forms of a label, most readable first.
+    private enum Form: CaseIterable {
+        /// `→n6` above `→n7`
+        case stacked
+        /// `→6` above `→7`
+        case stackedNumbers
+        /// `→ n6 n7`
+        case wide
+        /// `→6,7`
+        case numbers
+        /// `6` above `7`
+        case bare
+    }
+
+    init(_ input: LinkPlan.Input, router: LinkRouter) {
+        self.input = input
+        self.router = router
+        isLabel = CellMap(false, columns: input.bounds.columns, rows: input.bounds.rows)
+    }
+
+    /// Places a label for each node i with `targets[i]`. Returns false if some have no room.
+    mutating func place(_ targets: [[NodeID]]) -> Bool {
+        var unplaced = targets.indices.filter { !targets[$0].isEmpty }
+
+        // Labels of one form are easier to read, so the form that fits most often comes first.
+        let misfitCounts = Form.allCases.map { form in
+            var trial = self
+            return trial.place(targets, of: unplaced, form).count
+        }
+        let best = Form.allCases[misfitCounts.firstIndex(of: misfitCounts.min() ?? 0) ?? 0]
+        for form in [best] + Form.allCases { unplaced = place(targets, of: unplaced, form) }
+
+        // List all of the remaining nodes or none, because a partial list would look complete.
+        var listed = self
+        for node in unplaced {
+            guard listed.list(targets[node], of: node) else { return false }
+        }
+        self = listed
+        return true
+    }
+
+    /// Returns an explanation of `labels` for the upper corners; empty if there is no room.
+    func key(to labels: [LinkLabel]) -> [(text: StyledText, area: Rect)] {
+        var entries: [StyledText] = []
+        let example = labels.first { $0.text.hasPrefix("→") && $0.destinations.count == 1 }
+        let hasBareNumbers = example == nil && labels.contains { !$0.hasArrow && !$0.isLoop }
+        if let example {
+            let name = input.names[example.destinations[0]]
+            entries.append(.faint("\(example.text): sends to \(name)"))
+        } else if hasBareNumbers {
+            entries.append(.faint("below: sends to"))
+        }
+        if labels.contains(where: { $0.text.hasSuffix("↺") }) {
+            entries.append(.faint(example == nil ? "↺: sends to itself" : "↺: to itself"))
+        }
+
+        let key = place(key: entries)
+        guard key.isEmpty, hasBareNumbers else { return key }
+
+        // Break the entry for bare numbers into two lines, which must be in the same corner.
+        let narrow = place(key: [.faint("below:"), .faint("sends to")])
+        return narrow.count == 2 && narrow[0].area.column == narrow[1].area.column ? narrow : []
+    }
+
+    /// Returns the first `entries` that have room, with their areas.
+    private func place(key entries: [StyledText]) -> [(text: StyledText, area: Rect)] {
+        var placement = self
+        var key: [(text: StyledText, area: Rect)] = []
+        for entry in entries {
+            let areas = edgeAreas(columns: entry.columns, rows: key.isEmpty ? [0] : [1, 0])
+            let free = areas.first { placement.isFree($0, for: nil) && !hasLineBeside($0) }
+            guard let free else { break }
+            placement.isLabel.fill(free, with: true)
+            key.append((entry, free))
+        }
+        return key
+    }
+
+    /// True if a link's line passes right before or after an area of one row.
+    private func hasLineBeside(_ area: Rect) -> Bool {
+        router.strokes[area.column - 1, area.row] != nil
+            || router.strokes[area.endColumn, area.row] != nil
+    }
+
+    /// Returns the rows of a node's label in one form.
+    private func lines(_ targets: [NodeID], of node: Int, _ form: Form) -> [Line] {
+        // With other glyph sets, a self-loop shows the node's name, like any other target.
+        let hasLoop = input.glyphs == .braille && targets.contains(NodeID(node))
+        let loop: [Line] = hasLoop ? [("↺", [NodeID(node)])] : []
+        let others = targets.filter { !hasLoop || $0.index != node }
+        guard !others.isEmpty else { return loop }
+
+        let usesNumbers = form != .stacked && form != .wide
+        let names = others.map { target in
+            let name = input.names[target]
+            let isNumbered = name.hasPrefix("n") && Int(name.dropFirst()) != nil
+            return isNumbered && usesNumbers ? String(name.dropFirst()) : name
+        }
+        switch form {
+        case .wide: return [("→ " + (names + loop.map(\.text)).joined(separator: " "), targets)]
+        case .numbers: return [("→" + names.joined(separator: ",") + (hasLoop ? "↺" : ""), targets)]
+        case .bare: return zip(names, others).map { name, target in (name, [target]) } + loop
+        case .stacked, .stackedNumbers:
+            return zip(names, others).map { name, target in ("→" + name, [target]) } + loop
+        }
+    }
+
+    /// Places the labels of `nodes` in one form, and returns the nodes whose labels have no room.
+    private mutating func place(_ targets: [[NodeID]], of nodes: [Int], _ form: Form) -> [Int] {
+        let texts = nodes.map { lines(targets[$0], of: $0, form) }
+        let widest = texts.joined().map(\.text.columns).max() ?? 0
+
+        var unplaced: [Int] = []
+        for (node, lines) in zip(nodes, texts) {
+            let size = Rect(columns: lines.map(\.text.columns).max() ?? 0, rows: lines.count)
+            let candidates = areas(
+                of: size, at: input.boxes[node], widest: widest, isLoop: lines[0].text == "↺")
+            if let free = candidates.first(where: { isFree($0, for: node) }) {
+                add(lines, of: node, in: free)
+            } else {
+                unplaced.append(node)
+            }
+        }
+        return unplaced
+    }
+
+    /// Returns the places for a label at a node, best first. Below the nodes, labels up to the
+    /// width `widest` start in the same column.
+    private func areas(of size: Rect, at box: Rect, widest: Int, isLoop: Bool) -> [Rect] {
+        let width = max(size.columns, min(widest, box.columns))
+        let below = Point(column: box.column + (box.columns - width + 1) / 2, row: box.endRow)
+
+        // The candidates for the label's top left cell.
+        var corners = [below]
+        if isLoop {
+            let lastColumn = box.endColumn - 1
+            corners = [
+                Point(column: box.endColumn, row: box.row),  // to the right
+                Point(column: box.column - 1, row: box.row),  // to the left
+                below,
+                Point(column: lastColumn, row: box.endRow),  // below the right end
+                Point(column: lastColumn, row: box.row - 1),  // above the right end
+            ]
+        } else if router.strokes[box.middle.column, box.endRow] != nil {
+            // A line leaves the node there, so the label goes beside that line.
+            corners += [2, 1, -size.columns].map {
+                Point(column: box.middle.column + $0, row: box.endRow)
+            }
+        }
+        let fitsOnRight = size.columns > 1 && size.rows <= box.rows
+        if fitsOnRight {
+            corners.append(Point(column: box.endColumn, row: box.row + (box.rows - size.rows) / 2))
+        }
+        return corners.map {
+            Rect(column: $0.column, row: $0.row, columns: size.columns, rows: size.rows)
+        }
+    }
+
+    /// Places `n12 → n0 n1` at the left or right edge, as high as possible. Returns false if there
+    /// is no room.
+    private mutating func list(_ targets: [NodeID], of node: Int) -> Bool {
+        let text = input.names[NodeID(node)] + " " + lines(targets, of: node, .wide)[0].text
+        let areas = edgeAreas(columns: text.columns, rows: Array(input.bounds.rowRange))
+        guard let area = areas.first(where: { isFree($0, for: nil) }) else { return false }
+        add([(text, targets)], of: node, in: area)
+        return true
+    }
+
+    /// Returns the areas of this width at the left and right end of each of `rows`.
+    private func edgeAreas(columns: Int, rows: [Int]) -> [Rect] {
+        rows.flatMap { row in
+            [0, input.bounds.columns - columns].map {
+                Rect(column: $0, row: row, columns: columns, rows: 1)
+            }
+        }
+    }
+
+    /// True if the area is empty, and no label or node other than `node` is right beside it.
+    private func isFree(_ area: Rect, for node: Int?) -> Bool {
+        guard area.column >= 0, area.row >= 0, area.endColumn <= input.bounds.columns,
+            area.endRow <= input.bounds.rows
+        else { return false }
+
+        return area.rowRange.allSatisfy { row in
+            (area.column - 1...area.endColumn).allSatisfy { column in
+                guard !isLabel[column, row] else { return false }
+                let owner = router.owners[column, row]
+                let isVacant = owner == LinkRouter.noOwner
+                let isMargin = !area.columnRange.contains(column)
+                if isMargin { return isVacant || owner == node }
+                return isVacant && router.strokes[column, row] == nil
+            }
+        }
+    }
+
+    private mutating func add(_ lines: [Line], of node: Int, in area: Rect) {
+        isLabel.fill(area, with: true)
+        for (offset, line) in lines.enumerated() {
+            labels.append(
+                LinkLabel(
+                    source: NodeID(node), destinations: line.destinations, text: line.text,
+                    area: area.line(offset).leftmost(line.text.columns)))
+        }
+    }
+}

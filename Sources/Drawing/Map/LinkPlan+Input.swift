@@ -1,0 +1,67 @@
+import Engine
+
+/// The input from which a `LinkPlan` plans the lines between nodes, and the types for the arcs
+/// and lines that it deals with.
+extension LinkPlan {
+    /// Everything that the plan depends on.
+    struct Input: Equatable, Sendable {
+        /// Entry i has the cells of node i. The boxes of services follow those of the nodes. If the
+        /// picture shows groups of nodes, their frames take the place of the nodes.
+        var boxes: [Rect]
+        /// Entry i holds the nodes that node i sends to; empty to draw no links.
+        var neighbors: [[NodeID]]
+        /// The area of the picture.
+        var bounds: Rect
+        var glyphs = GlyphSet.braille
+        var names = NodeNames()
+        /// The number of children per node, if the boxes form a tree in heap order: level by
+        /// level, each from left to right.
+        var arity: Int?
+        /// Entry i is the place of node i in that order; empty if it is i.
+        var ranks: [Int] = []
+        /// True for the heap topology, in which node i sends to (2i+1) mod n and (2i+2) mod n. It
+        /// counts as directed even if it is so small that each arc has a reverse.
+        var isHeap = false
+        /// True if the boxes form a line that turns at the ends of its rows.
+        var isSerpentine = false
+        /// The arcs that edits of the topology have added. They are routed last, and get a line
+        /// even where other arcs are left out.
+        var added: Set<Arc> = []
+        /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
+        var isMoving = false
+        /// True if the links may change from frame to frame. Then no line depends on another, so
+        /// that each stays in its place.
+        var isVolatile = false
+    }
+
+    /// One direction of a link, between the nodes with these indices.
+    struct Arc: Hashable, Sendable {
+        let source: Int
+        let destination: Int
+
+        init(_ source: Int, _ destination: Int) {
+            self.source = source
+            self.destination = destination
+        }
+
+        init(from source: NodeID, to destination: NodeID) {
+            self.init(source.index, destination.index)
+        }
+    }
+
+    /// One line, for the arc from `source` to `destination` and perhaps the reverse arc.
+    struct Link: Sendable {
+        let source: NodeID
+        let destination: NodeID
+        /// True if the line also stands for the reverse arc.
+        let isMutual: Bool
+        let route: LinkRoute
+        /// True if an edit has added the link.
+        var isAdded = false
+
+        /// Returns the route as seen from `end`, which is one of its two nodes.
+        func route(from end: NodeID) -> LinkRoute {
+            end == source ? route : LinkRoute(reversing: route)
+        }
+    }
+}

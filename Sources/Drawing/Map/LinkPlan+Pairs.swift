@@ -1,0 +1,126 @@
+import Engine
+
+/// The first step of a `LinkPlan`: deciding which arcs (the directions of links) get a line, and
+/// which get a label such as `→n6`. The plan then routes the lines and places the labels.
+extension LinkPlan {
+    /// The indices of two nodes that a line or a label is to join.
+    struct Pair {
+        let source: Int
+        let destination: Int
+        /// True if the pair also stands for the arc from `destination` to `source`.
+        let isMutual: Bool
+    }
+
+    /// The arcs of a graph, by the way in which they are to be shown.
+    struct ClassifiedArcs {
+        /// True if some arc has no reverse arc, or if the graph is the heap topology.
+        let isDirected: Bool
+        var lines: [Pair] = []
+        var labelled: [Pair] = []
+    }
+
+    /// The total length of the lines, in dots per cell, above which they would merge into a blob.
+    private static let maxDensity = 3.2
+    /// The number of cells above which a picture has room for more examples of hidden links.
+    private static let largePictureCellCount = 1_500
+
+    /// Returns the pairs of nodes that get a line, and the arcs that get a label. Labels are for
+    /// self-loops, and for those arcs of a directed tree that are neither branches nor added by an
+    /// edit.
+    func classifyArcs() -> ClassifiedArcs {
+        let nodeCount = input.neighbors.count
+        func code(_ source: Int, _ destination: Int) -> Int { source * nodeCount + destination }
+
+        // List each arc once.
+        var codes = Set<Int>()
+        var arcs: [Arc] = []
+        for (source, destinations) in input.neighbors.enumerated() {
+            for node in destinations where node.index < nodeCount {
+                let isFirst = codes.insert(code(source, node.index)).inserted
+                if isFirst { arcs.append(Arc(source, node.index)) }
+            }
+        }
+        func hasReverse(_ arc: Arc) -> Bool { codes.contains(code(arc.destination, arc.source)) }
+
+        let isDirected = (input.isHeap && !arcs.isEmpty) || !arcs.allSatisfy(hasReverse)
+        let isDirectedTree = isDirected && input.arity != nil
+        var classified = ClassifiedArcs(isDirected: isDirected)
+        for arc in arcs {
+            let source = arc.source
+            let destination = arc.destination
+            let isAdded = input.added.contains(arc)
+            let mustBeBranch = isDirectedTree && !isAdded
+            if source == destination || (mustBeBranch && !isBranch(source, destination)) {
+                classified.labelled.append(
+                    Pair(source: source, destination: destination, isMutual: false))
+                continue
+            }
+
+            // An arc shares a line with its reverse; in a directed tree, only if both were added.
+            let mayShareLine =
+                !isDirectedTree || (isAdded && input.added.contains(Arc(destination, source)))
+            let isMutual = mayShareLine && hasReverse(arc)
+            if !isMutual || source < destination {
+                classified.lines.append(
+                    Pair(source: source, destination: destination, isMutual: isMutual))
+            }
+        }
+        return classified
+    }
+
+    /// True if the arc leads from a parent to its child in the tree that the boxes form.
+    func isBranch(_ source: Int, _ destination: Int) -> Bool {
+        guard let arity = input.arity else { return false }
+        let parent = input.ranks.isEmpty ? source : input.ranks[source]
+        let child = input.ranks.isEmpty ? destination : input.ranks[destination]
+        return child > 0 && (child - 1) / arity == parent
+    }
+
+    /// True if an edit of the topology has added one of the pair's arcs.
+    func isAdded(_ pair: Pair) -> Bool {
+        input.added.contains(Arc(pair.source, pair.destination))
+            || (pair.isMutual && input.added.contains(Arc(pair.destination, pair.source)))
+    }
+
+    /// True if one node is right above the other, with no row between them.
+    func isStacked(_ pair: Pair) -> Bool {
+        let one = input.boxes[pair.source]
+        let other = input.boxes[pair.destination]
+        return one.middle.column == other.middle.column
+            && (one.endRow == other.row || other.endRow == one.row)
+    }
+
+    /// Returns the length of a straight line in braille dots, of which a cell has 2 by 4.
+    func length(of pair: Pair) -> Int {
+        let one = input.boxes[pair.source].middle
+        let other = input.boxes[pair.destination].middle
+        return max(2 * abs(one.column - other.column), 4 * abs(one.row - other.row))
+    }
+
+    /// True if the lines are too many and too long to be told apart.
+    func isDense(_ pairs: [Pair]) -> Bool {
+        // Half a node covers each end of a line.
+        let coveredDots = 2 * (input.boxes.first?.columns ?? 0)
+        let visibleDots = pairs.reduce(0) { $0 + max(0, length(of: $1) - coveredDots) }
+        let hasManyLinks = pairs.count > 2 * input.boxes.count + 4
+        return hasManyLinks
+            && Double(visibleDots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
+    }
+
+    /// True if a dense graph keeps this link as an example of the hidden links: it joins
+    /// consecutive nodes or, in a complete graph, spans a half or a third of the circle of nodes.
+    func isExample(_ pair: Pair) -> Bool {
+        let nodeCount = input.neighbors.count
+        let difference = abs(pair.source - pair.destination)
+        let distanceOnCircle = min(difference, nodeCount - difference)
+        if distanceOnCircle == 1 { return true }
+
+        let isLinkedToAll = input.neighbors[pair.source].count >= nodeCount - 1
+        guard isLinkedToAll else { return false }
+
+        let spansHalf = distanceOnCircle == nodeCount / 2
+        let spansThird = distanceOnCircle == nodeCount / 3
+        let isLarge = canvas.columns * canvas.rows > Self.largePictureCellCount
+        return isLarge ? (spansHalf || spansThird) : (spansHalf && pair.source % 2 == 0)
+    }
+}
