@@ -191,6 +191,9 @@ final class ValueSurvey {
     // MARK: Conclusions
 
     /// Returns the state of a value, given the `evidence` of messages and plans.
+    ///
+    /// The first rule that applies decides. The rules go from the surest sign of progress to the
+    /// weakest, so that a value counts as stopped only when nothing else can move it.
     private func conclusion(
         on spread: ValueSpread, _ evidence: ValueState, _ faults: FaultLog
     ) -> ValueState {
@@ -205,40 +208,20 @@ final class ValueSurvey {
             return evidence
         }
 
-        // 3. The protocol's repair may spread it without any plan.
+        // 3. The protocol's repair may spread the value without any plan.
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
-        // 4. It is blocked, or it may still be sent in a way that the survey cannot foresee.
+        // 4. A node would send the value, but only if it changes its peers in time.
         if uncertain.contains(spread.value) { return .unknown }
-        if evidence != .unknown || isOpaque { return evidence }
 
-        // 5. No node will send it as things stand.
-        return stateWithoutSender(of: spread, others: others, faults)
-    }
+        // 5. A fault holds up a message or a plan. No other evidence is left after rules 1 and 2.
+        if evidence != .unknown { return evidence }
 
-    /// Returns the state of a value that no message, plan or repair will bring to the `others`, the
-    /// nodes that lack it.
-    private func stateWithoutSender(
-        of spread: ValueSpread, others: NodeSet, _ faults: FaultLog
-    ) -> ValueState {
-        // A durable origin has the value in its store, and recovers it when it restarts.
-        if !simulation.stores.isEmpty, spread.holders.isEmpty,
-            simulation.outages.states[spread.origin.index] == .down
-        {
-            return .blocked(by: .crash)
-        }
+        // 6. The value may still be sent in a way that the survey cannot foresee.
+        if isOpaque { return .unknown }
 
-        let state = faults.stoppedState(
-            of: spread.value, acceptedAt: spread.acceptedAt, missingAt: others)
-
-        // Without a loss, a protocol file may be keeping the value to send it with later values.
-        let areMoreValuesComing =
-            simulation.phase == .operating && simulation.current.workload.rate > 0
-        if case .diedOut = state, spreading.traits.file != nil, areMoreValuesComing {
-            return .unknown
-        }
-
-        return reach.isEnclosedByTopology(spread.holders) ? .unreachable : state
+        // 7. No node will send the value as things stand.
+        return stateWithoutSender(of: spread, missingAt: others, faults)
     }
 
     /// Returns the state of a value that no message, plan or repair will spread, by the first rule
