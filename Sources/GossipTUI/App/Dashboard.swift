@@ -7,6 +7,15 @@ import Text
 
 /// The main loop, which connects the keyboard, the model and the screen. It never blocks for long
 /// on the simulation.
+///
+/// The model runs in another thread. It takes the input so far and reports a new state, which is
+/// called a *turn*:
+///
+///     send `input` -> wait for the report -> show its state -> wait for a key or the deadline
+///                     (if the turn is slow: `serveKeys`)
+///
+/// During a slow turn, each key is used twice. It is previewed at once in this loop's copy of the
+/// state, and it is queued in `input` for the model, whose next reports replace that copy.
 struct Dashboard: ~Copyable {
     /// The time to wait for the model before keys are handled without it.
     private static let timeout = Duration.milliseconds(40)
@@ -21,19 +30,21 @@ struct Dashboard: ~Copyable {
     /// The state on the screen: the model's latest state. While the model is busy, keys make the
     /// changes that need no cluster.
     private var state: DashboardState
-    /// The keys not yet applied to `state`.
+    /// The keys not yet applied to `state`, whether or not the model has been sent them.
     private var pendingKeys: [Key] = []
     /// True if the terminal shows `state`.
     private var isShown = false
     /// The input not yet sent to the model.
     private var input = DashboardInput()
+    /// The time at which the screen opened, from which frames are timed.
     private let start: ContinuousClock.Instant
+    /// The screens of the last minute, which a key may export.
     private var replayBuffer = ReplayBuffer()
     private var painter = ScreenPainter()
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
     private var waitLimit: Duration
-    /// The `DashboardModel.Report.session` of the latest turn.
+    /// The run of a protocol file up to the latest turn, for `stuckMessage`; otherwise nil.
     private var session: Session?
     /// Records the whole session; nil if not wanted.
     var recorder: Recorder?
@@ -64,17 +75,20 @@ struct Dashboard: ~Copyable {
             // Keys that came during the turn go to the model first.
             if input.isEmpty {
                 show()
+                // Showing may have produced a remark, which the model should get at once.
                 let deadline = input.isEmpty ? report.deadline : clock.now
                 let wait = deadline.map { max(.zero, $0 - clock.now) }
                 if let signal = takeEvents(waitingAtMost: wait) { return signal }
             }
 
             let now = clock.now
+            // The time for which the program was suspended is not played.
             input.elapsed = input.hasResumed ? .zero : now - last
             last = now
         }
     }
 
+    /// The way in which a turn has ended.
     private enum Turn {
         case reported(DashboardModel.Report)
         /// The user has quit or, with its number, a signal ends the program.
@@ -91,11 +105,13 @@ struct Dashboard: ~Copyable {
         let turn =
             model.report(waitingAtMost: waitLimit).map(Turn.reported) ?? serveKeys(since: begin)
         guard case .reported(let report) = turn else { return turn }
+
         // Do not wait for a model whose last turn was slow.
         waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
 
         state = report.state
         session = report.session
+        // The new state lacks only the keys that came during the turn.
         pendingKeys = input.keys
         isShown = false
         if hasInput { painter.invalidate() }
@@ -106,7 +122,9 @@ struct Dashboard: ~Copyable {
     /// Keeps the screen responsive until the model, which has been busy since `begin`, reports.
     private mutating func serveKeys(since begin: ContinuousClock.Instant) -> Turn {
         var remarkTime = begin + Self.progressInterval
+        // The notice of the latest key, which the progress must not hide.
         var response: String?
+
         while true {
             let notice = state.notice.text
             let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { applyPendingKeys() }
@@ -164,26 +182,32 @@ struct Dashboard: ~Copyable {
     /// if a key quits the program.
     private mutating func applyPendingKeys() -> Bool {
         defer { pendingKeys = [] }
-        // The model has the first keys already, and may be running the chapter that they open.
-        let givenCount = pendingKeys.count - input.keys.count
+
+        // The model has the first keys already, and may be running the chapter that they open. So
+        // only a later key that leaves the chapter may interrupt it.
+        let sentCount = pendingKeys.count - input.keys.count
         for (index, key) in pendingKeys.enumerated() {
-            if index >= givenCount, state.leavesChapter(by: key) { model.interrupt() }
+            if index >= sentCount, state.leavesChapter(by: key) { model.interrupt() }
             if state.preview(key) { return true }
         }
         return false
     }
 
+    /// Draws `state` on the terminal, and records the picture.
     private mutating func show() {
         isShown = true
         let time = (clock.now - start) / .seconds(1)
         let canvas = painter.picture(of: state, at: time)
         terminal.present(
             canvas, in: state.preferences.theme, usesMouse: state.preferences.usesMouse)
+
         replayBuffer.record(canvas, in: state.shownTheme, at: time)
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
         if let failure = recorder?.failure { input.remark = "recording stopped: \(failure)" }
     }
+
+    // MARK: Ending
 
     /// Runs the shutdown steps, and prints an explanation if they take more than a second.
     static func announcingDelay(of steps: () -> [String]) -> [String] {

@@ -2,7 +2,11 @@ import Drawing
 import Engine
 import Lessons
 
-/// Passing each action to the parts that it concerns.
+/// Passing each action to the parts of the state that it concerns.
+///
+/// An `Action` is the meaning of a key, a click or a typed line. The state changes only what the
+/// screen shows. Its `ActionResult` may have a notice for the user, and an `Effect` on clusters or
+/// files, which `DashboardModel` then performs.
 extension DashboardState {
     /// Applies `action`, and shows its notice in place of the last. The model performs its effect.
     mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> ActionResult {
@@ -51,7 +55,9 @@ extension DashboardState {
         return .done
     }
 
-    /// Closes the innermost thing that is open; last of all, the mode.
+    /// Closes one thing, the first of these that is open: a popup, a half-made link, the selected
+    /// message, the uplink pane, the chosen node's path, the run that a change in the past has
+    /// replaced, the zoom, and last of all the mode.
     private mutating func close() -> ActionResult {
         if input.popup.isOpen {
             input.popup = .closed
@@ -59,7 +65,8 @@ extension DashboardState {
         }
         if run.selection.linkStart.take() != nil { return .notice("no link is changed") }
 
-        // A message that is sent only later is deselected too, but does not use up the key.
+        // After a rewind, the selected message may not have been sent yet. It is deselected too,
+        // but nothing visible has then been closed, so the key goes on to the next thing.
         let showsMessage = run.selectedMessage != nil
         run.views.messages.deselect()
         if showsMessage { return .done }
@@ -69,10 +76,11 @@ extension DashboardState {
         } else if run.cluster.details.path?.isChosen == true, run.views.spread.followsSelection {
             run.views.spread.followsSelection = false
         } else if run.cluster.details.earlierRun != nil {
-            guard let cover = run.cluster.comparison, cover.coversEarlierRun else {
-                return .perform(.hideEarlierRun)
+            // A comparison that covers the earlier run closes first.
+            if let comparison = run.cluster.comparison, comparison.coversEarlierRun {
+                return .perform(.closeComparison(comparison.change.id))
             }
-            return .perform(.closeComparison(cover.change.id))
+            return .perform(.hideEarlierRun)
         } else if run.views.isZoomed {
             run.views.isZoomed = false
         } else {
@@ -106,6 +114,7 @@ extension DashboardState {
         return result
     }
 
+    /// Returns the result of a key that acts on the cluster, usually commands for the model.
     mutating func changeCluster(_ action: ClusterAction) -> ActionResult {
         switch action {
         case .nextTopology: return clusterCommands.switchTopology(by: 1, in: run.exploration)
@@ -141,11 +150,14 @@ extension DashboardState {
     private mutating func markOrToggleLink() -> ActionResult {
         let node = run.selection.node
         run.selection.isMarked = true
+
+        // The second press chooses the other end.
         if let start = run.selection.linkStart.take() {
             return start == node
                 ? .notice("no link is changed") : clusterCommands.toggleLink(start, node)
         }
 
+        // The first press marks the start, if links can be changed at all.
         guard run.cluster.snapshot.neighbors.count > 1 else {
             return .notice(
                 "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")
@@ -159,6 +171,7 @@ extension DashboardState {
         return .done
     }
 
+    /// Starts or stops the search for the settings with the best trade-off of cost and latency.
     private mutating func toggleParetoSearch() -> ActionResult {
         if paretoSearch.isSearching {
             paretoSearch.stop()
@@ -173,13 +186,13 @@ extension DashboardState {
         return .done
     }
 
-    /// Handles a request about lessons in the other modes.
+    /// Opens a lesson from another mode. Actions that only make sense in a lesson do nothing.
     private func enterLesson(_ action: LessonAction) -> ActionResult {
         switch action {
         case .chapter(let index):
             let latest = preferences.catalog.resumption
-            return .perform(
-                .openLesson(index.map { LessonStep(latest.lesson, index: $0) } ?? latest))
+            guard let index else { return .perform(.openLesson(latest)) }
+            return .perform(.openLesson(LessonStep(latest.lesson, index: index)))
         case .open(let lesson, let index):
             return .perform(.openLesson(preferences.catalog.step(in: lesson, chapter: index)))
         case .step(let step): return .perform(.openLesson(step))

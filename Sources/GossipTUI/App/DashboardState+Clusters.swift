@@ -3,6 +3,10 @@ import Engine
 import Formats
 
 /// Copying the moment shown from the clusters into the state, once for each frame.
+///
+/// The steps build on each other: the snapshot comes first, then the comparison of the latest
+/// change, then the *focus* (the value that the map follows), and last the details about that
+/// value. A *control run* repeats the values since a change without the change, for the comparison.
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters, and waits for a control run.
     mutating func updateState(from clusters: Clusters) {
@@ -15,29 +19,41 @@ extension DashboardState {
     mutating func updateState(
         from clusters: inout Clusters, runningControlWhile shouldContinue: () -> Bool
     ) {
-        let previous = run.cluster.snapshot.now
-        let demonstration = run.cluster.demonstration
+        let previousTime = run.cluster.snapshot.now
+        let previousDemonstration = run.cluster.demonstration
+
         run.cluster.snapshot = clusters.first.snapshot(
             columns: max(columns, demonstrationDepth), including: run.selection.followedValue)
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
-        show(clusters.failure ?? (run.views.current == .statistics ? clusters.trial?.failure : nil))
 
+        // A race's load test is visible only in the statistics, and so is its failure.
+        let showsLoadTest = run.views.current == .statistics
+        show(clusters.failure ?? (showsLoadTest ? clusters.trial?.failure : nil))
+
+        updateFocus(since: previousTime, after: previousDemonstration)
+        updateDetails(from: clusters)
+        run.cluster.timeline = clusters.timeline
+        preferences.seenSteps.formUnion(TourStep.shown(in: run))
+    }
+
+    /// Chooses the value that the map follows. The arguments are from the previous update.
+    private mutating func updateFocus(since previous: Instant, after demonstration: Demonstration?)
+    {
         // While playback is paused, a change of speed must not change the picture.
         let isStill = run.clock.playback == .paused && run.cluster.snapshot.now == previous
         if !isStill || run.selection.focus == nil {
             run.clock.pictureSpeed = run.clock.speed
             run.selection.moveFocus(in: context, at: run.clock.speed, after: demonstration)
         }
+
+        // Unless the user follows a value, the mode has the last word. A followed value moves on
+        // with the focus, unless it is pinned.
         if run.selection.followedValue == nil {
             run.selection.focus = run.mode.behavior.focus(in: run)
         } else if !run.selection.isPinned {
             run.selection.followedValue = run.selection.focus ?? run.selection.followedValue
         }
-
-        updateDetails(from: clusters)
-        run.cluster.timeline = clusters.timeline
-        preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
     /// Finds the latest change in the history of the first cluster, and measures its effect.
@@ -87,7 +103,11 @@ extension DashboardState {
         guard let shown = run.cluster.demonstration, let value = shown.value,
             value == run.selection.focus || shown.isBeingRepaired
         else { return 0 }
-        return min(run.cluster.snapshot.valueCount - value.index + 128, 2_048)
+
+        // The count is from the previous snapshot, so leave room for the values since then.
+        let headroom = 128
+        let maxDepth = 2_048
+        return min(run.cluster.snapshot.valueCount - value.index + headroom, maxDepth)
     }
 
     /// Shows the `failure` of a protocol file, or none. A new failure selects its node.

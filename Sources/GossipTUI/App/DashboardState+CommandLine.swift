@@ -3,7 +3,11 @@ import Engine
 import Files
 import Formats
 
-/// Running `:` commands. The menu makes its changes through the same commands.
+/// Running `:` commands, such as `:topology heap`. The menu makes its changes through the same
+/// commands.
+///
+/// `TypedCommand` turns most lines into an `Action`, like a key. If a line is wrong,
+/// `CommandCorrection` tries similar lines on a copy of the state, to suggest one that works.
 extension DashboardState {
     mutating func takeInput(_ action: InputAction) -> ActionResult {
         switch action {
@@ -26,13 +30,15 @@ extension DashboardState {
             return try execute(line)
         } catch {
             input.reject(line)
-            // A guess must neither read a file nor start a program.
+
+            // The correction runs its guesses, but a guess must neither read a file nor start a
+            // program. So none is accepted if the line names a file.
             let words = Command.words(of: line.replacing("=", with: " ")).dropFirst()
             let namesFile = words.contains {
                 BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
             }
-            return CommandCorrection(of: line, in: context).refusal(after: error) {
-                try !namesFile && accepts($0)
+            return CommandCorrection(of: line, in: context).refusal(after: error) { guess in
+                try !namesFile && accepts(guess)
             }
         }
     }
@@ -43,24 +49,20 @@ extension DashboardState {
         return try trial.execute(line).effect != nil || trial != self
     }
 
+    /// Runs the command `line`. Throws an error for the user if the line is wrong.
     private mutating func execute(_ line: String) throws -> ActionResult {
         let words = Command.words(of: line)
-        for (name, path) in zip(words, words.dropFirst())
-        where ["latency-map", "topology", "lesson", "protocol"].contains(name)
-            || words.first == "race"
-        {
-            // The dashboard cannot do anything else while it reads the file.
-            guard !TextFile.mayBlock(path: path) else {
-                throw ValidationError("'\(path)' is not a regular file: copy it into one")
-            }
-        }
+        try Self.checkFiles(namedBy: words)
 
+        // Three kinds of line are handled before `TypedCommand` sees them. The first two only
+        // confirm a present setting, so that the dashboard no longer changes it by itself.
         if run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"] {
             run.exploration.defersAntiEntropy = false
             return .notice("anti-entropy stays off, also after a fault")
         }
         if let result = keepPace(namedBy: words) { return result }
         if let result = try replay(setting: words) { return result }
+
         // Real nodes have no protocol settings, so no file is started for them.
         if words.contains(Setting.protocolFile.name),
             let reason = context.refusal(of: .protocolSettings)
@@ -73,6 +75,7 @@ extension DashboardState {
         let nodes = run.cluster.realNodes.map { _ in
             NodeResolver(scenario, realNodes: snapshot.names)
         }
+        // A line that tunes anti-entropy while it is still off also switches it on.
         let repair = run.exploration.antiEntropy(tunedBy: words, in: context)
         guard
             let action = try TypedCommand.action(
@@ -84,6 +87,20 @@ extension DashboardState {
         var result = try apply(action, typed: line)
         if repair != nil { result.add(DeferredAntiEntropy.fact) }
         return result
+    }
+
+    /// Throws if `words` name a file whose reading may block, such as a pipe. The dashboard cannot
+    /// do anything else while it reads a file.
+    private static func checkFiles(namedBy words: [String]) throws {
+        let wordsBeforePath = ["latency-map", "topology", "lesson", "protocol"]
+        let isRace = words.first == "race"
+
+        for (word, nextWord) in zip(words, words.dropFirst()) {
+            let mayBePath = isRace || wordsBeforePath.contains(word)
+            if mayBePath, TextFile.mayBlock(path: nextWord) {
+                throw ValidationError("'\(nextWord)' is not a regular file: copy it into one")
+            }
+        }
     }
 
     /// Makes the clients' present pace the user's choice, if the `words` only repeat it. Returns
@@ -102,6 +119,8 @@ extension DashboardState {
     /// Applies the `action` that `line` stands for.
     private mutating func apply(_ action: Action, typed line: String) throws -> ActionResult {
         let snapshot = run.cluster.snapshot
+
+        // A change of the running cluster repeats the line as its notice.
         if case .cluster(.commands(let typed)) = action {
             let changed = snapshot.scenario.applying(typed)
             let notes =
@@ -112,16 +131,18 @@ extension DashboardState {
         }
 
         guard case .run(.restart(let scenario)) = action else { return apply(action) }
+
+        // The line needs a new run, which the mode starts unless it is refused.
         let keepsNodes = scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
         let refusalOfNodes = keepsNodes ? nil : context.refusal(of: .nodeCount)
         if let reason = refusalOfNodes ?? context.refusal(of: action) { return .notice(reason) }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
 
-    /// Returns the replay that `:set fanout=4` asks for; nil for any other `words`. In a race, it
-    /// changes each file that has the settings.
+    /// Returns the replay that a line like `:set fanout=4` asks for, which changes the settings of
+    /// a protocol file; nil for any other `words`. In a race, it changes each file that has them.
     ///
-    /// Throws a `ValidationError` if no file has them.
+    /// Throws a `ValidationError` if no file has the settings.
     private func replay(setting words: [String]) throws -> ActionResult? {
         let assignments = words.filter { $0 != Setting.assignments.name }
         let scenarios = run.cluster.snapshots.map(\.scenario)
@@ -133,6 +154,7 @@ extension DashboardState {
         let arguments = assignments.flatMap { [Setting.assignments.name, $0] }
         let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
         guard changed != scenarios else {
+            // Nothing has changed. If that is because of an error, throw that error now.
             _ = try first.changed(by: arguments)
             return nil
         }

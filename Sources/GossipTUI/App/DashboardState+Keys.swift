@@ -1,5 +1,6 @@
 /// The meaning of keys, which depends on the part of the screen that receives them.
 extension DashboardState {
+    /// The keys of the settings menu.
     private static let menuActions: [Key: Action] = [
         .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-8)),
         .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(8)),
@@ -13,25 +14,33 @@ extension DashboardState {
         if case .control = key, KeyMap.action(for: key, in: keys.watching) == .display(.redraw) {
             return .display(.redraw)
         }
+
         if let action = boundAction(for: key) { return action }
+
+        // A letter outside ASCII suggests a keyboard layout in which the keys do not work.
         guard case .character(let character) = key, character.isLetter, !character.isASCII else {
             return nil
         }
         return .input(.explainLayout(character))
     }
 
+    /// Returns the action that `key` is bound to in the open popup, or else on the main screen.
+    ///
+    /// The order of the cases matters. The command line takes every key. Pasted text and the mouse
+    /// come next, whatever is open. The key that quits comes before the keys of each popup.
     private func boundAction(for key: Key) -> Action? {
+        // The key's meaning apart from popups, modes and views.
         let usual = KeyMap.action(for: key, in: notice.offeredKeys + keys.watching)
-        let isSearching = input.popup.helpBrowser?.search != nil
+        let isSearchingHelp = input.popup.helpBrowser?.search != nil
 
         return switch (input.popup, key) {
         case (.commandLine(let line), _): line.action(for: key)
-        case (_, .paste) where !isSearching: .input(.refusePaste)
+        case (_, .paste) where !isSearchingHelp: .input(.refusePaste)
         case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
         // This is `usualAction`, unless the mode has keys of its own.
         case (.closed, _): run.mode.behavior.action(for: key, in: self)
         // Only Ctrl-C ends the program while something is open.
-        case _ where usual == .quit && !isSearching: key == .control("c") ? .quit : .close
+        case _ where usual == .quit && !isSearchingHelp: key == .control("c") ? .quit : .close
         case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? usual : nil)
         case (.help(let browser), _): browser.action(for: key, usually: usual)
         case (.partitionMenu, _): KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
@@ -53,7 +62,7 @@ extension DashboardState {
     mutating func preview(_ key: Key) -> Bool {
         guard let action = action(for: key) else { return false }
 
-        // Reading a latency map or a protocol file may be slow.
+        // Reading a latency map or a protocol file may be slow, so only the model runs such a line.
         let slowWords = ["latency-map", "protocol", ".py"]
         let typed = input.popup.commandLine?.text ?? ""
         if action == .input(.runLine), slowWords.contains(where: { typed.contains($0) }) {
@@ -67,7 +76,8 @@ extension DashboardState {
             return false
         }
 
-        // The other changes may refer to nodes or runs that only the effect creates.
+        // The action has an effect, which only the model can perform. Take only these changes,
+        // because the others may refer to nodes or runs that the effect has yet to create.
         input = next.input
         notice = next.notice
         run.clock.playback = next.run.clock.playback

@@ -3,7 +3,14 @@ import Engine
 import Lessons
 
 /// The meaning of clicks, drags and the wheel.
+///
+/// A gesture arrives as a press, any number of drags, and a release. `run.selection.drag` remembers
+/// where it began, so that the release can tell a click from a drag. "The spread" is the view that
+/// shows a value's broadcast tree in place of the map.
 extension DashboardState {
+    /// The number of lines by which one step of the wheel scrolls.
+    private static let linesPerWheelStep = 3
+
     private var geometry: ScreenGeometry { ScreenGeometry(state: self) }
 
     /// Returns the action of the footer key that was clicked; nil if there is none.
@@ -18,8 +25,10 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> ActionResult {
-        // The selected node's set would take a row from the values under the pointer.
+        // Marking the node adds a row with its set of values. Avoid that while the pointer is on a
+        // value, because the row would be taken from the values under the pointer.
         if geometry.value(at: mouse.point) == nil { run.selection.isMarked = true }
+
         if input.popup == .menu {
             pointInMenu(mouse)
             return .done
@@ -30,8 +39,8 @@ extension DashboardState {
         case .press: return press(mouse)
         case .drag: moveDrag(to: mouse)
         case .release: return release(mouse)
-        case .wheelUp: wheel(mouse, by: -3)
-        case .wheelDown: wheel(mouse, by: 3)
+        case .wheelUp: wheel(mouse, by: -Self.linesPerWheelStep)
+        case .wheelDown: wheel(mouse, by: Self.linesPerWheelStep)
         }
         return .done
     }
@@ -56,11 +65,14 @@ extension DashboardState {
         return menu.action(at: mouse.point).map { apply($0) } ?? .done
     }
 
+    /// Begins a gesture, and selects what is under the pointer: a node, a moment of the timeline, a
+    /// view or a value.
     private mutating func press(_ mouse: Mouse) -> ActionResult {
         let node = geometry.node(at: mouse.point)
         let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
         run.selection.drag.node = node
         run.selection.drag.start = isOnPicture ? mouse : nil
+
         if let node {
             run.selection.node = node
             if run.views.showsSpread { run.views.spread.followsSelection = true }
@@ -78,7 +90,7 @@ extension DashboardState {
         return .done
     }
 
-    /// Moves the end of the rubber band.
+    /// Moves the end of the line that is drawn from the pressed node to the pointer.
     private mutating func moveDrag(to mouse: Mouse) {
         guard run.selection.drag.node != nil, run.selection.drag.start != nil,
             let area = geometry.clusterArea
@@ -87,9 +99,17 @@ extension DashboardState {
         run.selection.drag.target = geometry.node(at: mouse.point)
     }
 
+    /// Ends a gesture, by the first rule that applies:
+    ///
+    /// 1. A click on a message selects the message.
+    /// 2. A gesture that begins and ends on the same node is a click on that node.
+    /// 3. A drag in the spread is refused.
+    /// 4. A drag from one node to another adds or cuts their link.
+    /// 5. Any other drag cuts or heals the links that it crosses, if the mode allows that.
     private mutating func release(_ mouse: Mouse) -> ActionResult {
         let drag = run.selection.drag
         defer { run.selection.drag = Selection.Drag() }
+
         if drag.start?.point == mouse.point, let message = geometry.message(at: mouse.point) {
             return .perform(.message(.selectNumber(message.number)))
         }
@@ -98,7 +118,8 @@ extension DashboardState {
         if let node, node == drag.node { return click(node) }
 
         let start = drag.start?.point ?? mouse.point
-        if run.views.showsSpread, start != mouse.point {
+        let hasMoved = start != mouse.point
+        if run.views.showsSpread, hasMoved {
             return .notice("the spread has no links to edit: drag on the map")
         }
         if let source = drag.node, let node {
@@ -106,7 +127,7 @@ extension DashboardState {
             return clusterCommands.join(source, node)
         }
 
-        guard start != mouse.point else { return .done }
+        guard hasMoved else { return .done }
         guard run.mode.traits.cutsAcrossLinks else {
             return .notice("start and end a drag on a node")
         }
@@ -134,6 +155,7 @@ extension DashboardState {
             && context.refusal(of: .cluster(.broadcast(at: nil))) == nil
     }
 
+    /// Scrolls the values or the log, if the pointer is over either.
     private mutating func wheel(_ mouse: Mouse, by lines: Int) {
         if ScreenLayout(self).frame(of: .values)?.contains(mouse.point) ?? false {
             run.views.values.scroll(by: lines, valueCount: run.cluster.snapshot.valueCount)

@@ -5,7 +5,11 @@ import Lessons
 import Search
 import Text
 
-/// Starting runs, which concerns all parts at once.
+/// Starting runs, which concerns all parts of the state at once.
+///
+/// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. The clusters are
+/// replaced by `DashboardModel`, usually when it performs the returned `Effect`. `isVariation` says
+/// that the user is still varying the same cluster, so the `Exploration` of it is kept.
 extension DashboardState {
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
@@ -30,6 +34,7 @@ extension DashboardState {
 
     // MARK: The playground
 
+    /// Starts `cluster` on the map, with its own speed and defaults.
     private mutating func open(_ cluster: OpeningCluster) -> Effect {
         run = run.next(cluster.scenario)
         run.selection.node = NodeID(cluster.scenario.nodeCount / 2)
@@ -49,6 +54,7 @@ extension DashboardState {
         return .perform(open(OpeningCluster()), notice: notice)
     }
 
+    /// Starts the demonstration of a flood through a large cluster, in real time.
     private mutating func startWave() -> ActionResult {
         run = run.next(.wave)
         run.clock.speed = .real
@@ -74,6 +80,7 @@ extension DashboardState {
         // A preset runs in real time, as it does when the program starts with it.
         if preferences.hasAutomaticSpeed, words.contains("preset") { run.clock.speed = .real }
 
+        // The dashboard may add anti-entropy and a steady load by itself. The notice says so.
         let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
         var scenario = repair?.scenario ?? typed
         let pace = clusterCommands.pace(for: scenario)
@@ -89,16 +96,20 @@ extension DashboardState {
         return result
     }
 
-    /// Returns a note about the present fan-outs that are too large for the cluster of `scenario`,
-    /// which has the largest possible instead; empty if there are none.
+    /// Returns a note for each fan-out that `scenario` reduces because its cluster is too small for
+    /// the present value, such as "; gossip-fanout is reduced to 2". Empty if there is none.
     private func reducedFanouts(in scenario: Scenario) -> String {
         let highest = scenario.highestFanout
-        return ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named).map { setting in
+        let fanouts = ["dissemination-fanout", "gossip-fanout"].compactMap(Setting.named)
+
+        var note = ""
+        for setting in fanouts {
             guard case .integer(let old) = setting.value(run.cluster.snapshot.scenario),
-                case .integer(let new) = setting.value(scenario), old > highest, new == highest
-            else { return "" }
-            return "; \(setting.name) is reduced to \(new)"
-        }.joined()
+                case .integer(let new) = setting.value(scenario)
+            else { continue }
+            if old > highest, new == highest { note += "; \(setting.name) is reduced to \(new)" }
+        }
+        return note
     }
 
     /// Starts a new run with a node that is linked to the selected node, or without the selected
@@ -131,18 +142,23 @@ extension DashboardState {
         return .perform(.restart(edited), notice: notice + snapshot.topologyWarning(in: edited))
     }
 
-    /// Applies the chosen combination to the cluster, without a restart if possible.
+    // MARK: The Pareto search
+
+    /// Applies the combination of settings that the user has chosen from the results of the Pareto
+    /// search, without a restart if possible.
     mutating func runCombination() -> ActionResult {
         guard let choice = paretoSearch.choice else { return .done }
 
         let present = run.cluster.snapshot.scenario
         let scenario = choice.scenario(from: present)
+
+        // The parts of the notice. Beside the name, it has up to 60 columns.
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = size + (rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s")
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
-        // Beside the name, the notice has up to 60 columns.
         let name = choice.name.count + 60 <= columns ? choice.name : choice.label
+
         guard scenario != present else {
             revealCluster()
             return .notice("the cluster is \(name) already")
@@ -167,8 +183,10 @@ extension DashboardState {
 
     // MARK: Other modes
 
-    /// Starts a race in slow motion. In the load test, `workload` replaces a workload without
-    /// clients or without a time limit.
+    /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
+    ///
+    /// The race's statistics come from a separate load test, `RaceTrial`. There, `workload`
+    /// replaces a workload without clients or without a time limit.
     mutating func start(
         race scenarios: [Scenario], names: [String], workload: Workload = Workload()
     ) -> ActionResult {
@@ -202,8 +220,10 @@ extension DashboardState {
     /// Shows a chapter, or another attempt at its puzzle, from the start of its run.
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
+
+        // The spread is the view of a value's broadcast tree.
         var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
-        // The user's choice lasts through the attempts at a puzzle.
+        // If the user has opened or closed it, that lasts through the attempts at a puzzle.
         if case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
             old.shown.index == shown.index, shown.puzzle != nil
         {

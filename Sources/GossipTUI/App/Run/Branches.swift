@@ -3,8 +3,16 @@ import Engine
 /// The parts of a run that are kept when its history is rewritten, by a command in the past or by
 /// another version of its protocol file.
 struct Branches: Sendable {
-    /// The run before the latest rewrite, and the time at which the two part; nil if there is none.
-    @Indirect var replaced: (run: WatchedRun, statistics: RunFigures, fork: Instant)?
+    /// A run as it was before a rewrite. The charts show it beside the present run.
+    struct ReplacedRun: Sendable {
+        let run: WatchedRun
+        let statistics: RunFigures
+        /// The time from which the two runs differ; zero after a replay.
+        let fork: Instant
+    }
+
+    /// The run before the latest rewrite; nil if there is none.
+    @Indirect var replaced: ReplacedRun?
     /// The commands that a mistake in a protocol file has kept from running to their end; nil if
     /// there are none. The next version of the file gets them all.
     var unfinished: PortableCommands?
@@ -14,12 +22,15 @@ struct Branches: Sendable {
     mutating func prepareForCommand(in history: RunHistory) {
         unfinished = nil
         guard !history.isLive else { return }
+
         let previous = history.live
-        replaced = (previous, previous.snapshot(newest: 0).statistics, history.run.now)
+        replaced = ReplacedRun(
+            run: previous, statistics: previous.snapshot(newest: 0).statistics,
+            fork: history.run.now)
     }
 
     /// Repeats the whole `history` with another version of its protocol `file`, until `isCancelled`
-    /// returns true. The moment shown becomes the replaced run, unless that has failed.
+    /// returns true. The run at the moment shown becomes the `replaced` run, unless it has failed.
     mutating func replay(
         _ history: inout RunHistory, with file: ProtocolFile, unless isCancelled: () -> Bool
     ) {
@@ -27,7 +38,10 @@ struct Branches: Sendable {
         let previous = history.run
         if previous.failure == nil {
             let statistics = previous.snapshot(newest: 0).statistics
-            replaced = statistics.deliveries.count > 0 ? (previous, statistics, .zero) : nil
+            let hasDeliveries = statistics.deliveries.count > 0
+            replaced =
+                hasDeliveries
+                ? ReplacedRun(run: previous, statistics: statistics, fork: .zero) : nil
         }
 
         history = commands.history(

@@ -16,10 +16,13 @@ struct SharedCommand {
     }
 }
 
-/// The command that repeats a run, for a message.
+/// The shell command that repeats a run, which the user can send to someone else.
+///
+/// If possible, the command's options describe the whole run. Otherwise, the session (the scenario
+/// and its timed commands) is saved to a file, and the command opens that file.
 extension ClusterRun {
-    /// The length of the longest command that still fits into a message. The README's four keys
-    /// need over 300 characters.
+    /// The length of the longest command that still fits into a chat message. The README's four
+    /// keys need over 300 characters.
     private static let maxCommandLength = 350
     /// The same limit for a command with an inline graph, which saves sending a file.
     private static let maxLengthWithGraph = 3_000
@@ -34,17 +37,21 @@ extension ClusterRun {
     /// Returns the command that reproduces the run without a stored session. Nil if it is too long
     /// for a message, or if options cannot describe the whole run.
     func shortCommand(in challenge: BroadcastChallenge? = nil) -> String? {
-        guard let command = longCommand(in: challenge) else { return nil }
+        guard let command = commandOfAnyLength(in: challenge) else { return nil }
         let limit = command.contains("graph:") ? Self.maxLengthWithGraph : Self.maxCommandLength
         return command.count <= limit ? command : nil
     }
 
-    private func longCommand(in challenge: BroadcastChallenge?) -> String? {
+    /// Returns the command whose options describe the whole run; nil if options cannot do that.
+    private func commandOfAnyLength(in challenge: BroadcastChallenge?) -> String? {
         var whole = history
         whole.seek(to: .distantFuture)
         whole.advance(to: whole.end.instant)
+
         // After single steps, a run may end while events of the same instant are still pending.
-        return whole.end == history.end ? session(in: challenge).arguments.map(Self.command) : nil
+        // Options give only times, so they cannot describe such an end.
+        guard whole.end == history.end else { return nil }
+        return session(in: challenge).arguments.map(Self.command)
     }
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
@@ -52,12 +59,14 @@ extension ClusterRun {
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
         if let store { return SharedCommand(Self.command(["--replay", store]), needing: "folder") }
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
+
         do {
             let file = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
             let arguments = ["--scenario", try save(session(in: challenge))] + file
             return SharedCommand(Self.command(arguments), needing: "file")
         } catch {
-            guard let command = longCommand(in: challenge) else { throw error }
+            // The file cannot be written, and a long command is better than none.
+            guard let command = commandOfAnyLength(in: challenge) else { throw error }
             return SharedCommand(command)
         }
     }

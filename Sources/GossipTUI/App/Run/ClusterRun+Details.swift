@@ -1,7 +1,13 @@
 import Engine
 
 /// The parts of a run that the screen needs beside its snapshot.
+///
+/// The state never holds the simulator. So for each frame, `DashboardState.updateState` copies what
+/// the panes need into a `RunDetails`. Several parts are fetched only if their pane is visible.
 extension ClusterRun {
+    /// The number of lines that stay visible, however far the log is scrolled.
+    private static let minLogLines = 10
+
     /// Messages that the network lost within the last 60 ms.
     private var losses: [Message] {
         history.run.journal.lostMessages(after: now + .milliseconds(-60), among: 100)
@@ -13,42 +19,35 @@ extension ClusterRun {
     /// Returns the details for the panes on the screen and the selection.
     func details(for state: DashboardState) -> RunDetails {
         let run = history.run
-        var details = RunDetails()
-        details.eventCount = run.journal.eventCount
         let node = state.run.selection.node
         let layout = ScreenLayout(state)
+        var details = RunDetails()
 
-        if layout.includes(.log) {
-            let log = state.run.views.log
-            let entries = run.journal.latest(
-                state.rows + log.offset, of: log.filter.kinds,
-                about: log.filter.node, before: log.end ?? .max)
-            // However far the log is scrolled, its oldest events stay visible.
-            details.entries = Array(
-                entries.prefix(max(entries.count - log.offset, min(entries.count, 10))))
-            if failure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
-            for entry in details.entries {
-                details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
-                details.messages[entry.number] = nodes?.recording.words(atEvent: entry.number)
-            }
-        }
-
+        // Events and messages.
+        details.eventCount = run.journal.eventCount
+        if layout.includes(.log) { addLog(to: &details, for: state) }
         details.losses = losses
         details.messageWindow = run.messageWindow(for: state)
         if layout.includes(.load) { details.loads = run.loads }
+
+        // The selected node.
         details.failureRumor = run.failureRumor(about: node, memory: .seconds(4))
         if layout.includes(.node) { details.memberView = run.memberView(of: node) }
         if layout.includes(.uplink), state.run.cluster.hasUplinks {
             details.uplink = run.uplink(of: node)
         }
         details.nodeReport = run.report(of: node)
+
+        // The value that is shown, and the next value.
         details.arrivals = state.run.selection.value.flatMap(run.arrivals)
         if layout.includes(.statistics) {
             details.finishedArrivals = state.run.shownValue.finishedValue.flatMap(run.arrivals)
         }
         if layout.includes(.path) { details.path = path(for: state.run) }
         details.nextValueTime = run.nextValueTime
+        details.crossings = [details.arrivals.flatMap(crossing)]
 
+        // The latencies of the present period, which is the part of the run with these settings.
         let period = run.currentPeriod
         details.usualLatency = period.timely.propagation.quantile(0.5) ?? .zero
         if period.propagation.count == 0 {
@@ -56,67 +55,102 @@ extension ClusterRun {
                 .all, of: period, in: run, state.run.cluster.snapshot)
         }
 
-        details.crossings = [details.arrivals.flatMap(crossing)]
+        // The whole cluster, and the run that a change in the past has replaced.
         details.membership = run.membership
         details.heldRanges = run.heldRanges(limit: ValuesBrowser.maxDepth)
-        details.earlierRun = branches.replaced.map { previous, statistics, fork in
+        details.earlierRun = branches.replaced.map { replaced in
             EarlierRun(
-                fork: fork, end: previous.now, statistics: statistics,
-                arrivals: state.run.selection.value.flatMap(previous.arrivals))
+                fork: replaced.fork, end: replaced.run.now, statistics: replaced.statistics,
+                arrivals: state.run.selection.value.flatMap(replaced.run.arrivals))
         }
         return details
     }
 
-    /// Returns the path of the shown value to the node that the user has chosen, if it has got
-    /// there, or else a path of the explained value.
+    /// Adds the events that the log pane shows, with the answers and messages of real nodes.
+    private func addLog(to details: inout RunDetails, for state: DashboardState) {
+        let log = state.run.views.log
+        let entries = history.run.journal.latest(
+            state.rows + log.offset, of: log.filter.kinds,
+            about: log.filter.node, before: log.end ?? .max)
+
+        // Scrolling hides the newest events, but the oldest events stay visible.
+        let visibleCount = max(entries.count - log.offset, min(entries.count, Self.minLogLines))
+        details.entries = Array(entries.prefix(visibleCount))
+        if failure != nil { details.entries.removeAll { $0.event == .entered(.finished) } }
+
+        for entry in details.entries {
+            details.answers[entry.number] = nodes?.recording.keyedAnswer(atEvent: entry.number)
+            details.messages[entry.number] = nodes?.recording.words(atEvent: entry.number)
+        }
+    }
+
+    /// Returns the path for the path pane. If the user has chosen a node, it is the first of these
+    /// that exists, and otherwise the last:
+    ///
+    /// 1. The path of the selected value to that node.
+    /// 2. The path of `ShownValue.explainedValue` to that node.
+    /// 3. The path of the explained value to the last node that it has reached.
     private func path(for run: RunState) -> ValuePath? {
         func path(of value: ValueID?, to node: NodeID?) -> ValuePath? {
             value.flatMap { ValuePath(of: $0, to: node, in: history.run) }
         }
-        let value = run.shownValue.explainedValue
-        let node = run.selection.node
-        guard run.views.spread.followsSelection else { return path(of: value, to: nil) }
-        return path(of: run.selection.value, to: node) ?? path(of: value, to: node)
-            ?? path(of: value, to: nil)
+
+        let explained = run.shownValue.explainedValue
+        if run.views.spread.followsSelection {
+            let node = run.selection.node
+            if let chosen = path(of: run.selection.value, to: node) { return chosen }
+            if let chosen = path(of: explained, to: node) { return chosen }
+        }
+        return path(of: explained, to: nil)
     }
 
-    /// Returns the printed lines that belong among the log's `entries`.
+    /// Returns the lines that a protocol file has printed, and that belong among the log's
+    /// `entries`.
     func printedEntries(
         among entries: [NumberedEvent], for state: DashboardState
     ) -> [ProtocolFileStatus.PrintedEntry] {
         let log = state.run.views.log
         guard protocolFile != nil, log.filter.showsPrinted, ScreenLayout(state).includes(.log)
         else { return [] }
-        let end = log.end.map { entries.last?.number ?? $0 } ?? .max
-        let lines = history.run.printedLines.filter {
-            $0.number <= end && $0.line.node == log.filter.node ?? $0.line.node
+
+        // If the log has a fixed end, leave out what was printed after its last visible event.
+        var lastNumber = Int.max
+        if let end = log.end { lastNumber = entries.last?.number ?? end }
+        let lines = history.run.printedLines.filter { printed in
+            let matchesNode = log.filter.node == nil || printed.line.node == log.filter.node
+            return printed.number <= lastNumber && matchesNode
         }
-        let offset = entries.isEmpty ? min(log.offset, max(0, lines.count - 10)) : 0
+
+        // Without any events, the log's offset scrolls the printed lines instead.
+        let offset = entries.isEmpty ? min(log.offset, max(0, lines.count - Self.minLogLines)) : 0
         return lines.dropLast(offset).suffix(state.rows)
             .map { ProtocolFileStatus.PrintedEntry(number: $0.number, line: $0.line) }
     }
 
-    /// Returns the first late arrival across the latest cut that has ended while the value spread;
-    /// nil if there is none.
+    /// Returns the arrival with which a value got across a healed cut: its first late arrival over
+    /// a link of the latest cut that ended while the value spread. Nil if there is none.
     func crossing(in path: ValueArrivals) -> ValueArrivals.Arrival? {
-        let end = path.arrivals[path.arrivals.count - 1].at
-        guard let cut = history.run.faultLog.cuts.last(where: { $0.period.end <= end }),
+        let lastArrivalTime = path.arrivals[path.arrivals.count - 1].at
+        let cuts = history.run.faultLog.cuts
+        guard let cut = cuts.last(where: { $0.period.end <= lastArrivalTime }),
             cut.period.end > path.acceptedAt
         else { return nil }
-        return path.arrivals.first {
-            $0.at >= cut.period.end && path.lateNodes.contains($0.node)
-                && cut.links.contains(from: $0.source ?? $0.node, to: $0.node)
+
+        return path.arrivals.first { arrival in
+            arrival.at >= cut.period.end && path.lateNodes.contains(arrival.node)
+                && cut.links.contains(from: arrival.source ?? arrival.node, to: arrival.node)
         }
     }
 
+    /// The length of the run and the events that are marked on its timeline.
     var timeline: Timeline {
-        Timeline(
+        // The broadcast at time 0 is not the user's.
+        let broadcasts = history.entries.filter {
+            $0.liveCommand.isBroadcast && $0.moment.instant > .zero
+        }
+        return Timeline(
             end: history.end.instant, isLive: history.isLive, marks: history.markedEvents,
-            // The broadcast at time 0 is not the user's.
-            broadcasts: history.entries.filter { entry in
-                guard case .broadcast = entry.liveCommand else { return false }
-                return entry.moment.instant > .zero
-            }.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [],
+            broadcasts: broadcasts.map(\.moment.instant), mistakes: nodes?.mistakeTimes ?? [],
             firstBatching: history.run.scenario.broadcastProtocol.batching)
     }
 }

@@ -4,8 +4,9 @@ import Lessons
 
 /// A simulated or real cluster, with its history.
 ///
-/// The history is the run itself. Each of the other parts has one job, and is given the history
-/// when it needs it.
+/// The `history` is the run itself: everything recorded so far, and the *moment shown*, which is
+/// earlier than the end after a rewind. Each of the other parts has one job, and is given the
+/// history when it needs it. `Clusters` holds one `ClusterRun`, or several in a race.
 struct ClusterRun: Sendable {
     private(set) var history: RunHistory
     /// The real nodes; nil for a simulated cluster.
@@ -46,11 +47,15 @@ struct ClusterRun: Sendable {
         realCluster = RealCluster(nodes)
     }
 
-    /// Starts `scenario`. If only the seed differs, the commands of a scene are kept. With another
-    /// topology or other batches, the new run is compared with this one. So it is with TCP, which
-    /// acts as another latency.
+    /// Returns a new run of `scenario`.
+    ///
+    /// If only the seed differs, the commands of a scene are kept. If the topology, the batches or
+    /// the use of TCP differ, the new run keeps this run's scenario as its `predecessor`, to be
+    /// compared with it. TCP counts because it acts as another latency.
     func restarted(as scenario: Scenario) -> ClusterRun {
         if let nodes { return ClusterRun(nodes.restarted(as: scenario)) }
+
+        // The seed is not a difference to compare.
         let previous = self.scenario.seeded(scenario.seed)
         if !script.cues.isEmpty, previous == scenario {
             return ClusterRun(Chapter.Scene(name: "", scenario: scenario, cues: script.cues))
@@ -95,11 +100,14 @@ struct ClusterRun: Sendable {
     /// Returns a snapshot with as many of the newest values as `columns` can show, and `value`.
     func snapshot(columns: Int, including value: ValueID? = nil) -> ClusterSnapshot {
         var snapshot = history.run.snapshot(newest: max(64, columns))
-        if let value, value.index < snapshot.recentValues.first?.value.index ?? 0 {
+        let oldestIndex = snapshot.recentValues.first?.value.index ?? 0
+        if let value, value.index < oldestIndex {
             snapshot.olderValue = history.run.spreads(of: value.index..<value.index + 1).first
         }
+
         // The figures of a run that has failed are not final.
         if failure != nil { snapshot.phase = .operating }
+
         // For real nodes, stable latency can be computed only from the replies to clients.
         if isOver, snapshot.statistics.since == .zero, let latencies = nodes?.stableLatencies {
             snapshot.statistics.stable = latencies
@@ -204,18 +212,30 @@ struct ClusterRun: Sendable {
     /// Applies a command to a message. If the message has arrived, the run goes back to its sending
     /// and branches there. Returns false if there is no moment before its arrival.
     mutating func alter(_ command: MessageCommand) -> Bool {
+        // Process the events that are due now, so that the message's fate is up to date.
         advance(to: now)
-        guard let record = command.number.flatMap(history.run.message(number:)),
+
+        if let record = command.number.flatMap(history.run.message(number:)),
             record.fate != .inFlight || history.run.phase == .finished
-        else {
-            apply(.message(command))
-            return true
+        {
+            return alterInPast(record, with: command)
         }
-        // A message without latency is never seen in flight, so the command must precede it, and
-        // also the commands that may have caused it.
+        apply(.message(command))
+        return true
+    }
+
+    /// Goes back to the sending of the message in `record`, and applies `command` there. Returns
+    /// false if the message was sent and arrived at time zero.
+    private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
+    {
+        // A message without latency is never seen in flight, so the command must come a microsecond
+        // before it.
         let isInstant = record.endedAt == record.sentAt
         guard !isInstant || record.sentAt > .zero else { return false }
+
+        // Branching there loses the commands that may have caused the message. They are repeated.
         let causes = history.entries.filter { isInstant && $0.moment.instant == record.sentAt }
+
         seek(to: record.sentAt - .microseconds(isInstant ? 1 : 0))
         apply(.message(command))
         history.advance(to: record.sentAt)

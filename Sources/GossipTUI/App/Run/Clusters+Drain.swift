@@ -35,40 +35,57 @@ struct DrainedClusters {
 }
 
 extension Clusters {
+    /// The things that draining has done, apart from advancing the time.
+    struct DrainResult {
+        /// True if the clients were stopped with `rate 0`.
+        var hasStoppedClients = false
+        /// True if that command has replaced the rest of the run.
+        var isFork = false
+    }
+
     /// The most steps for draining a cluster, and the largest cluster that is drained. More would
     /// take too long for a key press.
     private static let drainLimit = (stepCount: 400, nodeCount: 2_000)
+    /// The most steps to wait for a gap in a light load, before the clients are stopped.
+    private static let maxStepsUntilGap = 40
 
     /// Runs until no value is spreading under the present settings.
     ///
-    /// Returns whether it has stopped the clients, and whether that has replaced the rest of the
-    /// run. Returns nil if the cluster cannot be drained.
-    ///
-    /// Draining fails if values are spreading in a cluster above the `drainLimit`, if they have not
-    /// arrived within its steps, or if they wait for a paused node.
-    mutating func drain() -> (hasStoppedClients: Bool, isFork: Bool)? {
+    /// Returns nil if the cluster cannot be drained: if values are spreading in a cluster above the
+    /// `drainLimit`, if they have not arrived within its steps, or if they wait for a paused node.
+    mutating func drain() -> DrainResult? {
         settle()
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
+        let withoutCommands = DrainResult()
+
+        // A protocol with a goal of its own is not drained, and an idle cluster needs no draining.
         guard snapshot.scenario.broadcastProtocol.traits.goal == nil,
             !snapshot.valueStates.incomplete.isEmpty || awaitsRequest(in: snapshot)
-        else { return (false, false) }
+        else { return withoutCommands }
+
         guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
-            return snapshot.isSpreading ? nil : (false, false)
+            return snapshot.isSpreading ? nil : withoutCommands
         }
-        // Clients that send one value at a time wait anyway.
-        guard workload.rest == nil, workload.rate > 0 else {
-            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? (false, false) : nil
+
+        // Clients that are silent, or that send one value at a time, need not be stopped.
+        let needsStopping = workload.rest == nil && workload.rate > 0
+        guard needsStopping else {
+            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? withoutCommands : nil
         }
-        // A light load soon has a gap, which saves two commands in a shared line.
-        var patient = self
-        if workload.valueRate <= 1, first.history.isLive, patient.waitForValues(stepLimit: 40) {
-            self = patient
-            return (false, false)
+
+        // A light load soon has a gap by itself, which saves two commands in a shared line. Wait
+        // for the gap in a copy, so that nothing changes if there is none.
+        var copy = self
+        let isLightLoad = workload.valueRate <= 1
+        if isLightLoad, first.history.isLive, copy.waitForValues(stepLimit: Self.maxStepsUntilGap) {
+            self = copy
+            return withoutCommands
         }
 
         let isFork = apply(.change(.rate(0)))
-        return waitForValues(stepLimit: Self.drainLimit.stepCount) ? (true, isFork) : nil
+        guard waitForValues(stepLimit: Self.drainLimit.stepCount) else { return nil }
+        return DrainResult(hasStoppedClients: true, isFork: isFork)
     }
 
     /// Runs in steps of up to 50 ms until no value is spreading. Returns false if that fails.
@@ -76,7 +93,9 @@ extension Clusters {
         // A step must not be longer than the clients' rest, or it could miss the gap.
         let step = max(
             .milliseconds(1), min(.milliseconds(50), first.scenario.workload.rest ?? .seconds(1)))
-        for _ in 0..<stepLimit where !isOver {
+
+        for _ in 0..<stepLimit {
+            if isOver { break }
             advance(to: now + step)
             let snapshot = first.snapshot(columns: 0)
             if snapshot.isSpreading || awaitsRequest(in: snapshot) { continue }
@@ -98,11 +117,13 @@ extension RunHistory {
     /// A drain begins with `rate 0`, and ends with a setting and a load at the same instant.
     var pendingResumption: [LiveCommand] {
         let later = entries.dropFirst(appliedEntries.count)
-        guard appliedEntries.last?.liveCommand == .change(.rate(0)), let end = later.first?.moment
-        else { return [] }
+        let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
+        guard hasStoppedClients, let end = later.first?.moment else { return [] }
 
+        // It is a drain only if the commands at its end begin with something other than a load.
         let commands = later.prefix { $0.moment.instant == end.instant }.map(\.liveCommand)
-        return commands.first?.changesLoad == false ? commands.filter(\.changesLoad) : []
+        guard let firstCommand = commands.first, !firstCommand.changesLoad else { return [] }
+        return commands.filter(\.changesLoad)
     }
 }
 

@@ -5,7 +5,9 @@ import Lessons
 
 /// The cluster on the screen, or the clusters of a race, kept at the same simulated time.
 ///
-/// If one cluster ends early, the others continue.
+/// `DashboardModel` moves time and applies commands through this type, so that all clusters get
+/// them together. If one cluster ends early, the others continue. If a protocol file fails in one
+/// cluster, they all stop.
 struct Clusters: Sendable {
     var first: ClusterRun
     /// The other clusters of a race; empty if there is none.
@@ -13,10 +15,12 @@ struct Clusters: Sendable {
     /// The load test of the clusters of a race; nil until its statistics are shown.
     var trial: RaceTrial?
     /// The moment that a failure has kept the latest replay from reaching; nil if there is none.
-    private var destination: Instant?
+    /// The next replay tries to reach it again.
+    private var unreachedMoment: Instant?
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
-        (self.first, self.rivals) = (first, rivals)
+        self.first = first
+        self.rivals = rivals
     }
 
     /// Starts one or more scenes.
@@ -30,7 +34,7 @@ struct Clusters: Sendable {
     var now: Instant { rivals.reduce(first.now) { max($0, $1.now) } }
 
     /// True if nothing more will happen.
-    var isOver: Bool { failure != nil || first.isOver && rivals.allSatisfy(\.isOver) }
+    var isOver: Bool { failure != nil || (first.isOver && rivals.allSatisfy(\.isOver)) }
 
     /// The mistake in a protocol file that has stopped a cluster, and so all others.
     var failure: ProtocolFailure? { first.failure ?? rivals.lazy.compactMap(\.failure).first }
@@ -38,16 +42,22 @@ struct Clusters: Sendable {
     /// Repeats the run of each cluster that gets another protocol file in `files`, and returns to
     /// the same moment, or to an earlier failure. Ends early if `isCancelled` returns true.
     mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
-        let moment = failure == nil ? now : max(now, destination ?? now)
-        var (files, end) = (files[...], moment)
+        let wanted = failure == nil ? now : max(now, unreachedMoment ?? now)
+        var reachable = wanted
+
+        // `changeAll` visits the clusters in the order of `files`.
+        var remainingFiles = files[...]
         changeAll { run in
-            guard case let file?? = files.popFirst(), file != run.protocolFile else { return }
+            guard let entry = remainingFiles.popFirst(), let file = entry, file != run.protocolFile
+            else { return }
             run.replay(with: file, unless: isCancelled)
-            if run.failure != nil { end = min(end, run.now) }
+            if run.failure != nil { reachable = min(reachable, run.now) }
         }
         guard !isCancelled() else { return }
-        seek(to: end)
-        (trial, destination) = (nil, end < moment ? moment : nil)
+
+        seek(to: reachable)
+        trial = nil
+        unreachedMoment = reachable < wanted ? wanted : nil
         if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
     }
 
@@ -61,21 +71,32 @@ struct Clusters: Sendable {
         return line
     }
 
-    /// Like `ClusterRun.advance`; events are those of the first cluster that is still running.
+    // MARK: Time
+
+    /// Runs towards `waypoint` while `shouldContinue` returns true. Returns nil if the waypoint is
+    /// not reached yet, and false if its event did not occur. A failure counts as reaching it.
+    ///
+    /// The first cluster that is still running is the *leader*, whose events end a step. The other
+    /// clusters follow it to the same time.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: () -> Bool) -> Bool? {
         // The rivals are moved out, so that their runs are not copied when they change.
         var others: [ClusterRun] = []
         swap(&others, &rivals)
         defer { rivals = others }
+
         var isReached = Self.advance(&first, with: &others, to: waypoint, while: shouldContinue)
-        var isOver = first.isOver
-        while isOver, let index = others.firstIndex(where: { !$0.isOver }) {
+
+        // Whenever the leader's run has ended, the next running rival takes the lead.
+        var isLeaderOver = first.isOver
+        while isLeaderOver, let index = others.firstIndex(where: { !$0.isOver }) {
             if first.failure != nil || others.contains(where: { $0.failure != nil }) { break }
+
             var leader = others.remove(at: index)
             isReached = Self.advance(&leader, with: &others, to: waypoint, while: shouldContinue)
-            isOver = leader.isOver
+            isLeaderOver = leader.isOver
             others.insert(leader, at: index)
         }
+
         let hasFailed = first.failure != nil || others.contains { $0.failure != nil }
         return hasFailed ? true : isReached
     }
@@ -102,28 +123,41 @@ struct Clusters: Sendable {
 
     mutating func seek(to instant: Instant) { changeAll { $0.seek(to: instant) } }
 
-    /// Like `ClusterRun.stepBack`, for the cluster that is ahead; the other clusters follow.
+    /// Takes the cluster that is ahead back by a step, and the other clusters to the same time.
+    /// Returns false if there was no event to step back to.
     mutating func stepBack(_ unit: StepUnit) -> Bool {
         let latest = now
+        // The index of the rival that is ahead; nil if none is ahead of the first cluster.
         let leader = first.now < latest ? rivals.firstIndex { $0.now == latest } : nil
-        let isReached =
-            if let leader { rivals[leader].stepBack(unit) } else { first.stepBack(unit) }
-        let instant = leader.map { rivals[$0].now } ?? first.now
-        if leader != nil { first.seek(to: instant) }
+
+        let isReached: Bool
+        let instant: Instant
+        if let leader {
+            isReached = rivals[leader].stepBack(unit)
+            instant = rivals[leader].now
+            first.seek(to: instant)
+        } else {
+            isReached = first.stepBack(unit)
+            instant = first.now
+        }
+
         for index in rivals.indices where index != leader { rivals[index].seek(to: instant) }
         return isReached
     }
+
+    // MARK: Commands
 
     /// Applies a command to all clusters. In the rivals, it changes only the settings that it
     /// changes in the first. Returns true if it was applied in the past, which replaces the rest
     /// of the run.
     mutating func apply(_ command: LiveCommand) -> Bool {
         let own = first.scenario
-        destination = nil
+        unreachedMoment = nil
         let isFork = first.apply(command)
         for index in rivals.indices {
             rivals[index].apply(command.forRival(with: rivals[index].scenario, beside: own))
         }
+
         // In a race, charts show the rivals instead of the earlier run.
         if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
         return isFork
@@ -137,7 +171,8 @@ struct Clusters: Sendable {
 
     /// Continues with the first cluster alone, to which clients send one value at a time.
     mutating func endRace() {
-        (rivals, trial) = ([], nil)
+        rivals = []
+        trial = nil
         first.seek(to: .distantFuture)
         first.apply(.change(.rate(Scenario.opening.workload.rate)))
     }

@@ -4,7 +4,8 @@ import Formats
 /// The commands of a run in a form that suits another version of its protocol file.
 ///
 /// That version has other events and messages. So commands have only times, and a command on a
-/// message knows the message's link and content.
+/// message knows the message's link and content. `Branches.replay` takes the commands from the old
+/// history, and calls `history(of:unless:)` for the new one.
 struct PortableCommands: Sendable {
     private struct Step: Sendable {
         let instant: Instant
@@ -19,10 +20,10 @@ struct PortableCommands: Sendable {
     /// The simulated time between checks for cancellation.
     private static let slice = TimeSpan.milliseconds(100)
 
-    /// Creates the script of everything that `history` has recorded.
+    /// Takes the commands from everything that `history` has recorded.
     init(_ history: RunHistory) { self.init(history.entries, to: history.end.instant, in: history) }
 
-    /// Creates the script of a session whose `history` has ended early.
+    /// Takes the commands of a session whose `history` has ended early.
     init(_ session: Session, failedIn history: RunHistory) {
         let last = session.end ?? session.entries.last?.moment ?? .start
         self.init(session.entries, to: max(last.instant, history.end.instant), in: history)
@@ -31,6 +32,7 @@ struct PortableCommands: Sendable {
     private init(_ entries: [RunHistory.Entry], to end: Instant, in history: RunHistory) {
         var past = history
         steps = entries.map { entry in
+            // A message's number is valid only in this history, so look the message up.
             var message: MessageRecord?
             if case .message(let command) = entry.liveCommand, let number = command.number {
                 past.seek(to: entry.moment.instant)
@@ -41,9 +43,11 @@ struct PortableCommands: Sendable {
         self.end = end
     }
 
-    /// Runs the script in `scenario`: to its end, to a failure, or until it is cancelled.
+    /// Runs the commands in `scenario`: to its end, to a failure, or until it is cancelled.
     func history(of scenario: Scenario, unless isCancelled: () -> Bool) -> RunHistory {
         var history = RunHistory(scenario)
+
+        // Returns false if the run has finished or was cancelled.
         func reach(_ instant: Instant) -> Bool {
             repeat {
                 history.advance(to: min(instant, history.run.now + Self.slice))
@@ -51,6 +55,7 @@ struct PortableCommands: Sendable {
             } while history.run.now < instant
             return true
         }
+
         for step in steps {
             guard reach(step.instant) else { return history }
             history.apply(Self.command(of: step, in: history.run))
@@ -59,16 +64,30 @@ struct PortableCommands: Sendable {
         return history
     }
 
-    /// Returns the command of `step` for `run`. If its message is not in flight there, it applies
-    /// to the most similar message on the same link, or else to the next.
+    /// Returns the command of `step`, translated for the new `run`.
     private static func command(of step: Step, in run: WatchedRun) -> LiveCommand {
+        // A change of the protocol must not bring the old version of the file back.
         if case .change(.broadcastProtocol(let spreading)) = step.command {
             let file = run.scenario.protocolFile
             return .change(.broadcastProtocol(spreading.replacingFile(with: file)))
         }
+
         guard case .message(let command) = step.command, let old = step.message else {
             return step.command
         }
+        return .message(MessageCommand(command.effect, target(like: old, in: run)))
+    }
+
+    /// Returns the message of `run` that takes the place of `old`. Among the messages in flight on
+    /// the same link, that is the first of these that exists:
+    ///
+    /// 1. The last message with the same content that was sent no later than `old`.
+    /// 2. The first message that carries one of the same values.
+    /// 3. If `old` had no values, the first message without values.
+    ///
+    /// Otherwise it is the next message on that link.
+    private static func target(like old: MessageRecord, in run: WatchedRun) -> MessageCommand.Target
+    {
         let candidates = run.snapshot(newest: 0).messages.filter {
             $0.source == old.source && $0.destination == old.destination
         }
@@ -76,8 +95,8 @@ struct PortableCommands: Sendable {
             candidates.last { $0.content == old.content && $0.message.sentAt <= old.sentAt }
             ?? candidates.first { old.content.values.contains(where: $0.content.carries) }
             ?? candidates.first { old.content.valueCount == 0 && $0.content.valueCount == 0 }
-        let target: MessageCommand.Target =
-            match.map { .number($0.number) } ?? .next(from: old.source, to: old.destination)
-        return .message(MessageCommand(command.effect, target))
+
+        guard let match else { return .next(from: old.source, to: old.destination) }
+        return .number(match.number)
     }
 }

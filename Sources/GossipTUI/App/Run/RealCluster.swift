@@ -1,7 +1,13 @@
 import Engine
 
 /// The real nodes of a run, and what the dashboard has asked of them.
+///
+/// Real nodes are programs under test, which run outside the dashboard. `ClusterRun` sends them
+/// commands and steps through this type, and calls `refresh` to copy their events into its history.
 struct RealCluster: Sendable {
+    /// The memory for the events in the history. Older events remain only in the log.
+    private static let maxHistoryBytes = 24_000_000
+
     private(set) var nodes: any RealRun
     /// The commands that the nodes were given. Their history has only the effects.
     private(set) var sentCommands: [RunHistory.Entry] = []
@@ -17,7 +23,8 @@ struct RealCluster: Sendable {
     }
 
     /// Runs the nodes to `waypoint`, and for `rest` after its event. Returns nil until they get
-    /// there; then true if the event occurred.
+    /// there; then true if the event occurred. The first call begins the step, and later calls with
+    /// the same waypoint poll it.
     mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> Bool? {
         if waypoint == goal { return nodes.hasReachedStep }
 
@@ -39,11 +46,12 @@ struct RealCluster: Sendable {
         history.learn(of: recording)
         if wasLatest && isFollowing { history.advance(to: recording.end) }
 
-        history.forgetOldest(keepingBytes: 24_000_000)
+        history.forgetOldest(keepingBytes: Self.maxHistoryBytes)
         nodes.forget(before: history.beginning.eventCount)
         return mistakes
     }
 
+    /// Sends `command` to the nodes, and notes that it was given at `moment`.
     mutating func apply(_ command: LiveCommand, at moment: WatchedRun.Moment) {
         nodes.apply(command)
         sentCommands.append(RunHistory.Entry(moment: moment, command: command))

@@ -3,7 +3,9 @@ package import Search
 
 /// The real nodes of a run on the screen, live or recorded.
 ///
-/// The tester implements it, so that the dashboard can be built without the tester.
+/// Real nodes are programs under test. The dashboard polls them with `takeUpdates()`, and shows
+/// their `recording`. The tester implements this protocol, so that the dashboard can be built
+/// without the tester.
 package protocol RealRun: Sendable {
     /// Everything that has happened so far.
     var recording: Recording { get }
@@ -24,11 +26,17 @@ package protocol RealRun: Sendable {
     /// The stable latencies that Maelstrom would report; nil before the end.
     var stableLatencies: LatencyHistogram? { get }
 
+    // MARK: Reading events
+
     /// Fetches the events since the last call. Returns descriptions of new mistakes; nil if the
     /// nodes are not running.
     mutating func takeUpdates() -> [String]?
     /// Frees the memory of the events before the one with this number; they stay in the log.
     mutating func forget(before eventCount: Int)
+
+    // MARK: Controlling the nodes
+
+    /// Applies a command, such as a partition, to the nodes.
     func apply(_ command: LiveCommand)
     /// Sets the nodes' speed, in thousandths of real time. 0 pauses them.
     func run(atThousandths speed: Int, stopAtMistake: Bool)
@@ -37,6 +45,9 @@ package protocol RealRun: Sendable {
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool)
     /// Ends the nodes if they still run, and waits for their results.
     func stop()
+
+    // MARK: Further runs
+
     /// Returns a new run of `scenario`, with the program as it is now. A recording begins again.
     func restarted(as scenario: Scenario) -> any RealRun
     /// Starts the nodes again without tracing, if that may be to blame for their failure. Returns
@@ -47,7 +58,11 @@ package protocol RealRun: Sendable {
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
 
-    /// Returns the facts to show about the run at `now`, whose current scenario is `scenario`.
+    // MARK: The screen
+
+    /// Returns the facts to show about the run at `now`; `isLatest` is true if that is its end so
+    /// far.
+    ///
     /// `node` is the selected node if its tab is open. `errorRows` is the screen's height if that
     /// tab fills the screen, and so has room for the node's standard error.
     func facts(

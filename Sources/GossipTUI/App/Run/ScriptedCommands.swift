@@ -2,6 +2,9 @@ import Engine
 import Lessons
 
 /// The commands that a run gets from a lesson or a race, and not from the user.
+///
+/// `ClusterRun` advances its history through this type, so that each *cue*, a lesson's command at
+/// a set time, is applied on the way. It also asks it which recorded commands are not the user's.
 struct ScriptedCommands: Sendable {
     /// The commands that a chapter of the lesson runs at set times, in order.
     var cues: [Chapter.Cue] = []
@@ -21,13 +24,16 @@ struct ScriptedCommands: Sendable {
     /// Returns the next cue that `history` has not had; nil if there is none or the run is over.
     func nextCue(in history: RunHistory) -> Chapter.Cue? {
         guard !cues.isEmpty, !history.isOver else { return nil }
-        var count = 0
-        for entry in history.entries where count < cues.count && cues[count].isApplied(by: entry) {
-            count += 1
+
+        // The cues are applied in order, so those in the history are the first few.
+        var appliedCount = 0
+        for entry in history.entries where appliedCount < cues.count {
+            if cues[appliedCount].isApplied(by: entry) { appliedCount += 1 }
         }
-        return count < cues.count ? cues[count] : nil
+        return appliedCount < cues.count ? cues[appliedCount] : nil
     }
 
+    /// Returns true if `entry` is a cue, or has the time at which a race started a value.
     func contains(_ entry: RunHistory.Entry) -> Bool {
         raceTimes.contains(entry.moment.instant) || cues.contains { $0.isApplied(by: entry) }
     }

@@ -1,11 +1,20 @@
 import Engine
 import Lessons
 
-/// Moves a run to a waypoint in slices of time, and back by steps.
+/// Moves a run forward to a `Waypoint`, and back by steps, for `ClusterRun`.
+///
+/// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
+/// earlier. One such kind is the *wave*: the next useful messages, with all that arrive at nearly
+/// the same time. The run advances in short slices, so that the caller can stop it in time for the
+/// next frame.
 struct Stepper: Sendable {
+    /// The shortest and the longest `slice`.
     private static let slices = TimeSpan.microseconds(50)...TimeSpan.milliseconds(20)
+    /// The number of wave steps that are remembered.
+    private static let maxStepCount = 1_000
 
-    /// The simulated time between calls of `shouldContinue`. It shrinks when the cluster is busy.
+    /// The simulated time between calls of `shouldContinue`. It doubles after each slice, and drops
+    /// to a quarter whenever `shouldContinue` returns false.
     private var slice = Self.slices.lowerBound
     /// The start and end times of the latest wave steps, for stepping back.
     private var steps: [(start: Instant, end: Instant)] = []
@@ -46,10 +55,10 @@ struct Stepper: Sendable {
     /// Records that a step has reached `waypoint`, so that a step back returns to its start.
     mutating func noteArrival(at waypoint: Waypoint, now: Instant) {
         guard waypoint.milestone == .wave, let start = waypoint.start, start < now else { return }
-        steps = steps.suffix(999) + [(start, now)]
+        steps = steps.suffix(Self.maxStepCount - 1) + [(start, now)]
     }
 
-    /// Forgets the steps, whose times belong to other events.
+    /// Forgets the steps. Call this after a replay, whose events have other times.
     mutating func forgetSteps() { steps = [] }
 
     /// Runs to the next event of this kind, to `limit` or to the next cue. Returns true if the
@@ -58,24 +67,29 @@ struct Stepper: Sendable {
         _ history: inout RunHistory, to milestone: StepUnit, until limit: Instant,
         following script: ScriptedCommands
     ) -> Bool {
+        // A cue, which is a lesson's command at a set time, must not be stepped over.
         let cue = script.nextCue(in: history).flatMap { $0.instant <= limit ? $0 : nil }
-        let limit = cue?.instant ?? limit
+        let end = cue?.instant ?? limit
 
-        if milestone == .wave, history.stepToNews(until: limit) {
-            script.advance(&history, to: history.run.now + history.waveSpan)
-            return true
-        }
-        if case .single(let event) = milestone, history.step(to: event, until: limit) {
-            return true
-        }
-        if case .upload(let node) = milestone {
-            if history.stepToUpload(by: node, until: limit) { return true }
-            script.advance(&history, to: limit)
+        switch milestone {
+        case .wave:
+            // Run until a node learns a value, and then let the rest of that wave arrive.
+            if history.stepToNews(until: end) {
+                script.advance(&history, to: history.run.now + history.waveSpan)
+                return true
+            }
+        case .single(let event):
+            if history.step(to: event, until: end) { return true }
+        case .upload(let node):
+            if history.stepToUpload(by: node, until: end) { return true }
+            script.advance(&history, to: end)
             return false
+        case .time: break
         }
 
-        // The cue's command is an event as well.
-        script.advance(&history, to: limit)
+        // No event has occurred. The cue's command ends the step too, unless the step waits for a
+        // delivery or a batch.
+        script.advance(&history, to: end)
         return cue != nil && milestone != .delivery && milestone != .batch
     }
 
@@ -103,6 +117,7 @@ struct Stepper: Sendable {
             return true
         }
 
+        // Find the latest moment at which a node learned a value.
         let limit = here - StepUnit.maxSearchSpan
         guard history.stepBackToNews(since: limit) else { return false }
 
