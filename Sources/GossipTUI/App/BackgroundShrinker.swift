@@ -7,6 +7,8 @@ import Synchronization
 
 /// Shrinks a failing run to a minimal run in the background.
 ///
+/// Shrinking looks for a smaller run that still fails. The search begins when the shrinker is
+/// created, and `DashboardModel.pollShrinker` reads its `progress` until it has an `outcome`.
 /// The search stops when the last reference is released.
 final class BackgroundShrinker: Sendable {
     enum Outcome: Sendable {
@@ -18,6 +20,7 @@ final class BackgroundShrinker: Sendable {
     /// The state that the screen shares with the search.
     private final class SharedState: Sendable {
         struct Entries {
+            /// False once the search should stop.
             var isWanted = true
             /// The number of runs of real nodes so far; nil for simulated nodes.
             var runCount: Int?
@@ -40,8 +43,11 @@ final class BackgroundShrinker: Sendable {
     init(_ run: ClusterRun) {
         DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
             let outcome =
-                run.nodes.map { Self.shrink($0, shared) }
-                ?? Self.shrink(run.scenario, shared)
+                if let nodes = run.nodes {
+                    Self.shrink(nodes, shared)
+                } else {
+                    Self.shrink(run.scenario, shared)
+                }
             shared.entries.withLock { $0.outcome = outcome }
         }
     }

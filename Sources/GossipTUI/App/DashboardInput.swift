@@ -1,4 +1,5 @@
-/// The input that arrives between two turns of the model.
+/// The input that the main loop, `Dashboard`, collects for the next call of
+/// `DashboardModel.update`. Such a call is a *turn* of the model.
 struct DashboardInput: Sendable {
     var keys: [Key] = []
     /// The new size of the screen; nil if it is the same.

@@ -28,12 +28,14 @@ extension DashboardModel {
         // Batches lose no value, so in the past they begin a branch like any other command.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
         guard difference.changesTopology || changesBatchesNow else { return nil }
-        guard needsVerdict || (difference.changesTopology && needsRunForTopology(&drained)) else {
-            return nil
-        }
+        let needsNewRun =
+            needsVerdict || (difference.changesTopology && needsRunForTopology(&drained))
+        guard needsNewRun else { return nil }
 
+        // The new run gets anti-entropy if the commands would have switched it on.
         let repair = deferredAntiEntropy(for: commands, leadingTo: wanted)
         let scenario = repair?.scenario ?? wanted
+
         var purpose = needsVerdict ? ", for its own verdict" : ""
         if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
             purpose = ", but the nodes do not use its links"

@@ -6,7 +6,7 @@ import Synchronization
 /// Lets the user leave, or save the file again, while a lesson or a replay keeps the model busy.
 ///
 /// The runs have a thread of their own, so the model need not wait until they notice that they are
-/// cancelled.
+/// cancelled. The model's thread waits in `run`, and the main loop calls `request`.
 final class Interruption: Sendable {
     /// The error of work that was abandoned.
     struct Abandoned: Error, CustomStringConvertible {
@@ -32,17 +32,23 @@ final class Interruption: Sendable {
     func run<Value: Sendable>(
         unless isObsolete: () -> Bool, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
-        let (budget, handover, end) = (WorkBudget(), Handover<Value>(), DispatchSemaphore(value: 0))
+        let budget = WorkBudget()
+        let handover = Handover<Value>()
+        let end = DispatchSemaphore(value: 0)
         DispatchQueue(label: "lesson", qos: .userInitiated).submit {
             let result = Result<Value, any Error> { try work(budget) }
             handover.result.withLock { $0 = result }
             end.signal()
         }
+
+        // Wait out the grace period, and then check every 50 ms whether the work is still wanted.
         var limit = grace
         while end.wait(timeout: .now() + limit) == .timedOut {
             if isRequested.load(ordering: .relaxed) || isObsolete() { break }
             limit = .milliseconds(50)
         }
+
+        // A result that has arrived in the meantime is used, even after a request.
         guard let result = handover.result.withLock({ $0 }) else {
             budget.cancel()
             throw Abandoned()

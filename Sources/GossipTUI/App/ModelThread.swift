@@ -3,11 +3,16 @@ import Platform
 import Synchronization
 
 /// Runs the dashboard's model on a background thread, one turn at a time.
+///
+/// A turn is one call of `DashboardModel.update`. The main loop calls `begin`, and then
+/// `report(waitingAtMost:)` until it gets the turn's report. At the exit, it calls `finish`.
 final class ModelThread: Sendable {
     private let model: Mutex<DashboardModel>
+    /// The report of a finished turn, until the main loop takes it.
     private let report = Mutex<DashboardModel.Report?>(nil)
     private let queue = DispatchQueue(label: "clusters", qos: .userInteractive)
-    private let reports = DispatchSemaphore(value: 0)
+    /// Signalled once for each report.
+    private let reportIsReady = DispatchSemaphore(value: 0)
     private let interruption = Interruption()
 
     init(_ model: DashboardModel) {
@@ -25,14 +30,14 @@ final class ModelThread: Sendable {
         queue.submit { [self] in
             let latest = model.withLock { $0.update(input) }
             report.withLock { $0 = latest }
-            reports.signal()
+            reportIsReady.signal()
         }
     }
 
     /// Returns the report on the turn; nil if it takes longer than `limit`.
     func report(waitingAtMost limit: Duration) -> DashboardModel.Report? {
         let microseconds = Int(limit / .microseconds(1))
-        guard reports.wait(timeout: .now() + .microseconds(microseconds)) == .success else {
+        guard reportIsReady.wait(timeout: .now() + .microseconds(microseconds)) == .success else {
             return nil
         }
         return report.withLock { $0.take() }

@@ -2,7 +2,11 @@ import Engine
 import Formats
 import Search
 
-/// Plans for any cluster.
+/// Choosing the combinations of settings that a Pareto search tries for the user's cluster.
+///
+/// An *axis* is a setting with the values to try. The first axis is the batch or gossip interval,
+/// and the others come from the `SearchSpace`, such as the topology or the fan-out. The plan has
+/// the user's own settings, followed by every valid combination of one value from each axis.
 extension ParetoPlan {
     /// The batch or gossip intervals to try, ascending.
     private static let intervals = ["20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"]
@@ -18,31 +22,55 @@ extension ParetoPlan {
             ? .challenge : ParetoPlan(subject: Self.subject(of: scenario))
     }
 
+    /// Creates the plan that varies the settings of `subject`.
     private init(subject: Scenario) {
+        let axes = Self.axes(for: subject)
+        let own = Self.withShortRun(subject)
+        let combinations = Self.combinations(of: axes)
+            .compactMap { Self.scenario($0, base: subject) }
+            .map(Self.withShortRun)
+
+        self.init(
+            subject: subject, scenarios: [own] + combinations.filter { $0 != own }, seedCount: 3,
+            axes: axes.map {
+                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: subject))
+            })
+    }
+
+    /// Returns the settings to vary, with their values. The interval comes first.
+    private static func axes(for subject: Scenario) -> [SearchSpace.Axis] {
         let space = SearchSpace(for: subject, given: [])
+
+        // Also try no batches at all, if the protocol can do without them.
         var intervals = Self.intervals
         if space.period.name == "batch-interval",
             !subject.broadcastProtocol.traits.sending.alwaysBatches
         {
             intervals.insert("0ms", at: 0)
         }
-        // A setting with only one value stays as it is, and needs no name.
+        let intervalAxis = SearchSpace.Axis(name: space.period.name, values: intervals)
+
+        // A setting with only one value stays as it is, and needs no axis.
+        let isFullMeshTooSlow = subject.nodeCount > maxFullMeshSize
         let others = space.others.filter { $0.values.count > 1 }.map { axis in
-            let isSlow = { subject.nodeCount > Self.maxFullMeshSize && $0 == Overlay.total.name }
-            return SearchSpace.Axis(name: axis.name, values: axis.values.filter { !isSlow($0) })
+            let values = axis.values.filter { !(isFullMeshTooSlow && $0 == Overlay.total.name) }
+            return SearchSpace.Axis(name: axis.name, values: values)
         }
-        let axes =
-            [SearchSpace.Axis(name: space.period.name, values: intervals)]
-            + Self.downsampled(others, toCombinations: Self.maxCombinations / intervals.count)
-        let own = Self.timed(subject)
-        let combinations = axes.reduce([[]]) { lists, axis in
-            lists.flatMap { list in axis.values.map { list + [(axis.name, $0)] } }
-        }.compactMap { Self.scenario($0, base: subject) }.map(Self.timed)
-        self.init(
-            subject: subject, scenarios: [own] + combinations.filter { $0 != own }, seedCount: 3,
-            axes: axes.map {
-                Axis(name: $0.name, title: SearchSpace.name(of: $0.name, for: subject))
-            })
+        return [intervalAxis]
+            + downsampled(others, toCombinations: maxCombinations / intervals.count)
+    }
+
+    /// Returns every choice of one value from each axis. The last axis varies fastest.
+    private static func combinations(of axes: [SearchSpace.Axis]) -> [[(
+        name: String, value: String
+    )]] {
+        var combinations: [[(name: String, value: String)]] = [[]]
+        for axis in axes {
+            combinations = combinations.flatMap { settings in
+                axis.values.map { settings + [(axis.name, $0)] }
+            }
+        }
+        return combinations
     }
 
     /// Returns `base` with `settings` applied; nil if they are invalid, such as too large a
@@ -54,39 +82,55 @@ extension ParetoPlan {
             .scenario(base: base)
     }
 
-    /// Returns the axes with fewer values each, evenly spread.
+    /// Returns the axes with so few values that they make at most `limit` combinations, but cuts no
+    /// axis below two values. An axis keeps its first and last value, and others evenly between.
     private static func downsampled(
         _ axes: [SearchSpace.Axis], toCombinations limit: Int
     ) -> [SearchSpace.Axis] {
-        var count = axes.map(\.values.count).max() ?? 0
-        while count > 2, axes.reduce(1, { $0 * min(count, $1.values.count) }) > limit { count -= 1 }
+        func combinationCount(withValuesPerAxis count: Int) -> Int {
+            axes.reduce(1) { product, axis in product * min(count, axis.values.count) }
+        }
+
+        var valuesPerAxis = axes.map(\.values.count).max() ?? 0
+        while valuesPerAxis > 2, combinationCount(withValuesPerAxis: valuesPerAxis) > limit {
+            valuesPerAxis -= 1
+        }
+
         return axes.map { axis in
-            guard axis.values.count > count else { return axis }
-            let last = axis.values.count - 1
-            return SearchSpace.Axis(
-                name: axis.name,
-                values: (0..<count).map { axis.values[($0 * last + (count - 1) / 2) / (count - 1)] }
-            )
+            guard axis.values.count > valuesPerAxis else { return axis }
+
+            let lastIndex = axis.values.count - 1
+            let gapCount = valuesPerAxis - 1
+            // This is position * lastIndex / gapCount, rounded to the nearest index.
+            let indices = (0..<valuesPerAxis).map { position in
+                (position * lastIndex + gapCount / 2) / gapCount
+            }
+            return SearchSpace.Axis(name: axis.name, values: indices.map { axis.values[$0] })
         }
     }
 
-    /// Returns a short run that is long enough for some values and several batches. Slow settings
-    /// send few messages, so their runs can be longer.
-    private static func timed(_ scenario: Scenario) -> Scenario {
+    /// Returns `scenario` with a short time limit, which still allows some values and several
+    /// batches. Slow settings send few messages, so their runs can be longer.
+    private static func withShortRun(_ scenario: Scenario) -> Scenario {
+        // Values travel in batches or, if the rule sends nothing, by anti-entropy.
         let spreading = scenario.broadcastProtocol
-        let period =
-            (spreading.rule.sendsNothing ? spreading.antiEntropy?.interval : nil)
-            ?? spreading.batching.interval ?? .zero
+        let gossipInterval = spreading.rule.sendsNothing ? spreading.antiEntropy?.interval : nil
+        let interval = gossipInterval ?? spreading.batching.interval ?? .zero
+
+        // Aim at 10,000 deliveries, but with 40 to 200 values.
         let valueCount = Double(min(200, max(40, 10_000 / scenario.nodeCount)))
         // Half of the operations are broadcasts.
-        let seconds = min(20, max(2 * valueCount / scenario.workload.rate, 5 * period.inSeconds))
+        let secondsForValues = 2 * valueCount / scenario.workload.rate
+        let secondsForBatches = 5 * interval.inSeconds
+        let seconds = min(20, max(secondsForValues, secondsForBatches))
+
         var scenario = scenario
         scenario.workload.timeLimit = .milliseconds(Int64(1_000 * seconds))
         scenario.recovery = Scenario().recovery
         if spreading.traits.sending.missesNodes {
             // These nodes never go quiet, and a value spreads within a few rounds or not at all.
-            let rounds = TimeSpan.milliseconds(Int64(15_000 * period.inSeconds))
-            scenario.recovery = min(scenario.recovery, .seconds(3) + rounds)
+            let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
+            scenario.recovery = min(scenario.recovery, .seconds(3) + fifteenRounds)
         }
         return scenario
     }

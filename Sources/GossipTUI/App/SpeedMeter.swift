@@ -1,12 +1,16 @@
 import Engine
 
 /// Measures whether the simulation keeps up with the chosen speed.
+///
+/// The model notes each frame. After each `window` of wall time, the meter compares the sums,
+/// updates `actualSpeed` for the screen, and starts again.
 struct SpeedMeter {
     /// The wall time of one measurement.
     private static let window = Duration.milliseconds(500)
     /// The share of the speed that counts as keeping up; frames end at any moment.
     private static let tolerance = 0.9
 
+    // The sums over the present window.
     private var wanted = TimeSpan.zero
     private var got = TimeSpan.zero
     private var elapsed = Duration.zero
@@ -19,8 +23,12 @@ struct SpeedMeter {
         self.got = self.got + got
         self.elapsed += elapsed
         guard self.elapsed >= Self.window else { return }
-        let isHeld = self.got.inSeconds >= Self.tolerance * self.wanted.inSeconds
-        actualSpeed = isHeld ? nil : self.got.inSeconds / (self.elapsed / .seconds(1))
-        (self.wanted, self.got, self.elapsed) = (.zero, .zero, .zero)
+
+        let keepsUp = self.got.inSeconds >= Self.tolerance * self.wanted.inSeconds
+        actualSpeed = keepsUp ? nil : self.got.inSeconds / (self.elapsed / .seconds(1))
+
+        self.wanted = .zero
+        self.got = .zero
+        self.elapsed = .zero
     }
 }

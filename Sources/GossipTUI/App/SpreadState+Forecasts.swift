@@ -1,5 +1,6 @@
 import Engine
 
+/// Forecasts for the spread view, which draws the tree along which a value reaches the nodes.
 extension SpreadState {
     /// The largest cluster in which the shown value is simulated in advance.
     private static let maxForecastNodes = 2_048
@@ -12,21 +13,31 @@ extension SpreadState {
     mutating func updateForecasts(from clusters: Clusters, for shown: ShownValue) {
         guard shown.cluster.snapshot.nodeStates.count <= Self.maxForecastNodes else { return }
 
+        // There is one forecast for each cluster; a race has several.
         let previous = forecasts
-        forecasts = zip(clusters.all, shown.arrivals).enumerated().map { side, cluster in
-            guard let actual = cluster.1 else { return nil }
-            let (run, entries) = (cluster.0.history.run, cluster.0.history.entries)
-            let commands = Array(entries.prefix { $0.moment <= run.moment })
-            if side < previous.count, let known = previous[side], known.commands == commands,
-                known.agrees(with: actual)
-            {
-                return known
-            }
+        let clustersWithArrivals = zip(clusters.all, shown.arrivals)
+        forecasts = clustersWithArrivals.enumerated().map { index, pair in
+            let (cluster, arrivals) = pair
+            guard let arrivals else { return nil }
 
-            // The last nodes may wait for several rounds of gossip.
-            let round = run.currentScenario.broadcastProtocol.roundInterval ?? .zero
-            return run.expectedArrivals(of: actual.value, patience: max(.seconds(3), round * 8))
-                .map { Forecast(arrivals: $0, commands: commands) }
+            let known = index < previous.count ? previous[index] : nil
+            return Self.forecast(continuing: arrivals, in: cluster.history, reusing: known)
         }
+    }
+
+    /// Returns the forecast for the value that has had the `actual` arrivals so far. That is the
+    /// `known` forecast if it was made with the same commands, and has come true so far.
+    private static func forecast(
+        continuing actual: ValueArrivals, in history: RunHistory, reusing known: Forecast?
+    ) -> Forecast? {
+        let run = history.run
+        let commands = Array(history.entries.prefix { $0.moment <= run.moment })
+        if let known, known.commands == commands, known.agrees(with: actual) { return known }
+
+        // The last nodes may wait for several rounds of gossip.
+        let round = run.currentScenario.broadcastProtocol.roundInterval ?? .zero
+        let patience = max(.seconds(3), round * 8)
+        return run.expectedArrivals(of: actual.value, patience: patience)
+            .map { Forecast(arrivals: $0, commands: commands) }
     }
 }

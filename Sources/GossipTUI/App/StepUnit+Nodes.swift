@@ -1,10 +1,12 @@
 import Engine
 
+/// Steps of real nodes, which are programs under test. They cannot be simulated ahead, so they run
+/// until one of their events ends the step.
 extension StepUnit {
     /// Returns true if `event` ends a step of real nodes.
     ///
-    /// `hasValues` is false if the workload has no broadcast values. Every message then ends a wave
-    /// step.
+    /// A wave step ends when a node learns a value. If the workload has no broadcast values,
+    /// `hasValues` is false, and every delivered message or completed operation ends it too.
     func isReached(by event: RunEvent, hasValues: Bool) -> Bool {
         switch (self, event) {
         case (.single(.event), _), (.single(.delivery), .delivered): true

@@ -35,17 +35,22 @@ enum UnoptimizedBuild {
         }
     }
 
+    /// Notes that the screen has opened, so that `adviseIfSlowToStart` prints nothing.
     static func noteStart() { start.signal() }
 
     /// Replaces the process with the script, which builds and starts an optimized program, if one
     /// of `scenarios` is large. Returns if the program was started in another way.
     static func handOver(ifLarge scenarios: [Scenario]) {
+        // Only an unoptimized build has advice.
+        guard advice != nil, let script else { return }
+        guard let count = scenarios.map(\.nodeCount).max(), count > maxNodeCount else { return }
+
+        // An argument may name a pipe, which has been read by now and would be empty for the next
+        // program.
         let arguments = Swift.CommandLine.arguments.dropFirst()
-        // A pipe has been read by now, and would be empty for the next program.
         let paths = arguments.flatMap { $0.split { " =".contains($0) }.map(String.init) }
-        guard advice != nil, let script, let count = scenarios.map(\.nodeCount).max(),
-            count > maxNodeCount, !paths.contains(where: { TextFile.mayBlock(path: $0) })
-        else { return }
+        guard !paths.contains(where: { TextFile.mayBlock(path: $0) }) else { return }
+
         StandardError.writeLine("a cluster of \(count) nodes needs an optimized build")
         let words: [String] = [script, "--optimized"] + arguments
         let pointers = unsafe words.map { unsafe strdup($0) } + [nil]

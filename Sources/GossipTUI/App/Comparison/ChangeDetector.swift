@@ -6,8 +6,13 @@ import Formats
 /// last key did, and it measures nothing.
 ///
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
-/// closes it. That of a setting also ends with a new load. A setting that was changed during a
-/// fault is compared after the repair.
+/// closes it. The comparison of a setting also ends with a new load. A setting that was changed
+/// during a fault is compared after the repair.
+///
+/// A detector is created anew for each update of the state, and keeps nothing:
+///
+///     commands -> survey -> latestChange -> findings: the change for `ComparisonRunner`, and the
+///                                           `Demonstration`, the value that the map follows
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
@@ -15,6 +20,7 @@ struct ChangeDetector {
     @Indirect private(set) var state: RunState
     /// The commands up to the moment shown.
     let commands: ArraySlice<RunHistory.Entry>
+    /// The latest change among those commands, and the latest change of a setting.
     let survey: CommandSurvey
 
     var run: WatchedRun { cluster.history.run }
@@ -83,8 +89,9 @@ struct ChangeDetector {
 
         let cutTime = recovery.periods.changed.start
         let wasDuringCut = !survey.hasFaultSinceSetting || setting.start > cutTime
-        return wasDuringCut && healing.pending.incomplete.allSatisfy(\.state.hasStopped)
-            && snapshot.valueCount > recovery.valueCount ?? 0
+        let isRepairOver = healing.pending.incomplete.allSatisfy(\.state.hasStopped)
+        let hasValueSinceHealing = snapshot.valueCount > (recovery.valueCount ?? 0)
+        return wasDuringCut && isRepairOver && hasValueSinceHealing
     }
 
     /// True if the protocol works towards another result than spread values. Its work goes on after
@@ -105,6 +112,7 @@ struct ChangeDetector {
 
     // MARK: Settings
 
+    /// The latest change of settings; nil if there is none, or if it makes no difference.
     private var changeOfSettings: LatestChange? {
         // A recording of real nodes has their changes, but not always the commands.
         let setting =
@@ -126,6 +134,7 @@ struct ChangeDetector {
     /// Returns the part of the `difference` that the summary explains.
     private func kind(of difference: ScenarioDifference) -> LatestChange.Kind {
         let protocols = difference.scenarios.map(\.broadcastProtocol)
+        // The batch interval differs under the same rule, which can also do without batches.
         let hasOtherInterval =
             protocols.differs { $0.batching.interval } && !protocols.differs { $0.rule }
             && !protocols.changed.traits.sending.alwaysBatches
@@ -140,10 +149,14 @@ struct ChangeDetector {
 
     // MARK: Partitions
 
+    /// The partition that the latest command has made or healed; nil if the cluster is neither
+    /// partitioned nor healed since that command.
     private var changeOfLinks: LatestChange? {
         guard let recovery = run.recovery, let cut = run.faultLog.cuts.last else { return nil }
         let commandCount = survey.latest.commandCount
         let commandTime = commands[commandCount - 1].moment.instant
+
+        // Without a partition, all nodes are on side 0. `valueCount` is set when a partition ends.
         let isPartitioned = snapshot.sides.contains(1)
         let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
         guard isPartitioned || isHealed else { return nil }
@@ -156,15 +169,22 @@ struct ChangeDetector {
                 from: recovery.periods.baseline.scenario, to: snapshot.scenario))
     }
 
+    /// Returns the state of the repair after a partition has healed.
     private func healing(_ recovery: PartitionRecovery) -> LatestChange.Healing {
+        // The pending values began before the healing, and some node still lacks them.
+        let valueCountAtHealing = recovery.valueCount ?? 0
         let pending = snapshot.valueStates.incomplete.prefix {
-            $0.value.index < recovery.valueCount ?? 0
+            $0.value.index < valueCountAtHealing
         }
-        // A value from before the cut is the example only if the cut has held up no other.
+
+        // The map shows the repair with the oldest value that is pending or was the slowest. A
+        // value from before the cut is that example only if the cut has held up no other.
         let candidates = (pending.map(\.value) + [recovery.slowest?.value]).compactMap(\.self)
-        let value =
-            candidates.filter { recovery.periods.changed.values.contains($0.index) }.min()
-            ?? candidates.min()
+        let candidatesSinceCut = candidates.filter {
+            recovery.periods.changed.values.contains($0.index)
+        }
+        let value = candidatesSinceCut.min() ?? candidates.min()
+
         let oldest = pending.first.flatMap { entry in
             run.spreads(of: entry.value.index..<entry.value.index + 1).first
         }

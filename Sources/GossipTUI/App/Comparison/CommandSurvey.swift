@@ -1,9 +1,15 @@
 import Engine
 
 /// The latest change among the commands of a run, and the latest change of a setting.
+///
+/// `ChangeDetector` uses it to decide what to compare. The two differ when a fault, or the end of a
+/// fault, has followed the setting. After the commands `topology heap`, `partition` and `heal`, the
+/// `latest` subject is `links`, and `setting` is still the change of topology.
 struct CommandSurvey {
+    /// The thing that a change is about.
     enum Subject {
         case settings
+        /// A cut, or its healing.
         case links
         /// Another fault, or its end. It has no comparison of its own.
         case other
@@ -11,7 +17,7 @@ struct CommandSurvey {
 
     /// The subject of the latest change, and the number of commands up to it.
     private(set) var latest = (subject: Subject.settings, commandCount: 0)
-    /// Nil if no setting has changed under the present load.
+    /// The latest change of a setting; nil if no setting has changed under the present load.
     private(set) var setting: SettingChange?
     /// The latest time at which a command switched anti-entropy on; zero if none has.
     private(set) var antiEntropyStart = Instant.zero
@@ -19,7 +25,7 @@ struct CommandSurvey {
     private var faultCommandCount = 0
 
     /// True if a command has started a fault since the `setting`.
-    var hasFaultSinceSetting: Bool { faultCommandCount > setting?.commands.upperBound ?? 0 }
+    var hasFaultSinceSetting: Bool { faultCommandCount > (setting?.commands.upperBound ?? 0) }
 
     /// Reads the `commands` of a run of `scenario`, which may have replaced a `predecessor`.
     init(
@@ -32,6 +38,7 @@ struct CommandSurvey {
 
         while index < commands.endIndex {
             let entry = commands[index]
+            // The index after this command, or after its group of changes.
             var end = index + 1
             switch entry.liveCommand {
             case .broadcast, .message: break
@@ -58,6 +65,8 @@ struct CommandSurvey {
         changing scenario: inout Scenario
     ) {
         let previous = scenario
+
+        // A change counts as a setting if it restarts the statistics, and is not about the load.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -75,8 +84,8 @@ struct CommandSurvey {
             return
         }
 
-        // The earlier values of a comparison must still fit its labels. They do not under another
-        // load, or with anti-entropy that only the changed side gets.
+        // Other changes may end the comparison of the earlier setting, because its labels would no
+        // longer fit its values: a new load, or anti-entropy that only the changed side gets.
         let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
         let isOneSided = startsAntiEntropy && setting?.difference(in: scenario).addsRepair == false
         if hasNewLoad || isOneSided { setting = nil }

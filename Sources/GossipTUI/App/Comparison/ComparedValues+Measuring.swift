@@ -1,6 +1,10 @@
 import Drawing
 import Engine
 
+/// Measuring one side of a comparison, which the screen shows as a histogram of latencies.
+///
+/// A *period* is a part of a run, with the values that were broadcast in it. The *backlog* counts
+/// their deliveries that are still under way, that a fault has held up, or that are lost.
 extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`.
     init(
@@ -8,11 +12,15 @@ extension ComparedValues {
         _ snapshot: ClusterSnapshot
     ) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
+        // Nil if all values are selected, including those that have met a fault.
         let undisturbed = selection == .all ? nil : run.undisturbedValues(of: period, in: snapshot)
         let valueCount = undisturbed?.count ?? values.count
-        // If the selection has left others out, the only value is known once it is complete.
+
+        // The origin is reported only for a single value. If the selection has left others out,
+        // that value is known once it is complete, because it is then the slowest timely value.
         let onlyValue = values.count == 1 ? values.first : period.timely.slowest?.value.index
         let origin = onlyValue.flatMap { run.spreads(of: $0..<$0 + 1).first?.origin }
+
         self.init(
             period: period, selection: selection, valueCount: valueCount,
             omittedCount: values.count - valueCount,
@@ -27,6 +35,8 @@ extension ComparedValues {
     init(since recovery: PartitionRecovery, in run: WatchedRun, _ snapshot: ClusterSnapshot) {
         let period = recovery.periods.changed
         self.init(.all, of: period, in: run, snapshot)
+
+        // The caught values began before the cut, but may still have been spreading at its start.
         let ownBacklog = backlog
         backlog = run.backlog(of: period.values, andDelaysOf: recovery.caughtValues, in: snapshot)
         includesEarlierValues = recovery.hasLateCaughtValue || backlog != ownBacklog

@@ -7,6 +7,9 @@ import Formats
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
 /// * for a partition, the values before the cut.
+///
+/// Each `ClusterRun` has a runner. Whenever the state is updated, it calls `measure` for the first
+/// cluster.
 struct ComparisonRunner: Sendable {
     /// The run that this run replaced, and the comparison that has been closed.
     var facts = ComparisonFacts()
@@ -25,6 +28,7 @@ struct ComparisonRunner: Sendable {
         let previous = experiment.take()
         guard let change else { return nil }
 
+        // A change without a setting is a partition.
         guard let setting = change.setting else {
             return Comparison(change: change, sides: history.run.sidesOfCut(at: snapshot))
         }
@@ -33,7 +37,8 @@ struct ComparisonRunner: Sendable {
             return Comparison(change: change, sides: sides)
         }
 
-        // The experiment is moved, not copied, or its clusters would be copied when they change.
+        // Continue the previous experiment if it is about the same setting. It is moved, not
+        // copied, or its clusters would be copied when they change.
         var running =
             (consume previous).flatMap { $0.change == setting ? $0 : nil }
             ?? ControlledExperiment(of: setting, in: history)
@@ -87,12 +92,15 @@ extension WatchedRun {
         -> Pair<ComparedValues>?
     {
         guard let earlier = latestSettingsChange?.before else { return nil }
-        // These begin no period, so the sides would differ in more than their labels say.
+
+        // Switching anti-entropy on, a crash and a restart begin no new period. If one of them has
+        // happened since the earlier period began, the sides differ in more than their labels say.
         guard change.antiEntropyStart <= earlier.start,
             !faultLog.hasCrashOrRestart(after: earlier.start)
         else { return nil }
 
-        // The effect of another rate of loss is precisely the values that meet it.
+        // Values that have met a fault are usually left out. But if the rate of loss has changed,
+        // they are precisely its effect.
         let periods = Pair(baseline: earlier, changed: currentPeriod)
         let isAboutLoss = periods.differs { $0.scenario.network.loss }
         let sides = periods.map {
@@ -101,9 +109,10 @@ extension WatchedRun {
 
         // Clients take turns, so with fewer values than nodes, some origins are missing.
         let load = scenario.workload
-        let isSteady = sides.both.allSatisfy {
-            load.isConcurrent && $0.scenario.workload == load
-                && $0.valueCount - $0.backlog.spreadingCount >= $0.scenario.nodeCount
+        let isSteady = sides.both.allSatisfy { side in
+            let finishedCount = side.valueCount - side.backlog.spreadingCount
+            return load.isConcurrent && side.scenario.workload == load
+                && finishedCount >= side.scenario.nodeCount
         }
         let hasSameOrigin = sides.baseline.origin != nil && !sides.differs { $0.origin }
         return isSteady || hasSameOrigin ? sides : nil
