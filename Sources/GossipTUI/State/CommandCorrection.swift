@@ -5,16 +5,22 @@ import Formats
 ///
 /// It guesses freely at what was meant, such as `partition n3,n4` for `isolate 3 4`. That is safe
 /// because each guess is tried on the present cluster before the user sees it.
+///
+/// The search has three steps: find the `commands` that the first word may stand for, combine each
+/// with `spellings` of the arguments to get the `guesses`, and fall back on `examples` if no guess
+/// works. `DashboardState.runCommand` shows the result.
 struct CommandCorrection {
     private let context: ActionContext
     private let line: String
     /// The first word as it was typed.
-    private let word: String
-    /// The words without the punctuation of other command lines, such as `--latency=200`.
+    private let typedWord: String
+    /// The first word in lower case, without the punctuation of other command lines: `latency` for
+    /// `--latency=200`.
     private let verb: String
+    /// The words after the verb, without filler words such as `to`.
     private let arguments: [String]
 
-    /// The commands that users may mean by other words.
+    /// Each command, with the other words that users may type for it.
     private static let meanings: KeyValuePairs<String, [String]> = [
         "cut": ["partition", "block", "break", "disconnect"],
         "partition": ["isolate", "split", "disconnect", "separate", "cutoff", "cut-off", "cut"],
@@ -45,7 +51,8 @@ struct CommandCorrection {
     init(of line: String, in context: ActionContext) {
         self.context = context
         self.line = line
-        word = Command.words(of: line).first ?? ""
+        typedWord = Command.words(of: line).first ?? ""
+
         let plain = String(line.drop { ":- ".contains($0) }).replacing("=", with: " ")
         let words = CommandWord.split(plain).map(\.text).filter {
             !["set", "and", "to"].contains($0)
@@ -57,9 +64,8 @@ struct CommandCorrection {
     /// Returns the notice for `error`, with the first guess or example that `accepts` approves.
     func refusal(after error: any Error, trying accepts: (String) throws -> Bool) -> ActionResult {
         // The dashboard's command line does not need the dashes before options.
-        let text = "\(error)".replacing("\n", with: " ").replacing(/(^|[ '])--(?=[a-z])/) {
-            $0.output.1
-        }
+        let oneLine = "\(error)".replacing("\n", with: " ")
+        let text = oneLine.replacing(/(?<before>^|[ '])--(?=[a-z])/) { $0.output.before }
         if error is TypedCommand.NoChange { return .notice(text) }
 
         for guess in guesses {
@@ -82,14 +88,14 @@ struct CommandCorrection {
     }
 
     private var unknownWordReason: String? {
-        TypedCommand.named(word) == nil ? "there is no command '\(word)'" : nil
+        TypedCommand.named(typedWord) == nil ? "there is no command '\(typedWord)'" : nil
     }
 
     /// Returns the `text` of an error without its general advice, which a tried line replaces.
     private func reason(in text: String) -> String {
-        let ending = CommandSyntax.named(word).map { CommandSyntax.ending(with: $0.example) }
-        let ownEnding = [ending, ".", "?"].compactMap(\.self).first(where: text.hasSuffix)
-        return String(text.dropLast(ownEnding?.count ?? 0))
+        let advice = CommandSyntax.named(typedWord).map { CommandSyntax.ending(with: $0.example) }
+        let ending = [advice, ".", "?"].compactMap(\.self).first(where: text.hasSuffix)
+        return String(text.dropLast(ending?.count ?? 0))
     }
 
     /// The commands that the first word may stand for, the most likely first.
@@ -98,6 +104,7 @@ struct CommandCorrection {
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
 
+        // The verb may be misspelt, or abbreviated.
         let names = TypedCommand.all.map(\.name)
         let completion = verb.count >= 3 ? names.first { $0.hasPrefix(verb) } : nil
         return [verb.nearest(among: names + Overlay.choices), completion].compactMap(\.self)
@@ -117,26 +124,19 @@ struct CommandCorrection {
 
         for command in commands {
             lines += spellings(for: command).map { $0.isEmpty ? command : "\(command) \($0)" }
+            // A flag is switched off by its prefix, as in `no-durable`.
             if arguments == ["off"] { lines.append("no-\(command)") }
         }
         return lines
     }
 
-    /// Returns ways to write the arguments for `command`.
+    /// Returns ways to write the arguments for `command`, the most likely first. An empty string
+    /// stands for no arguments.
     private func spellings(for command: String) -> [String] {
         let typed = arguments.joined(separator: " ")
-        // A number may be a node, and `cut off n3` has a word too many.
-        let nodes = arguments.filter { !["off", "node", "nodes"].contains($0) }.map {
-            $0.replacing(/(^|[,|>-])N?(\d+)/) { "\($0.1)n\($0.2)" }
-        }
-        let list = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
-
         var spellings = [typed] + (Self.switches[typed] ?? [])
-        // In `kill 3 nodes`, the number is a count.
-        if !nodes.isEmpty, arguments.last != "nodes" {
-            // For `cut`, two words are the ends of a link, which is not what `cut off` means.
-            spellings += arguments.first == "off" ? [list] : [list, nodes.joined(separator: " ")]
-        }
+        spellings += nodeSpellings
+
         // The delay of `clog` stands before its links.
         if command == "clog", let last = arguments.last {
             spellings.append(([last] + arguments.dropLast()).joined(separator: " "))
@@ -149,6 +149,22 @@ struct CommandCorrection {
         return spellings
     }
 
+    /// The arguments rewritten as names of nodes: `n3,n4` and `n3 n4` for `3 4`.
+    private var nodeSpellings: [String] {
+        // A number may be a node, and `cut off n3` has a word too many.
+        let nodes = arguments.filter { !["off", "node", "nodes"].contains($0) }.map { word in
+            word.replacing(/(?<separator>^|[,|>-])N?(?<number>\d+)/) {
+                "\($0.output.separator)n\($0.output.number)"
+            }
+        }
+        // In `kill 3 nodes`, the number is a count.
+        guard !nodes.isEmpty, arguments.last != "nodes" else { return [] }
+
+        let list = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
+        // For `cut`, two words are the ends of a link, which is not what `cut off` means.
+        return arguments.first == "off" ? [list] : [list, nodes.joined(separator: " ")]
+    }
+
     /// Lines with the command that was typed, whatever their arguments. A guessed command gets none
     /// if it had arguments, because its example might do the opposite of what they ask for.
     private var examples: [String] {
@@ -157,14 +173,17 @@ struct CommandCorrection {
         // The errors of a race suggest rivals themselves.
         guard let name = commands.first, name != "race", let command = TypedCommand.named(name)
         else { return [] }
-        let own = command.example?.split(separator: ", ").first.map(String.init)
+
+        // The arguments to try, in order. The steps are the values that the menu offers.
+        let firstExample = command.example?.split(separator: ", ").first.map(String.init)
         let steps = Setting.named(name)?.steps ?? []
-        let values: [[String]] = [
-            [own].compactMap(\.self), command.choices, Array(steps.dropFirst(steps.count / 2)),
-            steps, ["n1", "n0 n1"],
+        let upperSteps = Array(steps.dropFirst(steps.count / 2))
+        let candidates: [[String]] = [
+            [firstExample].compactMap(\.self), command.choices, upperSteps, steps, ["n1", "n0 n1"],
         ]
-        return values.joined().filter { !BareWord.isProtocolFile($0) }.map { "\(name) \($0)" } + [
-            name
-        ]
+
+        // Trying a line must not read a file.
+        let values = candidates.joined().filter { !BareWord.isProtocolFile($0) }
+        return values.map { "\(name) \($0)" } + [name]
     }
 }

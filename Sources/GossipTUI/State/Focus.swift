@@ -5,7 +5,7 @@ import Engine
 ///
 /// A value stays in focus until every live node has had it for a while, or it has stopped. The
 /// focus then moves to a newer value at once, so that the picture never shows an old value while a
-/// new one is spreading.
+/// new one is spreading. `Selection` applies the rule.
 struct Focus {
     /// The time for which the picture of a value that is not moving stays.
     private static let dwellTime = TimeSpan.milliseconds(1_500)
@@ -23,20 +23,30 @@ struct Focus {
     func following(_ value: ValueID?) -> ValueID? {
         guard let newest = snapshot.recentValues.last else { return nil }
         guard let value, let spread = snapshot.spread(of: value) else { return newest.value }
-        let isDone = spread.holderCount >= snapshot.liveCount
+
         let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
-        let workload = snapshot.scenario.workload
+        let idleTime = snapshot.now - lastActivity
+
+        // Stay with a value that is still spreading. The picture waits for the repair of a stranded
+        // value only if the user has asked for the value.
         let state = snapshot.valueStates.state(of: value)
-        // The picture waits for a repair only if the user has asked for the value.
-        let isFollowed = state.isUnderWay && (!state.isStranded || asked != nil)
-        let isStuck = !isFollowed && snapshot.now - lastActivity >= Self.dwellTime
-        guard isDone || isStuck else { return value }
-        // The next value starts after the pause that follows this value, and is followed from its
-        // start.
-        if workload.rest != nil {
-            return snapshot.recentValues.first { $0.value > value && $0.acceptedAt > lastActivity }?
-                .value ?? value
+        let isWorthWaitingFor = state.isUnderWay && (!state.isStranded || asked != nil)
+        let isStuck = !isWorthWaitingFor && idleTime >= Self.dwellTime
+        let isComplete = spread.holderCount >= snapshot.liveCount
+        guard isComplete || isStuck else { return value }
+
+        // If clients pause after each value, stay until the next value starts, and follow that from
+        // its start.
+        let clientsPause = snapshot.scenario.workload.rest != nil
+        if clientsPause {
+            let next = snapshot.recentValues.first {
+                $0.value > value && $0.acceptedAt > lastActivity
+            }
+            return next?.value ?? value
         }
-        return isDone && snapshot.now - lastActivity < rest ? value : newest.value
+
+        // Otherwise show a complete value for a while, and then skip to the newest value.
+        let isResting = isComplete && idleTime < rest
+        return isResting ? value : newest.value
     }
 }

@@ -3,7 +3,12 @@ import Engine
 import Formats
 import Text
 
-/// A race: up to three clusters that run beside the first, for comparison.
+/// A race: up to three clusters that run beside the first, for comparison. It is the state of
+/// `RaceMode`.
+///
+/// The clusters are compared in two ways. On the maps, single values start in all clusters at once,
+/// from one origin after the other; a *lap* ends when each running node has been the origin. The
+/// statistics view shows a *load test* instead: separate runs, in which clients send values.
 struct Race: Hashable {
     /// The names of all clusters.
     var names: [String]
@@ -40,28 +45,42 @@ struct Race: Hashable {
         return areDerived ? Self.names(of: scenarios, given: unnamed) : names
     }
 
-    /// Returns different names: the given ones, or the parts that not all scenarios have, or else
-    /// the `placeholders`.
+    /// Returns a different name for each scenario. A scenario whose entry in `given` is nil is
+    /// named by the phrases that not all scenarios share. If a name is empty or occurs twice, all
+    /// scenarios get `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
+        let phrases = describingPhrases(of: scenarios)
+        let names = scenarios.indices.map { index -> String in
+            if let name = given[index] {
+                return name == Overlay.total.name ? Overlay.total.title : name
+            }
+            let distinctive = phrases[index].filter { phrase in
+                !phrases.allSatisfy { $0.contains(phrase) }
+            }
+            return distinctive.joined(separator: " ")
+        }
+
+        let short = names.map { $0.shortened(to: 32) }
+        let areUsable = Set(short).count == short.count && !short.contains("")
+        return areUsable ? short : placeholders(count: short.count)
+    }
+
+    /// Returns the phrases that describe each scenario: its brief phrases or, if those do not tell
+    /// all scenarios apart, its options, such as `batch-interval 50ms`.
+    private static func describingPhrases(of scenarios: [Scenario]) -> [[String]] {
         // A lazy repair is part of its protocol, and would only lengthen the names.
-        var parts = scenarios.map { scenario in
+        let brief: [[String]] = scenarios.map { scenario in
             scenario.phrases(isBrief: true).map { ($0.topic == .ownRepair ? .noRepair : $0).text }
         }
+        if Set(brief).count == brief.count { return brief }
+
         // Some settings have no phrase.
-        if Set(parts).count < parts.count {
-            parts = scenarios.map { scenario in
-                scenario.options.map { $0.value.arguments(of: $0.name).joined(separator: " ") }
-                    .filter { !$0.isEmpty }.map { String($0.trimmingPrefix("--")) }
-            }
+        return scenarios.map { scenario in
+            scenario.options
+                .map { $0.value.arguments(of: $0.name).joined(separator: " ") }
+                .filter { !$0.isEmpty }
+                .map { String($0.trimmingPrefix("--")) }
         }
-        let names: [String] = scenarios.indices.map { index in
-            let own = parts[index].filter { part in !parts.allSatisfy { $0.contains(part) } }
-            return given[index].map { $0 == Overlay.total.name ? Overlay.total.title : $0 }
-                ?? own.joined(separator: " ")
-        }
-        let short = names.map { $0.shortened(to: 32) }
-        return Set(short).count == short.count && !short.contains("")
-            ? short : placeholders(count: short.count)
     }
 
     /// Returns names for clusters that cannot be told apart in a few words.
@@ -101,7 +120,8 @@ extension Scenario {
     /// The approximate time in which gossip alone reaches every node, 2 log2 n rounds; zero if
     /// nodes forward new values.
     var gossipTime: TimeSpan {
-        let roundCount = 2 * (Int.bitWidth - nodeCount.leadingZeroBitCount)
+        let binaryDigitCount = Int.bitWidth - nodeCount.leadingZeroBitCount
+        let roundCount = 2 * binaryDigitCount
         return (broadcastProtocol.roundInterval ?? .zero) * Int64(roundCount)
     }
 }

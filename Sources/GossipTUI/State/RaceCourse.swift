@@ -7,13 +7,21 @@ import Text
 /// the other. A single value would not be a fair test, because the result depends on where it
 /// starts. So each running node is the origin once, which makes a *lap*.
 ///
-/// It is derived only from the runs, so that it stays correct after seeking.
+/// Each value is a *heat*, which has one *run* in each cluster. A *side* is the index of a cluster.
+///
+///                           side 0    side 1
+///     heat 0, from n0       Run       Run
+///     heat 1, from n11      Run       Run
+///
+/// `follow` derives the heats only from the simulations, so that they stay correct after seeking.
+/// `RaceMode` starts the values, and `RaceCommentary` describes the results.
 struct RaceCourse: Hashable {
     /// One value and its spread through all clusters.
     struct Heat: Hashable {
         let value: ValueID
         let origin: NodeID
         let start: Instant
+        /// Entry i is the spread through cluster i.
         fileprivate(set) var runs: [Run]
         /// The time at which a fault began or ended while the value spread; nil if none did.
         fileprivate var interruption: Instant?
@@ -21,8 +29,9 @@ struct RaceCourse: Hashable {
 
     /// The spread of a value through one cluster.
     struct Run: Hashable {
-        /// The number of live nodes, and of those that know the value.
+        /// The number of live nodes.
         var nodeCount = 0
+        /// The number of live nodes that know the value.
         var holderCount = 0
         /// The time until the last node knew it, as shown; nil if some do not.
         var time: TimeSpan?
@@ -72,10 +81,14 @@ struct RaceCourse: Hashable {
     /// Creates the course of a race between `scenarios`.
     init(_ scenarios: [Scenario] = []) {
         var longest = (time: TimeSpan.zero, hopCount: 0)
-        for (side, scenario) in scenarios.enumerated()
-        where scenario.broadcastProtocol.routing == .given && scenario.protocolFile == nil
-            && !scenario.broadcastProtocol.traits.sending.hasMesh
-        {
+        for (side, scenario) in scenarios.enumerated() {
+            let spreading = scenario.broadcastProtocol
+            let usesGivenLinks =
+                spreading.routing == .given && scenario.protocolFile == nil
+                && !spreading.traits.sending.hasMesh
+            guard usesGivenLinks else { continue }
+
+            // The slowest flood is the worst case. Between equal times, the diameter decides.
             let profile = FloodProfile(scenario)
             guard let hops = profile.hops, let time = profile.worstLatency,
                 (time, hops.diameter) > longest
@@ -85,37 +98,48 @@ struct RaceCourse: Hashable {
         }
     }
 
+    // MARK: Following the clusters
+
     /// Updates the heats from all clusters. `arrivals` returns the path of a value on one side.
     mutating func follow(
         _ clusters: [ClusterSnapshot], faults: [FaultLog.Period],
         _ arrivals: (Int, ValueID) -> ValueArrivals?
     ) {
-        let count = clusters[0].valueCount
-        heats.removeAll { $0.value.index >= count }
-        let first = (heats.last?.value.index ?? -1) + 1
-        for value in (first..<max(first, count)).map(ValueID.init) {
+        let now = clusters[0].now
+        let valueCount = clusters[0].valueCount
+
+        // After a rewind, forget the values that have not started yet.
+        heats.removeAll { $0.value.index >= valueCount }
+
+        // Add a heat for each new value.
+        let firstNew = (heats.last?.value.index ?? -1) + 1
+        for value in (firstNew..<max(firstNew, valueCount)).map(ValueID.init) {
             guard let path = arrivals(0, value) else { continue }
             heats.append(
                 Heat(
                     value: value, origin: path.origin, start: path.acceptedAt,
                     runs: clusters.map { _ in Run() }))
         }
-        for index in heats.indices where heats[index].mayChange(at: clusters[0].now) {
+
+        // Measure again the heats that are not final.
+        for index in heats.indices where heats[index].mayChange(at: now) {
             let wasScored = heats[index].isScored
             for side in clusters.indices {
                 guard let path = arrivals(side, heats[index].value) else { continue }
-                var run = run(of: path, in: clusters[side], heats[index], side)
+                var run = measure(heats[index], on: side, along: path, in: clusters[side])
                 if run.time != nil, let length = clusters.commonRound {
                     run.roundCount = path.round(at: path.acceptedAt + run.latest, length: length)
                 }
                 heats[index].runs[side] = run
             }
-            // The log forgets old faults.
-            let known = heats[index].interruption.flatMap { $0 <= clusters[0].now ? $0 : nil }
-            let start = heats[index].start
+
+            // The log forgets old faults, so an interruption stays unless a rewind has undone it.
+            if let known = heats[index].interruption, known <= now { continue }
+
             // A new fault does not concern a value that has already stopped.
-            let concerning = wasScored ? faults.filter { $0.start <= start } : faults
-            heats[index].interruption = known ?? interruption(ofHeat: index, by: concerning)
+            let start = heats[index].start
+            let relevantFaults = wasScored ? faults.filter { $0.start <= start } : faults
+            heats[index].interruption = interruption(ofHeat: index, by: relevantFaults)
         }
     }
 
@@ -126,39 +150,52 @@ struct RaceCourse: Hashable {
     /// fault and is still incomplete.
     private func interruption(ofHeat index: Int, by faults: [FaultLog.Period]) -> Instant? {
         let heat = heats[index]
+
+        // A fault that begins after the latest arrival counts only until the next heat starts.
+        let nextStart = heats.dropFirst(index + 1).first?.start ?? .distantFuture
+        let faultStarts = faults.map(\.start).filter { $0 < max(heat.latest, nextStart) }
+        let faultEnds = faults.filter { $0.start <= heat.start }.map(\.end)
+
         let finish = heat.isOver ? heat.latest : .distantFuture
         let lapEnd = lapEnds.first { $0 > heat.start } ?? .distantFuture
-        let nextStart = heats.dropFirst(index + 1).first?.start ?? .distantFuture
-        let starts = faults.map(\.start).filter { $0 < max(heat.latest, nextStart) }
-        let ends = faults.filter { $0.start <= heat.start }.map(\.end)
-        return (starts + ends).filter { heat.start < $0 && $0 <= finish && $0 < lapEnd }.min()
+        return (faultStarts + faultEnds)
+            .filter { time in heat.start < time && time <= finish && time < lapEnd }
+            .min()
     }
 
-    private func run(
-        of path: ValueArrivals, in cluster: ClusterSnapshot, _ heat: Heat, _ side: Int
+    /// Returns the present state of the run of `heat` on one `side`, from the value's arrivals.
+    private func measure(
+        _ heat: Heat, on side: Int, along path: ValueArrivals, in cluster: ClusterSnapshot
     ) -> Run {
         let previous = heat.runs[side]
         var run = Run()
-        var last = (at: path.acceptedAt, hop: 0)
-        for (latest, state) in zip(
-            path.latest(nodeCount: cluster.nodeStates.count), cluster.nodeStates)
-        where state != .down {
+
+        // Count the live nodes and the holders, and find the last arrival at a live node.
+        var lastArrival = (at: path.acceptedAt, hop: 0)
+        let arrivalsByNode = path.latest(nodeCount: cluster.nodeStates.count)
+        for (reached, state) in zip(arrivalsByNode, cluster.nodeStates) where state != .down {
             run.nodeCount += 1
-            guard let latest else { continue }
+            guard let reached else { continue }
             run.holderCount += 1
-            run.hopCount = max(run.hopCount, latest.hop)
-            if latest.arrival.at > last.at { last = (latest.arrival.at, latest.hop) }
+            run.hopCount = max(run.hopCount, reached.hop)
+            if reached.arrival.at > lastArrival.at {
+                lastArrival = (reached.arrival.at, reached.hop)
+            }
         }
-        run.latest = last.at - path.acceptedAt
+        run.latest = lastArrival.at - path.acceptedAt
+
+        // Decide whether the value has finished or stopped.
         if run.holderCount == run.nodeCount {
             // The crash of the last nodes that lack a value does not deliver it.
             if previous.hasStopped, run.latest <= previous.latest { return previous }
-            run.time = cluster.scenario.nominalTime(run.latest, hops: last.hop)
+            run.time = cluster.scenario.nominalTime(run.latest, hops: lastArrival.hop)
         } else {
             let state = cluster.valueStates.state(of: heat.value)
             run.hasStopped =
-                state == .unknown ? cluster.now >= last.at + Self.timeout : !state.isUnderWay
+                state == .unknown ? cluster.now >= lastArrival.at + Self.timeout : !state.isUnderWay
         }
+
+        // The count of messages is frozen once the run has finished.
         let wasOver = previous.time != nil && run.time != nil
         run.messageCount = wasOver ? previous.messageCount : path.messageCount
         return run
@@ -170,13 +207,14 @@ struct RaceCourse: Hashable {
     ///
     /// A tie needs a margin, because no message is exactly on time.
     static func areTied(_ one: TimeSpan, _ other: TimeSpan) -> Bool {
-        (one < other ? other - one : one - other) * 20 <= max(one, other)
+        let difference = one < other ? other - one : one - other
+        return difference * 20 <= max(one, other)
     }
 
     /// The heats that count in the results.
     var scoredHeats: [Heat] { heats.filter(\.isScored) }
 
-    /// Returns the results of those heats, except for values that no cluster has delivered.
+    /// Returns the results of the scored heats, except for values that no cluster has delivered.
     func outcomes(at now: Instant) -> [Outcome] { scoredHeats.compactMap { $0.outcome(at: now) } }
 
     /// Returns a cluster's slowest run; nil if it has none, or if a value has missed some node.
@@ -184,46 +222,6 @@ struct RaceCourse: Hashable {
         let runs = scoredHeats.map { $0.runs[side] }
         guard runs.allSatisfy({ $0.time != nil }) else { return nil }
         return runs.max { ($0.roundCount ?? 0, $0.elapsed) < ($1.roundCount ?? 0, $1.elapsed) }
-    }
-
-    // MARK: Origins
-
-    /// The number of heats that each origin has had, without the interrupted ones.
-    private var turnCounts: [NodeID: Int] {
-        Dictionary(heats.filter { !$0.isInterrupted }.map { ($0.origin, 1) }, uniquingKeysWith: +)
-    }
-
-    /// Returns the number of laps: the turns that every running node has had as the origin.
-    func lapCount(in cluster: ClusterSnapshot) -> Int {
-        guard cluster.nodeStates.contains(.running) else { return 0 }
-        return turnCounts[nextOrigin(in: cluster)] ?? 0
-    }
-
-    /// The number of origins before the latest that have had their turn in its lap.
-    var placeInLap: Int {
-        guard let heat = heats.last else { return 0 }
-        let counts = turnCounts
-        let lap = (counts[heat.origin] ?? 0) + (heat.isInterrupted ? 1 : 0)
-        return counts.count { $0.key != heat.origin && $0.value >= lap }
-    }
-
-    /// Returns the first running node with the fewest turns. The order begins with the worst case,
-    /// and jumps back and forth across the cluster by a stride coprime to the node count.
-    func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
-        let nodeCount = cluster.neighbors.count
-        var step = nodeCount * 414 / 1_000 + 1
-        while step > 1 && Self.gcd(of: step, nodeCount) > 1 { step += 1 }
-        let first = worstCase?.origin.index ?? 1
-        let order = (0..<nodeCount).lazy.map { [step] in NodeID((first + $0 * step) % nodeCount) }
-            .filter { cluster.nodeStates[$0.index] == .running }
-
-        let counts = turnCounts
-        return order.first { counts[$0] == nil }
-            ?? order.min { counts[$0, default: 0] < counts[$1, default: 0] } ?? NodeID(0)
-    }
-
-    private static func gcd(of one: Int, _ other: Int) -> Int {
-        other == 0 ? one : gcd(of: other, one % other)
     }
 }
 
@@ -247,12 +245,17 @@ extension RaceCourse.Heat {
     /// Returns the clusters that were first, within the margin of a tie; empty if that is open.
     func leaders(at now: Instant) -> [Int] {
         guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
-        let close = runs.indices.filter { side in
+
+        // A cluster that has not finished will need at least the time that has passed so far.
+        let candidates = runs.indices.filter { side in
             guard !runs[side].hasStopped else { return false }
             let time = runs[side].time ?? max(now - start, runs[side].latest)
             return time <= best || RaceCourse.areTied(time, best)
         }
-        return close.allSatisfy { runs[$0].time != nil } ? close : []
+
+        // The result is open while an unfinished cluster may still tie.
+        let isDecided = candidates.allSatisfy { runs[$0].time != nil }
+        return isDecided ? candidates : []
     }
 
     /// Returns the result; nil if it is open.
@@ -265,8 +268,8 @@ extension RaceCourse.Heat {
 extension ValueArrivals {
     /// Returns the number of rounds that have begun between the value's start and `instant`.
     func round(at instant: Instant, length: TimeSpan) -> Int {
-        Int(
-            instant.microseconds / length.microseconds - acceptedAt.microseconds
-                / length.microseconds)
+        let firstRound = acceptedAt.microseconds / length.microseconds
+        let lastRound = instant.microseconds / length.microseconds
+        return Int(lastRound - firstRound)
     }
 }

@@ -3,7 +3,9 @@ import Engine
 
 /// The progress of the value on the map, in the forms that the panes need.
 ///
-/// The map follows a single value, because several values would blur together.
+/// The map follows a single value, because several values would blur together. That value is
+/// `selection.followedValue` if the user has selected a value, and is otherwise chosen by `Focus`.
+/// In a race or a lesson there may be several clusters, and the arrays have an entry for each.
 struct ShownValue {
     let cluster: ClusterState
     let selection: Selection
@@ -14,11 +16,10 @@ struct ShownValue {
     /// Returns the spread of the shown value in a cluster; nil if there is no such value. A
     /// selected value that no node has accepted has no holders.
     func spread(in cluster: ClusterSnapshot) -> ValueSpread? {
-        cluster.spread(of: value)
-            ?? selection.followedValue.map {
-                ValueSpread(
-                    value: $0, origin: selection.node, acceptedAt: cluster.now, holders: NodeSet())
-            }
+        if let spread = cluster.spread(of: value) { return spread }
+        guard let selected = selection.followedValue else { return nil }
+        return ValueSpread(
+            value: selected, origin: selection.node, acceptedAt: cluster.now, holders: NodeSet())
     }
 
     /// The shown value if it has reached every node, or else the latest such value before it and
@@ -26,20 +27,23 @@ struct ShownValue {
     var finishedValue: ValueID? {
         guard let value else { return nil }
         let liveCount = snapshot.liveCount
+
+        // A value that is older than all recent values has no earlier value to fall back on.
         guard snapshot.recentValues.contains(where: { $0.value == value }) else {
             let holderCount = snapshot.spread(of: value)?.holderCount ?? 0
             return holderCount >= liveCount ? value : nil
         }
 
-        return snapshot.recentValues.last {
-            $0.value <= value && $0.holderCount >= liveCount
-                && ($0.value == selection.followedValue
-                    || $0.acceptedAt >= snapshot.statistics.since)
+        return snapshot.recentValues.last { candidate in
+            guard candidate.value <= value, candidate.holderCount >= liveCount else { return false }
+            let isSelected = candidate.value == selection.followedValue
+            return isSelected || candidate.acceptedAt >= snapshot.statistics.since
         }?.value
     }
 
-    /// The value whose last node is explained, which is that of the headline; nil while the first
-    /// value is spreading.
+    /// The value whose path to the last node is explained, which is the value of the headline; nil
+    /// while the first value is spreading. It is the `finishedValue` if the user can follow single
+    /// values, and otherwise the slowest value.
     var explainedValue: ValueID? {
         let followsValues =
             selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
@@ -47,8 +51,9 @@ struct ShownValue {
 
         let statistics = snapshot.statistics
         guard let slowest = statistics.slowestValue else { return nil }
-        let isFirst = statistics.propagation.count == 0
-        return isFirst && snapshot.valueStates.state(of: slowest).isUnderWay ? nil : slowest
+        let hasNoFinishedValue = statistics.propagation.count == 0
+        if hasNoFinishedValue, snapshot.valueStates.state(of: slowest).isUnderWay { return nil }
+        return slowest
     }
 
     /// The path of the shown value in each cluster; nil where it is unknown.
@@ -59,30 +64,30 @@ struct ShownValue {
         }
     }
 
-    /// The arrival maps of the shown value in each cluster; nil where its path is unknown.
+    /// The arrival maps of the shown value in each cluster, which colour each node by the time at
+    /// which it got the value; nil where its path is unknown.
     var arrivalMaps: [ArrivalMap?] {
         let paths = arrivals
+        let isAlone = paths.count == 1
 
-        // In a race, all maps share one scale.
-        let expected = zip(cluster.snapshots, paths).map { snapshot, arrivals in
-            let stepCount = arrivals.map { snapshot.stepCount(from: $0.origin) }
-            let time = snapshot.scenario.expectedTime(stepCount: stepCount ?? 0)
-            return paths.count == 1 ? time : max(time, snapshot.scenario.gossipTime)
+        // All maps share one scale, which must suit the slowest cluster.
+        let expectedTimes = zip(cluster.snapshots, paths).map { snapshot, path in
+            let hopCount = path.map { snapshot.eccentricity(of: $0.origin) }
+            let time = snapshot.scenario.expectedTime(stepCount: hopCount ?? 0)
+            return isAlone ? time : max(time, snapshot.scenario.gossipTime)
         }
+        let scale = ArrivalMap.scale(
+            expectedTimes.reduce(.zero, max), covering: cluster.details.usualLatency)
+        let rivals = isAlone ? [] : paths.compactMap(\.self)
 
-        let usual = ArrivalMap.scale(
-            expected.reduce(.zero, max), covering: cluster.details.usualLatency)
-        let rivals = paths.count == 1 ? [] : paths.compactMap(\.self)
-
-        return cluster.snapshots.enumerated().map { side, cluster in
-            let spreading = cluster.scenario.broadcastProtocol
+        return cluster.snapshots.enumerated().map { side, snapshot in
+            guard let path = paths[side] else { return nil }
+            let spreading = snapshot.scenario.broadcastProtocol
             let rule = spreading.rule
-            return paths[side].map {
-                ArrivalMap(
-                    $0, nodeCount: cluster.neighbors.count, usual: usual, rivals: rivals,
-                    hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
-                    repairName: spreading.repair?.name)
-            }
+            return ArrivalMap(
+                path, nodeCount: snapshot.neighbors.count, usual: scale, rivals: rivals,
+                hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
+                repairName: spreading.repair?.name)
         }
     }
 
@@ -96,19 +101,22 @@ struct ShownValue {
         let hasOtherSubject =
             snapshot.showsOneMesh || snapshot.sendsBatches
             || cluster.details.crossings.contains { $0 != nil }
-        guard selection.followedValue != nil || (isFinished && !hasOtherSubject),
-            let arrivals = cluster.details.arrivals,
-            arrivals.value == value, arrivals.acceptedAt >= snapshot.statistics.since
+        let isSelected = selection.followedValue != nil
+        guard isSelected || (isFinished && !hasOtherSubject) else { return nil }
+
+        guard let arrivals = cluster.details.arrivals, arrivals.value == value,
+            arrivals.acceptedAt >= snapshot.statistics.since
         else { return nil }
 
         var path = FollowedValue(arrivals, nodeStates: snapshot.nodeStates)
         // Hop counts are shown only if the user has selected the value.
-        if selection.followedValue == nil { path.hops = path.hops.map { _ in nil } }
+        if !isSelected { path.hops = path.hops.map { _ in nil } }
         return path
     }
 }
 
 extension ClusterSnapshot {
+    /// The inputs of a breadth-first search, as the key of its cache.
     private struct Search: Equatable, Sendable {
         let origin: NodeID
         let neighbors: [[NodeID]]
@@ -116,13 +124,13 @@ extension ClusterSnapshot {
 
     /// The largest cluster in which a breadth-first search per value is cheap enough.
     private static let maxSearchedNodes = 4_096
-    private static let stepCounts = Cache<Search, Int>()
+    private static let eccentricities = Cache<Search, Int>()
 
     /// Returns the number of hops from `origin` to the farthest node, by breadth-first search; 0 in
     /// very large clusters.
-    fileprivate func stepCount(from origin: NodeID) -> Int {
+    fileprivate func eccentricity(of origin: NodeID) -> Int {
         guard neighbors.count <= Self.maxSearchedNodes else { return 0 }
-        return Self.stepCounts.value(for: Search(origin: origin, neighbors: neighbors)) {
+        return Self.eccentricities.value(for: Search(origin: origin, neighbors: neighbors)) {
             var search = BreadthFirstSearch(neighbors)
             return search.run(from: origin).hopCount
         }

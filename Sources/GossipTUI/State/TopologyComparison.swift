@@ -1,6 +1,9 @@
 import Engine
 
 /// Two topologies, ranked by the time that a flood needs from the worst origin to the last node.
+///
+/// `TopologyTable` creates it when the user changes the topology. The dashboard then broadcasts a
+/// value at `origin`, the node from which the worse topology is slowest, to show the difference.
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
@@ -34,7 +37,7 @@ struct TopologyComparison: Hashable {
     /// True if no origin is worse for the loser than `origin`.
     var isFromWorstOrigin: Bool { slowestFlood?.length == loser.worstLength }
 
-    /// The words for such an origin: `grid's worst origin`.
+    /// The words for the loser's worst origin: `grid's worst origin`.
     var worstOriginPhrase: String {
         let name = loser.overlay.title
         return name.hasSuffix("s") || name.contains(" ")
@@ -45,10 +48,15 @@ struct TopologyComparison: Hashable {
     var isTie: Bool { winner.worstLength == loser.worstLength }
 
     /// Returns the floods in which the loser is faster than the winner is from the same origin.
+    /// `own` is the loser's flood, and `other` is the winner's.
     func exceptions() -> [(own: Flood, other: Flood)] {
-        let others = Dictionary(winner.profile.floods.map { ($0.origin, $0) }) { first, _ in first }
-        return loser.profile.floods.compactMap { flood in
-            others[flood.origin].flatMap { flood.length < $0.length ? (flood, $0) : nil }
+        let floodsByOrigin = winner.profile.floods.map { ($0.origin, $0) }
+        let winnerFloods = Dictionary(floodsByOrigin, uniquingKeysWith: { first, _ in first })
+        return loser.profile.floods.compactMap { own in
+            guard let other = winnerFloods[own.origin], own.length < other.length else {
+                return nil
+            }
+            return (own, other)
         }
     }
 }
@@ -58,7 +66,7 @@ extension TopologyTable.Row {
     fileprivate var worstLength: Int64 { profile.floods.map(\.length).max() ?? .max }
 
     /// A lower rank is better: the worst flood decides, then the mean, and then the cost.
-    fileprivate var rank: (Int64, Double, Int) {
+    fileprivate var rank: (worst: Int64, mean: Double, messageCount: Int) {
         let total = profile.floods.reduce(0) { $0 + $1.length }
         let mean = Double(total) / Double(max(1, profile.floods.count))
         return (worstLength, mean, profile.messageCount ?? 0)

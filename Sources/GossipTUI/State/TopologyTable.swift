@@ -3,9 +3,11 @@ import Engine
 
 /// The topologies that the user has tried, each with its profile under the present settings.
 ///
-/// A row stays after a seek or a restart. It is computed again only if a setting changes on which
-/// it depends.
+/// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
+/// of topology. A row stays after a seek or a restart. It is computed again only if a setting
+/// changes on which it depends.
 struct TopologyTable: Hashable {
+    /// One topology, with the computed reach and cost of a flood over it.
     struct Row: Hashable {
         let overlay: Overlay
         let nodeCount: Int
@@ -29,7 +31,10 @@ struct TopologyTable: Hashable {
     private(set) var current: Int?
     /// The latest graph that the user has loaded or edited.
     private(set) var own: Overlay?
+    /// All topologies so far, without repetitions. Those that do not fit the present size of the
+    /// cluster stay here, but have no row.
     private var tried: [Overlay] = []
+    /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
     /// The topologies of the run up to the moment shown, as of the latest update.
     private var path: [Overlay] = []
@@ -54,38 +59,57 @@ struct TopologyTable: Hashable {
             latencyMap: scenario.network.latencyMap, linkLatencies: scenario.network.linkLatencies,
             batchInterval: scenario.broadcastProtocol.batching.interval)
         guard present != conditions || path != self.path else { return }
-        let known = present == conditions ? rows : []
+
+        let validRows = present == conditions ? rows : []
         conditions = present
         self.path = path
-        for overlay in path.map(\.unseeded)
-        where !Scenario.topologyOrder.contains(overlay) || overlay == own?.base.unseeded {
-            own = overlay
+
+        // Find the user's own graph. A return to the topology that it edits replaces it too.
+        for overlay in path.map(\.unseeded) {
+            let isStandard = Scenario.topologyOrder.contains(overlay)
+            if !isStandard || overlay == own?.base.unseeded { own = overlay }
         }
-        var scenarios: [Scenario] = []
-        for overlay in tried + path {
-            var variant = scenario
-            (variant.overlay, variant.nodeCount) = (
-                overlay, overlay.fixedNodeCount ?? present.nodeCount
-            )
-            if !scenarios.contains(where: { $0.overlay == variant.overlay }) {
-                scenarios.append(variant)
-            }
+
+        let variants = Self.variants(of: scenario, with: tried + path, nodeCount: present.nodeCount)
+        tried = variants.map(\.overlay)
+
+        // Only topologies for the present size can be compared, or edits of such topologies.
+        let comparable = variants.filter { variant in
+            let isPossible = variant.overlay.nodeCounts.contains(variant.nodeCount)
+            let hasPresentSize =
+                variant.nodeCount == present.nodeCount
+                || variant.overlay.baseNodeCount == present.nodeCount
+            return isPossible && hasPresentSize
         }
-        tried = scenarios.map(\.overlay)
-        scenarios.removeAll {
-            !$0.overlay.nodeCounts.contains($0.nodeCount)
-                || $0.nodeCount != present.nodeCount
-                    && $0.overlay.baseNodeCount != present.nodeCount
-        }
-        rows = (scenarios.count > 1 ? scenarios : []).map { variant in
-            known.first { $0.overlay == variant.overlay }
-                ?? Row(
-                    overlay: variant.overlay, nodeCount: variant.nodeCount,
-                    profile: FloodProfile(variant))
+
+        let shown = comparable.count > 1 ? comparable : []
+        rows = shown.map { variant in
+            if let row = validRows.first(where: { $0.overlay == variant.overlay }) { return row }
+            return Row(
+                overlay: variant.overlay, nodeCount: variant.nodeCount,
+                profile: FloodProfile(variant))
         }
         current = rows.firstIndex { $0.overlay == scenario.overlay }
     }
 
+    /// Returns a copy of `scenario` for each distinct topology in `overlays`. A copy has
+    /// `nodeCount` nodes, unless its topology has a fixed size.
+    private static func variants(
+        of scenario: Scenario, with overlays: [Overlay], nodeCount: Int
+    ) -> [Scenario] {
+        var variants: [Scenario] = []
+        for overlay in overlays {
+            var variant = scenario
+            variant.overlay = overlay
+            variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
+            if !variants.contains(where: { $0.overlay == variant.overlay }) {
+                variants.append(variant)
+            }
+        }
+        return variants
+    }
+
+    /// The inputs of a comparison, as the key of its cache.
     private struct Pairing: Equatable {
         let graphs: Pair<Row>
         let nodeStates: [NodeState]
@@ -102,8 +126,8 @@ struct TopologyTable: Hashable {
         let states = snapshot.nodeStates
         let graphs = Pair(baseline: rows[other], changed: rows[current])
         return Self.comparisons.value(for: Pairing(graphs: graphs, nodeStates: states)) {
-            TopologyComparison(graphs) {
-                $0.index < states.count && states[$0.index] == .running
+            TopologyComparison(graphs) { origin in
+                origin.index < states.count && states[origin.index] == .running
             }
         }
     }

@@ -1,8 +1,12 @@
 import Drawing
 import Engine
 
-/// The hops by which a value reached one node, and the parts of their times.
+/// The hops by which a value reached one node, such as n0 → n1 → n6, and where the time went.
+///
+/// `HopTimes` divides the time of each hop into parts, such as waiting and flight. `PathPane` draws
+/// the hops, and `PathCause` explains why the value took so long.
 struct ValuePath: Hashable {
+    /// The transfer of the value from one node to the next.
     struct Hop: Hashable {
         let source: NodeID
         let destination: NodeID
@@ -13,7 +17,8 @@ struct ValuePath: Hashable {
         let earlierCopyCount: Int
         /// The fault that explains the wait before the hop; nil if none does.
         var fault: FaultLog.Period?
-        /// The node that the fault struck; nil if it only cut the link.
+        /// The node that the fault struck; nil if it only cut the link. It has no meaning without
+        /// a `fault`.
         var faultyNode: NodeID?
         /// True if the receiver had held the value before a crash.
         var isRecovery = false
@@ -31,34 +36,12 @@ struct ValuePath: Hashable {
         guard let arrivals = run.arrivals(of: value),
             let end = node ?? arrivals.arrivals.last?.node
         else { return nil }
-        (self.value, isChosen) = (value, node != nil)
-        let scenario = run.currentScenario
-        let path = arrivals.path(to: end, validationTime: scenario.broadcastProtocol.validationTime)
-        hops = path.compactMap { arrival, times -> Hop? in
-            guard let source = arrival.source else { return nil }
-            var hop = Hop(
-                source: source, destination: arrival.node, times: times,
-                isPushed: arrival.kind == .dissemination,
-                earlierCopyCount: arrival.transmission.earlierCopyCount)
-            let sentAt = arrival.sentAt ?? arrival.at
-            let fault = run.faultLog.obstacle(
-                from: source, to: arrival.node,
-                during: sentAt - max(.zero, times[.waiting])...sentAt)
-            let outage = run.faultLog.outages(of: arrival.node).last {
-                (arrivals.acceptedAt...arrival.at).contains($0.end)
-            }
-            // However short a crash is, it erases what the node had, and what was on its way.
-            hop.fault =
-                fault?.period ?? (outage?.obstacle == .crash && !hop.isPushed ? outage : nil)
-            hop.faultyNode = fault == nil ? arrival.node : fault?.node
-            hop.isRecovery =
-                hop.fault?.obstacle == .crash
-                && arrivals.arrivals.contains { $0.node == arrival.node && $0.at < arrival.at }
-            if outage?.obstacle == .pause, outage?.end == arrival.at {
-                let link = scenario.network.latency(from: source, to: arrival.node)
-                hop.times.countPause(beyond: link.mean)
-            }
-            return hop
+        self.value = value
+        isChosen = node != nil
+
+        let validationTime = run.currentScenario.broadcastProtocol.validationTime
+        hops = arrivals.path(to: end, validationTime: validationTime).compactMap { arrival, times in
+            Hop(endingIn: arrival, of: arrivals, times: times, in: run)
         }
         if hops.isEmpty { return nil }
     }
@@ -74,5 +57,51 @@ struct ValuePath: Hashable {
     /// Returns the index of the hop that spent most time on `part`.
     func worstHop(for part: HopTimes.Part) -> Int {
         hops.indices.max { hops[$0].times[part] < hops[$1].times[part] } ?? 0
+    }
+}
+
+extension ValuePath.Hop {
+    /// Creates the hop that ends in `arrival`, and looks for a fault that delayed it. Returns nil
+    /// if no node sent the value, as at its origin.
+    fileprivate init?(
+        endingIn arrival: ValueArrivals.Arrival, of allArrivals: ValueArrivals, times: HopTimes,
+        in run: WatchedRun
+    ) {
+        guard let source = arrival.source else { return nil }
+        self.init(
+            source: source, destination: arrival.node, times: times,
+            isPushed: arrival.kind == .dissemination,
+            earlierCopyCount: arrival.transmission.earlierCopyCount)
+
+        // There are two candidates: a fault that blocked the hop while the value waited at the
+        // sender, and an outage of the receiver that ended while the value was spreading.
+        let sentAt = arrival.sentAt ?? arrival.at
+        let wait = (sentAt - max(.zero, times[.waiting]))...sentAt
+        let blockage = run.faultLog.obstacle(from: source, to: destination, during: wait)
+        let outage = run.faultLog.outages(of: destination).last {
+            (allArrivals.acceptedAt...arrival.at).contains($0.end)
+        }
+
+        if let blockage {
+            fault = blockage.period
+            faultyNode = blockage.node
+        } else {
+            // However short a crash is, it erases what the node had, and what was on its way.
+            let isRepairAfterCrash = outage?.obstacle == .crash && !isPushed
+            fault = isRepairAfterCrash ? outage : nil
+            faultyNode = destination
+        }
+
+        if fault?.obstacle == .crash {
+            isRecovery = allArrivals.arrivals.contains { earlier in
+                earlier.node == arrival.node && earlier.at < arrival.at
+            }
+        }
+
+        // A message that arrived just as its receiver resumed spent part of its time waiting there.
+        if outage?.obstacle == .pause, outage?.end == arrival.at {
+            let link = run.currentScenario.network.latency(from: source, to: destination)
+            self.times.countPause(beyond: link.mean)
+        }
     }
 }

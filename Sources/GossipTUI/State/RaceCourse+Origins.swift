@@ -1,0 +1,55 @@
+import Engine
+
+/// The order in which nodes take turns as the origin of a race's values. A *heat* is one such
+/// value, and a *lap* is complete when every running node has had one more heat.
+extension RaceCourse {
+    /// The number of heats that each origin has had, without the interrupted ones.
+    private var turnCounts: [NodeID: Int] {
+        Dictionary(heats.filter { !$0.isInterrupted }.map { ($0.origin, 1) }, uniquingKeysWith: +)
+    }
+
+    /// Returns the number of laps: the turns that every running node has had as the origin.
+    func lapCount(in cluster: ClusterSnapshot) -> Int {
+        guard cluster.nodeStates.contains(.running) else { return 0 }
+        // The next origin is a running node with the fewest turns.
+        return turnCounts[nextOrigin(in: cluster)] ?? 0
+    }
+
+    /// The position of the latest heat in its lap, from 0: the number of other origins that have
+    /// already had their turn in that lap.
+    var placeInLap: Int {
+        guard let heat = heats.last else { return 0 }
+        let counts = turnCounts
+        // The counts leave out an interrupted heat, so it is added here.
+        let lap = (counts[heat.origin] ?? 0) + (heat.isInterrupted ? 1 : 0)
+        return counts.count { origin, turns in origin != heat.origin && turns >= lap }
+    }
+
+    /// Returns the first running node with the fewest turns. The order begins with the worst case,
+    /// or else with n1, and jumps back and forth across the cluster: n1, n12, n23, n9 and so on for
+    /// 25 nodes.
+    func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
+        let nodeCount = cluster.neighbors.count
+        let stride = Self.stride(nodeCount: nodeCount)
+        let first = worstCase?.origin.index ?? 1
+        let order = (0..<nodeCount).lazy
+            .map { place in NodeID((first + place * stride) % nodeCount) }
+            .filter { cluster.nodeStates[$0.index] == .running }
+
+        let counts = turnCounts
+        if let withoutTurn = order.first(where: { counts[$0] == nil }) { return withoutTurn }
+        return order.min { counts[$0, default: 0] < counts[$1, default: 0] } ?? NodeID(0)
+    }
+
+    /// Returns the distance between successive origins: the first number above 41.4 % of the node
+    /// count that is coprime to it. A coprime stride visits every node before it repeats a node.
+    private static func stride(nodeCount: Int) -> Int {
+        var stride = nodeCount * 414 / 1_000 + 1
+        while stride > 1 && gcd(of: stride, nodeCount) > 1 { stride += 1 }
+        return stride
+    }
+
+    private static func gcd(of one: Int, _ other: Int) -> Int {
+        other == 0 ? one : gcd(of: other, one % other)
+    }
+}
