@@ -2,9 +2,11 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The events that the log shows.
+/// The events that the log shows. The user sets it with a command such as `:log faults n3`, or
+/// cycles through `ladder` with a key.
 struct LogFilter: Hashable {
-    /// In the order of `Journal.Kind.allCases`.
+    /// The kinds to show, in the order of `Journal.Kind.allCases`. If it is empty, the log shows
+    /// only the lines that a protocol file prints.
     var kinds = Journal.Kind.allCases
     /// Only events of this node; nil for all nodes.
     var node: NodeID?
@@ -22,18 +24,23 @@ struct LogFilter: Hashable {
 
     /// The next filter that a key shows, for the same node.
     var next: LogFilter {
-        LogFilter(
-            kinds: kinds.isEmpty
-                ? Self.ladder[1].kinds : Self.ladder.map(\.kinds).element(1, after: kinds),
-            node: node)
+        // The printed lines are not on the ladder. They come between everything and the first kind.
+        if kinds.isEmpty { return LogFilter(kinds: Self.ladder[1].kinds, node: node) }
+        return LogFilter(kinds: Self.ladder.map(\.kinds).element(1, after: kinds), node: node)
     }
 
     /// The filter as text: `all`, `faults n3`.
     var words: String {
-        let kinds =
-            kinds.isEmpty
-            ? [Self.printed] : kinds == Journal.Kind.allCases ? ["all"] : kinds.map(\.word)
-        return (kinds + (node.map { ["\($0)"] } ?? [])).joined(separator: " ")
+        var words: [String] =
+            if kinds.isEmpty {
+                [Self.printed]
+            } else if kinds == Journal.Kind.allCases {
+                ["all"]
+            } else {
+                kinds.map(\.word)
+            }
+        if let node { words.append("\(node)") }
+        return words.joined(separator: " ")
     }
 }
 

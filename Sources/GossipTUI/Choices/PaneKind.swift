@@ -6,7 +6,10 @@ struct PaneKind: Hashable {
     /// The view that opens when the user asks for this pane.
     let view: ViewKind
 
-    init(_ name: String, in view: ViewKind) { (self.name, self.view) = (name, view) }
+    init(_ name: String, in view: ViewKind) {
+        self.name = name
+        self.view = view
+    }
 
     /// The panes that the keys 1 to 6 show, with their names after `:tab`.
     static let shortcuts: [(name: String, pane: PaneKind)] = [

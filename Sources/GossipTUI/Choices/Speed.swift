@@ -4,7 +4,7 @@ import Text
 
 /// The playback speed: simulated time as a multiple of wall-clock time.
 struct Speed: Hashable {
-    /// Cluster time per wall time, times 1,000.
+    /// The multiple times 1,000. At 250, a simulated second takes four seconds on the screen.
     let thousandths: Int
 
     /// All speeds, slowest first.
@@ -26,8 +26,11 @@ struct Speed: Hashable {
     /// True if the speed is at least real time.
     var isReal: Bool { thousandths >= 1_000 }
 
-    /// The times of trails at this speed. In slow motion, the frame rate may drop from 25 to 10. A
-    /// trail outlasts the longest time between two full redraws.
+    /// The times of trails at this speed. A trail marks a message that was too quick to be seen in
+    /// flight, because it took less than a frame.
+    ///
+    /// A frame lasts 40 ms, but in slow motion the frame rate may drop from 25 to 10. A trail
+    /// outlasts the longest time between two full redraws.
     var trailTimes: TrailTimes {
         TrailTimes(
             frame: clusterTime(of: .milliseconds(isReal ? 40 : 100)),
@@ -37,8 +40,9 @@ struct Speed: Hashable {
     /// Returns the time at which a command given at `now` takes effect. It is rounded up to keep
     /// shared commands short, by too little to notice.
     func commandTime(at now: Instant) -> Instant {
-        let longest = 50 * Int64(thousandths)
-        let step: Int64 = [100_000, 10_000].first { $0 <= longest } ?? 1_000
+        // Round up to 100 ms or 10 ms if that is at most 50 ms of wall time, or else to 1 ms.
+        let maxDelayMicroseconds = 50 * Int64(thousandths)
+        let step: Int64 = [100_000, 10_000].first { $0 <= maxDelayMicroseconds } ?? 1_000
         return Instant(microseconds: (now.microseconds + step - 1) / step * step)
     }
 

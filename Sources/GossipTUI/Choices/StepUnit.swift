@@ -2,7 +2,7 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The length of a step, or the event that ends it.
+/// The distance by which the keys `.` and `,` step through a run: a fixed time, or up to an event.
 enum StepUnit: Hashable {
     /// To the next useful messages, including all that arrive at nearly the same time.
     case wave
@@ -10,9 +10,12 @@ enum StepUnit: Hashable {
     case single(WatchedRun.Milestone)
     /// To the next value that this node queues in its uplink.
     case upload(NodeID)
+    /// By a fixed span of simulated time.
     case time(TimeSpan)
 
-    static let (event, delivery, batch) = (single(.event), single(.delivery), single(.batch))
+    static let event = single(.event)
+    static let delivery = single(.delivery)
+    static let batch = single(.batch)
 
     /// The units that a key cycles through.
     static let all: [StepUnit] = [
@@ -49,10 +52,14 @@ enum StepUnit: Hashable {
 
     /// The event that ends the step in words; nil for a step of fixed time.
     var eventName: String? {
-        if case .time = self { nil } else { self == .wave ? "wave of messages" : name }
+        switch self {
+        case .wave: "wave of messages"
+        case .single, .upload: name
+        case .time: nil
+        }
     }
 
-    /// Returns the waypoint of a step from `instant`.
+    /// Returns the end of a step that begins at `instant`.
     func waypoint(from instant: Instant) -> Waypoint {
         if case .time(let span) = self { return Waypoint(limit: instant + span) }
         return Waypoint(milestone: self, limit: instant + Self.maxSearchSpan, start: instant)

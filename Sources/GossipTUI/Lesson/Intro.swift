@@ -2,31 +2,38 @@ import Engine
 import Lessons
 import Text
 
-/// The opening animation: a value floods 1,024 nodes, a
-/// partition stops the next value, and anti-entropy repairs the loss.
+/// The opening animation: a value floods 1,024 nodes, a partition stops the next value, and
+/// anti-entropy repairs the loss.
+///
+/// It is an ordinary simulation with timed commands, or *cues*. `IntroScreen` draws it with a
+/// caption that follows the same times.
 enum Intro {
     /// The time at which the animation ends.
     static let end = Instant.zero + .seconds(16)
 
+    // The times of the cues, from the start.
     private static let firstValue = TimeSpan.milliseconds(800)
     private static let split = TimeSpan.milliseconds(4_500)
     private static let secondValue = TimeSpan.milliseconds(5_000)
     private static let heal = TimeSpan.milliseconds(8_000)
     private static let gossip = TimeSpan.milliseconds(9_800)
 
+    /// The cluster and the cues of the animation.
     static let scene: Chapter.Scene = {
         var scenario = Scenario.wave
         scenario.workload.rate = 0
         scenario.broadcastProtocol.antiEntropy = nil
+
         var gossiping = scenario.broadcastProtocol
         // The interval is long so that individual exchanges can be seen.
         gossiping.antiEntropy = .push(every: .seconds(40), fanout: 1, relays: true)
+
         return Chapter.Scene(
             name: "opening", scenario: scenario,
             cues: [
                 .broadcast(at: middle, after: firstValue),
-                wall(after: split),
-                .broadcast(at: NodeID(13 * side + 6), after: secondValue),
+                partition(after: split),
+                .broadcast(at: leftOfPartition, after: secondValue),
                 Chapter.Cue(time: heal, command: .heal),
                 Chapter.Cue(time: gossip, command: .change(.broadcastProtocol(gossiping))),
             ])
@@ -37,16 +44,17 @@ enum Intro {
         name: "wave", scenario: .wave,
         cues: [
             .broadcast(at: middle, after: .milliseconds(300)),
-            wall(after: .seconds(6)),
+            partition(after: .seconds(6)),
             Chapter.Cue(time: .seconds(14), command: .heal),
         ])
 
     /// The number of nodes in a row.
     private static let side = 32
     private static let middle = NodeID(16 * side + 16)
+    private static let leftOfPartition = NodeID(13 * side + 6)
 
     /// Returns a cue that partitions the grid after its first 19 columns.
-    private static func wall(after time: TimeSpan) -> Chapter.Cue {
+    private static func partition(after time: TimeSpan) -> Chapter.Cue {
         let left = NodeSet((0..<side * side).filter { $0 % side < 19 }.map(NodeID.init))
         let right = left.complement(nodeCount: side * side)
         let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
@@ -56,25 +64,27 @@ enum Intro {
     /// Returns the sentence below the picture.
     static func caption(for run: ClusterSnapshot) -> String {
         let now = run.now.sinceStart
-        let all = run.neighbors.count
-        let count = run.recentValues.last?.holderCount ?? 0
-        let known = "\(count.grouped) \(count == 1 ? "has" : "have") it."
+        let nodeCount = run.neighbors.count
+        let holderCount = run.recentValues.last?.holderCount ?? 0
+        let progress = "\(holderCount.grouped) \(holderCount == 1 ? "has" : "have") it."
         let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
+
         switch now {
         case ..<firstValue:
-            return "\(all.grouped) nodes. Each talks only to its neighbours."
+            return "\(nodeCount.grouped) nodes. Each talks only to its neighbours."
         case ..<split:
-            return count < all
-                ? "One node gets a value, which floods the cluster. \(known)"
+            return holderCount < nodeCount
+                ? "One node gets a value, which floods the cluster. \(progress)"
                 : "After \(latency) seconds, every node has it."
         case ..<secondValue: return "Now a partition splits the network."
-        case ..<heal: return "The next value spreads on one side only. \(known)"
+        case ..<heal: return "The next value spreads on one side only. \(progress)"
         case ..<gossip:
-            return "The partition has healed, but \((all - count).grouped) missed the value."
+            let missedCount = nodeCount - holderCount
+            return "The partition has healed, but \(missedCount.grouped) missed the value."
         default:
-            return count < all
-                ? "Anti-entropy: nodes also gossip with random peers. \(known)"
-                : "\(all.grouped) nodes, and nobody in charge. That is gossip."
+            return holderCount < nodeCount
+                ? "Anti-entropy: nodes also gossip with random peers. \(progress)"
+                : "\(nodeCount.grouped) nodes, and nobody in charge. That is gossip."
         }
     }
 }

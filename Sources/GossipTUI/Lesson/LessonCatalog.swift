@@ -1,6 +1,7 @@
 import Lessons
 
-/// The lessons that the user can open, and their progress in each.
+/// The lessons that the user can open, and the user's progress in each. They are the built-in
+/// courses and any lesson files. `ContentsScreen` lists them.
 struct LessonCatalog: Hashable {
     var progress = LearnerProgress()
     /// The lessons from files that were opened in this session.
@@ -11,7 +12,8 @@ struct LessonCatalog: Hashable {
     /// The files, followed by the courses.
     var lessons: [Lesson] { files + Course.all.map(\.lesson) }
 
-    /// The step with which the lesson key opens.
+    /// The step that the lesson key opens: the latest step, or else the chapter of the first course
+    /// at which the user left off.
     var resumption: LessonStep { latest ?? step(in: .first, chapter: nil) }
 
     /// Returns the chapter with this index, or for nil the chapter at which the user left off.
@@ -19,6 +21,7 @@ struct LessonCatalog: Hashable {
         LessonStep(lesson, index: index ?? progress.resumption(of: lesson))
     }
 
+    /// Remembers `step` as the latest step. A lesson from a file moves to the top of the list.
     mutating func noteOpening(of step: LessonStep) {
         let lesson = step.lesson
         latest = step

@@ -4,7 +4,8 @@ import Engine
 /// The speed for values at a fixed interval, until the user chooses one: slow motion while a value
 /// spreads, and real time in between. No single speed suits half a second in every six.
 ///
-/// Recordings made with `--print` play such values at a single speed.
+/// `PlaygroundMode` asks it for the speed. Recordings made with `--print` play such values at a
+/// single speed.
 struct AutomaticSpeed {
     /// The time by which slow motion begins before a value, and outlasts its latest arrival.
     private static let margin = TimeSpan.milliseconds(20)
@@ -34,9 +35,13 @@ struct AutomaticSpeed {
 
     /// True just before a client's request, and until a node has accepted it.
     private var isValueStarting: Bool {
-        cluster.details.nextValueTime.map { $0 - cluster.now <= Self.margin } == true
-            || cluster.awaitedValue != nil
-            || snapshot.valueCount > snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0
+        if let next = cluster.details.nextValueTime, next - cluster.now <= Self.margin {
+            return true
+        }
+        if cluster.awaitedValue != nil { return true }
+
+        let acceptedCount = snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0
+        return snapshot.valueCount > acceptedCount
     }
 
     private var isValueSpreading: Bool {

@@ -1,6 +1,7 @@
 import Text
 
-/// The line that the user types after `:`.
+/// The line that the user types after `:`, with a small editor: the keys of a shell, a history,
+/// and completion with Tab. `TypedCommand` parses the finished line.
 struct CommandLine: Hashable {
     /// The longest text that can be pasted, in characters; commands are much shorter.
     private static let maxPasteLength = 2_000
@@ -32,6 +33,10 @@ struct CommandLine: Hashable {
         set(text)
     }
 
+    /// A terminal sends Tab as Ctrl-I.
+    private static let tab = Key.control("i")
+
+    /// Returns the action of `key` while the line is open; nil if the key is ignored.
     func action(for key: Key) -> Action? {
         switch key {
         case .escape: .close
@@ -47,15 +52,9 @@ struct CommandLine: Hashable {
     mutating func edit(with key: Key) {
         if isSelected {
             isSelected = false
-            if case .character = key { set("") }
-            if case .paste = key { set("") }
-            // The error for an unknown word promises a list after Tab.
-            if key == .control("i"), candidates.isEmpty,
-                TypedCommand.named(text.prefix { $0 != " " }) == nil
-            {
-                set("")
-            }
+            if replacesSelectedText(key) { set("") }
         }
+
         switch key {
         // Completion may have added a blank already.
         case " " where left.hasSuffix(" "): break
@@ -76,9 +75,19 @@ struct CommandLine: Hashable {
         case .control("e"): cursor = text.count
         case .up, .control("p"): recall(historyIndex - 1)
         case .down, .control("n"): recall(historyIndex + 1)
-        case .control("i"): complete()
+        case Self.tab: complete()
         default: break
         }
+    }
+
+    /// Returns true if `key` discards a line with a mistake, rather than edit it.
+    private func replacesSelectedText(_ key: Key) -> Bool {
+        if case .character = key { return true }
+        if case .paste = key { return true }
+
+        // The error for an unknown word promises a list after Tab, which needs an empty line.
+        guard key == Self.tab, candidates.isEmpty else { return false }
+        return TypedCommand.named(text.prefix { $0 != " " }) == nil
     }
 
     /// Returns the number of characters up to the end of the first word.
@@ -106,14 +115,16 @@ struct CommandLine: Hashable {
     var candidates: [String] {
         if offersCommonWords { return TypedCommand.commonWords }
         guard let word = assignmentAtCursor else { return TypedCommand.candidates(after: left) }
-        return assignments.map { "\($0.prefix { $0 != "=" })=" }
-            .filter { $0.hasPrefix(word) && $0 != word }
+
+        // For `fanout=3`, the candidate is `fanout=`.
+        let names = assignments.map { assignment in "\(assignment.prefix { $0 != "=" })=" }
+        return names.filter { $0.hasPrefix(word) && $0 != word }
     }
 
     /// The word at the cursor if it is for a setting of the protocol file; otherwise nil.
     private var assignmentAtCursor: String? {
         guard !assignments.isEmpty, left.hasPrefix("set ") else { return nil }
-        return String(left.reversed().prefix { $0 != " " }.reversed())
+        return wordBeforeCursor
     }
 
     /// True if the line is empty, and only the common words are offered until Tab is pressed twice.
@@ -126,23 +137,33 @@ struct CommandLine: Hashable {
     /// or nothing is expected.
     var example: String? {
         guard let word = assignmentAtCursor else { return TypedCommand.example(after: left) }
-        return assignments.first { word.hasSuffix("=") && $0.hasPrefix(word) }
-            .map { "now \($0.dropFirst(word.count))" }
+
+        // After `set fanout=`, show the present value: `now 3`.
+        guard word.hasSuffix("="), let assignment = assignments.first(where: { $0.hasPrefix(word) })
+        else { return nil }
+        return "now \(assignment.dropFirst(word.count))"
     }
 
+    /// The text before the cursor.
     private var left: String { String(text.prefix(cursor)) }
+    /// The text from the cursor on.
     private var right: String { String(text.dropFirst(cursor)) }
+    /// The text between the last blank before the cursor, and the cursor.
+    private var wordBeforeCursor: String { String(left.reversed().prefix { $0 != " " }.reversed()) }
 
+    /// Extends the word at the cursor as far as all candidates agree.
     private mutating func complete() {
         tabCount += 1
         let candidates = candidates
         guard let first = candidates.first else { return }
-        let common = candidates.dropFirst().reduce(first) { common, candidate in
-            String(zip(common, candidate).prefix { $0 == $1 }.map(\.0))
+
+        let commonPrefix = candidates.dropFirst().reduce(first) { prefix, candidate in
+            let sharedCount = zip(prefix, candidate).prefix { $0 == $1 }.count
+            return String(prefix.prefix(sharedCount))
         }
-        let written = left.reversed().prefix { $0 != " " }.count
-        let isWhole = candidates.count == 1 && !common.hasSuffix("=")
-        replace(last: written, with: isWhole ? common + " " : common)
+        // A finished word gets a blank, unless a value must follow its `=`.
+        let isFinished = candidates.count == 1 && !commonPrefix.hasSuffix("=")
+        replace(last: wordBeforeCursor.count, with: isFinished ? commonPrefix + " " : commonPrefix)
     }
 
     /// Replaces the `count` characters before the cursor.
@@ -157,6 +178,7 @@ struct CommandLine: Hashable {
         cursor = line.count
     }
 
+    /// Shows the line of the history at index `next`, or the draft after the last line.
     private mutating func recall(_ next: Int) {
         guard next != historyIndex, (0...history.count).contains(next) else { return }
         if historyIndex == history.count { draft = text }

@@ -1,17 +1,23 @@
 import Engine
 
 /// One side of a comparison: some values, and how fast they have spread. They come from a
-/// `ControlledResult`, or else from a period of the live run.
+/// `ControlledResult`, or else from a *period* of the live run: a span with unchanged settings.
 ///
-/// Each of their deliveries is timely, late, or in the `backlog`. The run's record decides which.
+/// A *delivery* is the arrival of one value at one node. Each delivery of these values is in one of
+/// three groups, as the run's record decides:
+///
+/// - *timely*: it has happened, and no fault has delayed it;
+/// - *late*: it has happened, but a fault has delayed it;
+/// - in the `backlog`: it has not happened yet.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
-        /// For the effect of a fault.
+        /// All values, to show the effect of a fault.
         case all
-        /// For what is usual, about which a value that has met a fault says nothing.
+        /// The values that have met no fault, to show the usual latency.
         case undisturbed
-        /// For the effect of a setting: the undisturbed values that a control run repeats.
+        /// The undisturbed values that a control run repeats with the old setting, to show the
+        /// effect of a setting.
         case paired
     }
 
@@ -26,6 +32,7 @@ struct ComparedValues: Hashable {
     let origin: NodeID?
     /// The latencies of the deliveries that were not late.
     let deliveries: LatencyHistogram
+    /// The deliveries that have not happened yet.
     var backlog: Backlog
     /// False if the backlog may never arrive: the plans of the nodes are unknown or, with a control
     /// run, a value has stalled.
@@ -45,8 +52,11 @@ struct ComparedValues: Hashable {
     var hasFinishedValue: Bool {
         // Both maxima must cover the same values, so all of them must have finished.
         if selection == .paired { return valueCount > 0 && backlog.spreadingCount == 0 }
-        guard selection == .all, isHeldUp else { return valueCount > backlog.spreadingCount }
-        return period.timely.propagation.count > 0
+
+        // With a fault, some value must have reached its last node in time.
+        if selection == .all, isHeldUp { return period.timely.propagation.count > 0 }
+
+        return valueCount > backlog.spreadingCount
     }
 
     /// The word for the deliveries that a fault has held up, and that have not happened.
@@ -69,6 +79,7 @@ struct ComparedValues: Hashable {
         hasFinishedValue ? timely(measure).maximum : nil
     }
 
+    /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
     func lateCount(_ measure: LatencyMeasure) -> Int {
         guard selection == .all else { return 0 }
         return measure == .delivery

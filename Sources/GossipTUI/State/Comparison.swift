@@ -16,11 +16,12 @@ struct Comparison: Hashable {
     /// The result from which the sides were taken; nil if the change has no control run.
     @Indirect private(set) var result: ControlledResult?
 
-    /// True if there are two histograms of a setting. They take the place of a run that a change in
-    /// the past has replaced, because that had other values.
+    /// True if the two histograms of a setting are shown in place of the `EarlierRun`, the run that
+    /// a change in the past has replaced. That run had other values, so it is not a fair baseline.
     var coversEarlierRun: Bool { sides != nil && !change.isAboutPartition }
 
-    /// True if a control run has yet to catch up with the moment shown.
+    /// True if the control run, which repeats the values with the old setting, has yet to catch up
+    /// with the moment shown.
     var awaitsControl: Bool { result?.isBehind == true }
 }
 

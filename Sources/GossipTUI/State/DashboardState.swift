@@ -1,7 +1,8 @@
 import Drawing
 import Engine
 
-/// Everything that the screen shows, in parts. Its own methods are for what concerns several.
+/// Everything that the screen shows, divided into parts. The picture is a function of this state.
+/// New behaviour belongs in a part: the methods of this type are for what concerns several parts.
 ///
 /// Only `run` belongs to the present run. A new run and undo do not replace the other parts.
 struct DashboardState: Hashable {
@@ -33,6 +34,7 @@ struct DashboardState: Hashable {
 
     var shownTheme: Theme { display.hasColor ? preferences.theme : .monochrome }
 
+    /// The way in which the map shows the time at which each node got a value.
     var arrivalScale: ArrivalScale {
         if shownTheme == .monochrome { return .digits }
         return display.hasFewColors ? .digitsOnColors : .colors
@@ -48,18 +50,19 @@ struct DashboardState: Hashable {
     var menu: ParameterMenu { ParameterMenu(self) }
     var latencyMeasure: LatencyMeasure { preferences.measure(of: run.cluster, in: run.mode) }
 
-    /// True if the keys for steps move from copy to copy in the uplink. A step length that the user
-    /// has chosen takes priority.
+    /// True if the keys for steps move from one queued value to the next in the selected node's
+    /// uplink. A step length other than the default, `wave`, takes priority.
     var stepsThroughUplink: Bool {
         run.views.mainPane == .uplink && run.cluster.hasUplinks && preferences.stepUnit == .wave
     }
 
-    /// The challenges in which a simulated run is judged.
+    /// The Gossip Glomers challenges, such as 3d, in which a simulated run is judged.
     var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
         let chosen = preferences.challenge
-        // The two challenges with limits have the same run.
+        // The two challenges with limits, 3d and 3e, have the same run, so choosing either shows
+        // both.
         let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: scenario)
         return BroadcastChallenge.judging(scenario, chosen: showsBoth ? nil : chosen)
     }

@@ -1,7 +1,8 @@
 import Engine
 
 /// The reach and the cost of a flood over one topology. They are computed from its graph rather
-/// than measured, because the worst case needs every origin.
+/// than measured, because the worst case needs every origin. `TopologyTable` has a profile for each
+/// topology that the user has tried, and `RaceCourse` uses it to choose the first origin.
 struct FloodProfile: Hashable {
     /// The way of a value from one node to the last node.
     struct Flood: Hashable {
@@ -32,11 +33,15 @@ struct FloodProfile: Hashable {
         linkCount = graph.linkCount
         hops = graph.hopStatistics(
             stepLimit: maxWork, sampleLimit: scenario.nodeCount > 20_000 ? 2 : 8)
-        let searches = hops.map { hops in
-            hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
+
+        // One breadth-first search for each origin, including the origin of the longest path.
+        var searches: [BreadthFirstSearch.Reach] = []
+        if let hops {
+            searches = hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
         }
+
         let times = FloodTimes(over: neighbors, in: scenario)
-        floods = (searches ?? []).sorted { $0.origin < $1.origin }.map {
+        floods = searches.sorted { $0.origin < $1.origin }.map {
             times.flood(from: $0.origin, hopCount: $0.hopCount)
         }
         worstLatency = floods.map(\.time).max()
@@ -46,6 +51,7 @@ struct FloodProfile: Hashable {
     /// screen marks with `+`.
     var diameter: Int? { hops?.diameter }
 
+    /// True unless the paths were measured from only a sample of the origins.
     var isExact: Bool { hops?.isExact ?? true }
 
     /// The messages for a single value from the worst origin; nil if there is no diameter.
@@ -59,35 +65,44 @@ struct FloodProfile: Hashable {
 private struct FloodTimes {
     private let neighbors: [[NodeID]]
     /// The time of every hop; nil if the links differ.
-    private let constant: TimeSpan?
-    /// The microseconds of each hop, in the order of `neighbors`; empty if they are constant.
+    private let uniformHopTime: TimeSpan?
+    /// The microseconds of each hop, in the order of `neighbors`; empty if all hops are equal.
     private let lengths: [[Int64]]
 
     init(over neighbors: [[NodeID]], in scenario: Scenario) {
-        let (network, wait) = (scenario.network, scenario.broadcastProtocol.batching.interval)
+        let network = scenario.network
+        let batchWait = scenario.broadcastProtocol.batching.interval ?? .zero
         var routes = RouteCache()
-        let hop = { (source: Int, destination: NodeID) -> TimeSpan in
-            network.latency(from: NodeID(source), to: destination, routes: &routes).mean
-                + (wait ?? .zero)
+        func hopTime(from source: NodeID, to destination: NodeID) -> TimeSpan {
+            network.latency(from: source, to: destination, routes: &routes).mean + batchWait
         }
+
         self.neighbors = neighbors
-        constant = network.hasEqualLinks ? hop(0, NodeID(0)) : nil
-        lengths = (network.hasEqualLinks ? [] : neighbors).enumerated().map { source, list in
-            list.map { hop(source, $0).microseconds }
+        if network.hasEqualLinks {
+            uniformHopTime = hopTime(from: NodeID(0), to: NodeID(0))
+            lengths = []
+        } else {
+            uniformHopTime = nil
+            lengths = neighbors.enumerated().map { source, destinations in
+                destinations.map { hopTime(from: NodeID(source), to: $0).microseconds }
+            }
         }
     }
 
+    /// Returns the flood from `origin`, whose farthest node is `hopCount` hops away.
     func flood(from origin: NodeID, hopCount: Int) -> FloodProfile.Flood {
-        let time = constant.map { $0 * Int64(hopCount) } ?? longestTime(from: origin)
+        let time = uniformHopTime.map { $0 * Int64(hopCount) } ?? longestTime(from: origin)
         return FloodProfile.Flood(origin: origin, hopCount: hopCount, time: time)
     }
 
+    /// Returns the time of the quickest path to the farthest node, by Dijkstra's algorithm.
     private func longestTime(from origin: NodeID) -> TimeSpan {
         let times = RouteCache.times(from: origin, nodeCount: neighbors.count) { node, relax in
             for (next, length) in zip(neighbors[node.index], lengths[node.index]) {
                 relax(next, length)
             }
         }
+        // A node that cannot be reached has the time `.max`.
         return .microseconds(times.filter { $0 < .max }.max() ?? 0)
     }
 }

@@ -1,11 +1,15 @@
 import Drawing
 import Engine
 
-/// The keys that the footer offers.
+/// The keys that the footer, the screen's last line, offers: `space pause  t topology  q quit`.
+///
+/// A view or a mode lists the actions that matter in it. The keys and the usual words for those
+/// actions come from the `KeyMap`, and `words` overrides single words.
 struct FooterKeys {
     /// The actions to show, most important first.
     var actions: [Action]
-    /// The words that replace those of the key table; nil leaves a key out.
+    /// The words that replace those of the key table. An action without an entry keeps its usual
+    /// word, and an entry of nil leaves the key out.
     var words: [Action: String?] = [:]
 
     /// The actions that every footer begins with.
@@ -38,6 +42,7 @@ struct FooterKeys {
     /// Returns the footer with `word` for the key of `action`; nil leaves the key out.
     func calling(_ action: Action, _ word: String?) -> FooterKeys {
         var footer = self
+        // A word of nil is stored too, because it differs from having no entry.
         footer.words.updateValue(word, forKey: action)
         return footer
     }
@@ -56,7 +61,8 @@ struct FooterKeys {
         let run = state.run
         let view = run.views.current
         var footer = view.definition.footer(in: state)
-        let next: [Action] = [.time(.togglePause), .menu(.open)]
+
+        // The keys for the uplink go before those of the view.
         if run.views.mainPane == .uplink {
             footer.actions = [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.calling(.view(.toggleUplink), "close")
@@ -66,10 +72,16 @@ struct FooterKeys {
 
         footer.actions = first + footer.actions
         // The map is the first screen, where more keys would hide those that matter.
-        if view != .map { footer.actions += KeyTable.ofViews.map(\.action) + next + common }
+        if view != .map {
+            let pauseAndMenu: [Action] = [.time(.togglePause), .menu(.open)]
+            footer.actions += KeyTable.ofViews.map(\.action) + pauseAndMenu + common
+        }
 
+        // Rename the keys whose effect depends on the state.
         if run.views.showsSpread { footer = footer.calling(.view(.toggleSpread), "map") }
         if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
+
+        // Leave out the keys for settings that the protocol ignores.
         if run.cluster.snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
             footer = footer.calling(.cluster(.cycleBatchInterval), nil)
         }

@@ -27,8 +27,13 @@ struct KeyBinding: Hashable {
         _ name: String?, _ keys: [Key], and aliases: [Key] = [], _ summary: String,
         footer: String? = nil, _ group: Group, _ action: Action
     ) {
-        (self.name, self.keys, self.aliases) = (name, keys, aliases)
-        (self.summary, self.footer, self.group, self.action) = (summary, footer, group, action)
+        self.name = name
+        self.keys = keys
+        self.aliases = aliases
+        self.summary = summary
+        self.footer = footer
+        self.group = group
+        self.action = action
     }
 
     var allKeys: [Key] { keys + aliases }
@@ -36,9 +41,14 @@ struct KeyBinding: Hashable {
     /// The keys as shown on the screen: `space`, `↑ k`.
     var label: String { keys.map(\.label).joined(separator: " ") }
 
+    /// Removes the keys that another binding has `taken`. If only aliases are left, they become the
+    /// keys that the help shows.
     mutating func unbind(_ taken: [Key]) {
         keys.removeAll(where: taken.contains)
         aliases.removeAll(where: taken.contains)
-        if keys.isEmpty { (keys, aliases) = (aliases, []) }
+        if keys.isEmpty {
+            keys = aliases
+            aliases = []
+        }
     }
 }

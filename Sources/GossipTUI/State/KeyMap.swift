@@ -11,7 +11,7 @@ struct KeyMap: Hashable {
     /// The keys of the main screen, in the order of the help and the footer.
     private(set) var watching = KeyTable.watching
     /// The names of the rows whose keys the user has set.
-    private var named: Set<String> = []
+    private var customizedNames: Set<String> = []
     /// The keys of the partition menu, in the order of its entries. The last one closes it.
     private(set) var partitionMenu = KeyTable.partitionMenu
 
@@ -26,22 +26,30 @@ struct KeyMap: Hashable {
     /// Binds `keys`, which must not be empty, to the row called `name`. The keys are removed from
     /// rows that the user has not set. Fixed keys are kept.
     mutating func bind(_ name: String, to keys: [Key]) {
-        named.insert(name)
+        customizedNames.insert(name)
         for index in watching.indices {
-            let (row, action) = (watching[index].name, watching[index].action)
-            if row == name {
-                watching[index].keys = keys.indices.filter { !keys[..<$0].contains(keys[$0]) }
-                    .map { keys[$0] }
-                watching[index].aliases = Self.fixed.filter {
-                    $0.action == action && !keys.contains($0.key)
-                }.map(\.key)
-                // The key that opens the menu closes it too.
-                if action == .cluster(.openPartitionMenu) {
-                    partitionMenu[partitionMenu.count - 1].aliases = keys
-                }
-            } else if let row, !named.contains(row) {
+            guard let rowName = watching[index].name else { continue }
+            if rowName == name {
+                replaceKeys(ofRow: index, with: keys)
+            } else if !customizedNames.contains(rowName) {
                 watching[index].unbind(keys)
             }
+        }
+    }
+
+    private mutating func replaceKeys(ofRow index: Int, with keys: [Key]) {
+        var distinctKeys: [Key] = []
+        for key in keys where !distinctKeys.contains(key) { distinctKeys.append(key) }
+        watching[index].keys = distinctKeys
+
+        // The fixed keys of the action stay, as its only aliases.
+        let action = watching[index].action
+        let fixedKeys = Self.fixed.filter { $0.action == action }.map(\.key)
+        watching[index].aliases = fixedKeys.filter { !keys.contains($0) }
+
+        // The key that opens the menu closes it too.
+        if action == .cluster(.openPartitionMenu) {
+            partitionMenu[partitionMenu.count - 1].aliases = keys
         }
     }
 

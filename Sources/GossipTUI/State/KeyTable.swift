@@ -3,6 +3,15 @@ import Engine
 
 /// The default key bindings. The help, the footer and the table in docs/reference/keys.md follow
 /// these lists; `KeyMap` applies the user's configuration to them.
+///
+/// The arguments of a row are, in order:
+///
+///     "faster"            the name in a configuration file; nil if the keys cannot be rebound
+///     ["+"], and: ["="]   the keys, and any aliases that the help does not show
+///     "faster"            the description in the help
+///     footer: "faster"    the word in the footer, if it has one
+///     .time               the section of the help
+///     .time(.faster)      the action
 enum KeyTable {
     /// The keys of the main screen, in the order of the help and the footer.
     static let watching = leading + ofViews + trailing
@@ -10,6 +19,7 @@ enum KeyTable {
     /// The rows that the views add.
     static let ofViews = ViewKind.allCases.flatMap { $0.definition.keys }
 
+    /// The rows before those of the views.
     private static let leading: [KeyBinding] = [
         .init("pause", [" "], "pause or resume", footer: "pause", .essential, .time(.togglePause)),
         .init("step", ["."], "one step, then pause", footer: "step", .time, .time(.step(nil))),
@@ -126,6 +136,7 @@ enum KeyTable {
         .init("tab-log", ["6"], "log", .views, .view(.show(.log))),
     ]
 
+    /// The rows after those of the views.
     private static let trailing: [KeyBinding] = [
         .init(
             "next-latency-scale", ["y"], "linear or logarithmic axis", footer: "axis", .screen,

@@ -6,9 +6,13 @@ import Formats
 /// `ChangeDetector` derives it from the history, so a rewound or replayed run has the same.
 /// `ComparisonRunner` then measures it, which gives a `Comparison`.
 struct LatestChange: Hashable {
+    /// The subject of the change.
     enum Kind: Hashable {
+        /// Another topology, which is compared with the previous topology.
         case topology(TopologyComparison)
+        /// Links were cut.
         case partition
+        /// A cut was healed.
         case healing(Healing)
         /// Another batch interval.
         case batching
@@ -16,6 +20,7 @@ struct LatestChange: Hashable {
         case settings
     }
 
+    /// The progress of the repair after a cut has healed.
     struct Healing: Hashable {
         /// The values from before the healing that some node still lacks.
         let pending: ValueStates
@@ -31,10 +36,11 @@ struct LatestChange: Hashable {
 
     let id: ChangeID
     @Indirect private(set) var kind: Kind
-    /// The settings of the two sides. For a partition, they differ only if a setting has changed
-    /// since the cut.
+    /// The settings without the change and with it. For a partition, they differ only if a setting
+    /// has changed since the cut.
     let difference: ScenarioDifference
-    /// The commands that a control run must leave out; nil for a partition.
+    /// The commands of the change; nil for a partition. The *control run*, which repeats the same
+    /// values with the old setting, leaves them out.
     var setting: SettingChange?
     /// The latest time at which a command switched anti-entropy on; zero if none has.
     var antiEntropyStart = Instant.zero

@@ -10,7 +10,8 @@ struct LogBrowser: Hashable {
     /// The number of events scrolled away, counted from `end`.
     var offset = 0
 
-    /// Returns the next filter. With a protocol file, its printed lines come first.
+    /// Returns the filter that a key shows next. With a protocol file, the filter of all events is
+    /// followed by that of the file's printed lines, which has no kinds of events.
     func nextFilter(in scenario: Scenario) -> LogFilter {
         let isPrintedNext = scenario.protocolFile != nil && filter.kinds == Journal.Kind.allCases
         return isPrintedNext ? LogFilter(kinds: [], node: filter.node) : filter.next
@@ -19,6 +20,10 @@ struct LogBrowser: Hashable {
     /// Scrolls by `lines`, to newer events if positive, in a run with `eventCount` events.
     mutating func scroll(by lines: Int, eventCount: Int) {
         offset = min(max(0, offset - lines), Journal.capacity)
-        end = offset == 0 ? nil : end ?? eventCount
+        if offset == 0 {
+            end = nil
+        } else if end == nil {
+            end = eventCount
+        }
     }
 }

@@ -2,11 +2,18 @@ import Drawing
 import Engine
 import Text
 
+/// The caption for a `MembershipMatrix`, which has the status that each node's failure detector
+/// gives to each other node. Its `doubts` are the nodes that any node suspects or has declared
+/// dead.
 extension MembershipMatrix {
     /// Returns the most important fact of the matrix, as a sentence with its style.
+    ///
+    /// Unless all nodes are down, it is the first of these that applies: a split brain, live nodes
+    /// that are declared dead, suspected nodes, and the detection of the nodes that are down.
     func finding(in snapshot: ClusterSnapshot) -> (text: String, style: Style) {
         let states = snapshot.nodeStates
         guard snapshot.liveCount > 0 else { return ("All nodes are down.", .crashed) }
+
         if !sides.isEmpty {
             let who =
                 sides.count > 2
@@ -14,6 +21,7 @@ extension MembershipMatrix {
                 : "\(sides[0].count.grouped) and \(sides[1].count.grouped) nodes"
             return ("Split brain: \(who) consider each other dead.", .fail)
         }
+
         let wronglyDead = doubts.dead.filter { states[$0.index] != .down }
         if wronglyDead.count > 1 {
             return ("\(wronglyDead.count.grouped) live nodes are declared dead.", .fail)
@@ -21,6 +29,7 @@ extension MembershipMatrix {
         if let node = wronglyDead.first {
             return (sentence(about: node, .dead, in: snapshot), .fail)
         }
+
         let suspects = Array(doubts.suspects)
         if suspects.count > 1 {
             return ("\(suspects.count.grouped) nodes are suspected.", .lagging)
@@ -29,6 +38,7 @@ extension MembershipMatrix {
             let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
             return (sentence(about: node, status, in: snapshot), .lagging)
         }
+
         let down = Array(snapshot.downNodes)
         guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }
         if down.count == 1 { return (sentence(about: first, .dead, in: snapshot), .label) }
@@ -39,12 +49,14 @@ extension MembershipMatrix {
         )
     }
 
-    /// Returns the true state of `node`, and the number of nodes that give it `status`.
+    /// Returns the true state of `node`, and the number of nodes that give it `status`: "n3 is
+    /// paused; 5 of 24 consider it dead."
     private func sentence(
         about node: NodeID, _ status: MemberStatus, in snapshot: ClusterSnapshot
     ) -> String {
         let state = snapshot.nodeStates[node.index]
-        let truth = state == .down ? "down" : state == .paused ? "paused" : "alive"
+        let truth =
+            if state == .down { "down" } else if state == .paused { "paused" } else { "alive" }
         let others = snapshot.liveCount - (state == .down ? 0 : 1)
         let share = "\(count(status, of: node).grouped) of \(others.grouped)"
         return "\(snapshot.names[node]) is \(truth); \(share) consider it \(status)."

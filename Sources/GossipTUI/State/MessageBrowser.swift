@@ -3,7 +3,11 @@ import Engine
 import Formats
 
 /// The user's choices about messages: the filter of the sequence diagram, and the selection.
+///
+/// It refers to a message by the number of the event that sent it. The messages that these choices
+/// put on the screen are in the `MessageWindow`.
 struct MessageBrowser: Hashable {
+    /// The messages that the diagram shows.
     enum Scope: Hashable {
         /// The messages of the followed value, or all messages if there is none.
         case followedValue
@@ -21,6 +25,7 @@ struct MessageBrowser: Hashable {
     /// there is none.
     var delayedValue: ValueID?
 
+    /// Resets everything but the scope.
     mutating func deselect() { self = MessageBrowser(scope: scope) }
 
     /// Keeps a delayed message in the diagram, so that the user sees the effect of its delay.
@@ -64,16 +69,18 @@ enum MessageAction: Hashable {
     static let delay = MessageAction.alter(.delay(MessageCommand.defaultDelay))
 }
 
-/// The words after `:`.
+/// Parsing the arguments of the typed commands `:delay`, `:messages` and `:message`.
 extension MessageAction {
     static let scopeWords = ["value", "all", "flight"]
 
     /// Creates the action of `delay 200ms`, for the selected message; nil for other arguments.
     init?(delay words: [String]) throws {
-        guard words.count == 1, !words[0].contains(">"), words[0].first?.isNumber == true,
-            words[0].last?.isLetter == true
-        else { return nil }
-        self = .alter(.delay(try MessageCommand.delay(words[0])))
+        guard words.count == 1, let word = words.first else { return nil }
+
+        let isLink = word.contains(">")
+        let isNumberWithUnit = word.first?.isNumber == true && word.last?.isLetter == true
+        guard !isLink, isNumberWithUnit else { return nil }
+        self = .alter(.delay(try MessageCommand.delay(word)))
     }
 
     /// Creates the action of `messages` and its arguments.
@@ -81,10 +88,12 @@ extension MessageAction {
         let scopes: [[String]: MessageBrowser.Scope] = [
             []: .followedValue, ["value"]: .followedValue, ["all"]: .all, ["flight"]: .inFlight,
         ]
+        // A node may have the same name as a scope, and then the word means the node.
         if !words.contains(where: resolver.isNode), let scope = scopes[words.map(\.text)] {
             self = .filter(scope)
             return
         }
+
         var nodes = NodeSet()
         for word in words {
             guard resolver.isNode(word) else {
@@ -92,6 +101,7 @@ extension MessageAction {
                     "'\(word.text)' is not a filter: use value, all, flight, or nodes such as n1 n4"
                 )
             }
+            // A word is one node, or a range of nodes between two ends.
             let indices = try resolver.ends(of: word).map(\.index)
             for index in (indices.min() ?? 0)...(indices.max() ?? 0) { nodes.insert(NodeID(index)) }
         }

@@ -6,8 +6,9 @@ import Formats
 struct OpeningCluster: Hashable {
     @Indirect var scenario = Scenario.playground.withoutAntiEntropy
     var speed = Speed.opening
-    /// True if its first fault switches anti-entropy on.
+    /// True if the cluster starts without anti-entropy, and its first fault switches that on.
     var defersAntiEntropy = true
-    /// True if its load stays when the batch interval changes.
+    /// True if the user has chosen the clients' pace. The `SteadyLoad` then does not replace it
+    /// when the batch interval changes.
     var hasChosenPace = false
 }

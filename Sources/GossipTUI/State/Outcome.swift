@@ -6,9 +6,9 @@ import Text
 /// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  median 449 ms,
 /// limit 400`.
 package struct Outcome: Hashable, Sendable {
-    /// In capitals, after the name of the challenge if there is one.
+    /// The verdict in capitals, after the name of the challenge if there is one: `3d NOT PASSED`.
     package let word: String
-    /// Empty if the word says everything.
+    /// The explanation after the verdict; empty if the verdict says everything.
     let reason: String
     let status: LimitStatus
 
@@ -23,12 +23,21 @@ package struct Outcome: Hashable, Sendable {
         let verdict = result.verdict
         var reason = verdict.reasons.first ?? result.proviso ?? ""
         if case .excess(let excess)? = verdict.failures.first { reason = excess.text }
+
+        // A gap is a reason why the run cannot be judged, such as that it is unfinished.
         let status: LimitStatus =
-            verdict == .passed ? .kept : verdict.gaps.isEmpty ? .broken : .unmeasured
+            if verdict == .passed {
+                .kept
+            } else if verdict.gaps.isEmpty {
+                .broken
+            } else {
+                .unmeasured
+            }
         self.init("\(result.name) \(verdict.word.uppercased())", reason, status)
     }
 
-    /// Creates the result so far of a simulated run.
+    /// Creates the result so far of a simulated run. An unfinished run reports its progress rather
+    /// than a verdict, unless its faults or its load already rule the challenge out.
     init(of snapshot: ClusterSnapshot, in challenge: BroadcastChallenge) {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
         let gaps = result.verdict.gaps
@@ -54,6 +63,7 @@ extension ChallengeLimits.Excess {
         let measurement =
             switch metric {
             case .messagesPerOperation: "\(value.withOneDecimal) msgs/op"
+            // The quantile 1 is the maximum.
             case .stable(1): "max \(value.whole) ms"
             default: "median \(value.whole) ms"
             }

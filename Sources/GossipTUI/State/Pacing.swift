@@ -1,9 +1,17 @@
 import Drawing
 import Engine
 
-/// The exceptions to the speed that let each step finish: playback pauses by itself at a result,
-/// and runs fast while nothing happens. They change only the wall time, and never the run.
+/// The two exceptions to the playback speed. They change only the wall time, and never the run.
+///
+/// - Playback *auto-pauses* when the picture of a `Demonstration` is finished. That is the value
+///   that shows the effect of the user's latest key, and the next value would soon replace it.
+/// - Playback *fast-forwards* after a cut has healed, while the missing values only wait for their
+///   repair and nothing happens.
+///
+/// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingEnd` when
+/// playback reaches the `readingStop`.
 struct Pacing {
+    /// The exception that is in effect, as the header shows it.
     enum Status: Hashable {
         case usual
         case autoPaused
@@ -17,18 +25,21 @@ struct Pacing {
     private(set) var readingStop: PlaybackStop?
     /// The end of the wait for reading a result or a line of the minimal run; nil for no wait.
     var readingEnd: ContinuousClock.Instant?
-    /// The newest value of the repair that the map follows in a slow motion that the user has not
-    /// chosen; nil if there is none.
+    /// The newest value that the repair has yet to deliver. Nil unless the map follows a repair in
+    /// automatic slow motion: a speed that the user has chosen is never fast-forwarded.
     private var repairedValue: ValueID?
 
     /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
-        let isSlow = state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isReal
-        let followsRepair =
-            isSlow && state.run.cluster.demonstration?.isBeingRepaired == true
-        repairedValue =
-            followsRepair
-            ? state.run.cluster.comparison?.change.healing?.pending.incomplete.last?.value : nil
+        let isAutomaticSlowMotion =
+            state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isReal
+        if isAutomaticSlowMotion, state.run.cluster.demonstration?.isBeingRepaired == true {
+            let healing = state.run.cluster.comparison?.change.healing
+            repairedValue = healing?.pending.incomplete.last?.value
+        } else {
+            repairedValue = nil
+        }
+
         readingStop = Self.readingStop(in: state.run)
     }
 
@@ -53,20 +64,27 @@ struct Pacing {
 
     // MARK: Pausing at a result
 
-    /// A replay does not pause.
+    /// Returns the pause for the finished picture of the demonstration; nil if none is ahead.
     private static func readingStop(in run: RunState) -> PlaybackStop? {
-        guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil,
-            let shown = run.cluster.demonstration,
-            let margin = run.cluster.snapshot.settlingTime,
-            let time = shown.readingTime, let end = end(of: shown, in: run),
-            run.cluster.snapshot.now < end + margin
+        // Only free play pauses, and not while it replays the past or a session.
+        guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil
         else { return nil }
-        return PlaybackStop(instant: end + margin, readingTime: .microseconds(time.microseconds))
+
+        guard let shown = run.cluster.demonstration, let readingTime = shown.readingTime,
+            let settlingTime = run.cluster.snapshot.settlingTime,
+            let end = end(of: shown, in: run)
+        else { return nil }
+
+        let instant = end + settlingTime
+        guard run.cluster.snapshot.now < instant else { return nil }
+        return PlaybackStop(instant: instant, readingTime: .microseconds(readingTime.microseconds))
     }
 
-    /// Returns the time at which the picture of a demonstration was finished; nil before.
+    /// Returns the time at which the picture of a demonstration was finished; nil before. After a
+    /// healing, that is when all nodes agree. Otherwise it is the value's last arrival, once it has
+    /// reached every node or a cut has stopped it.
     private static func end(of shown: Demonstration, in run: RunState) -> Instant? {
-        guard run.cluster.comparison?.change.healing == nil else { return shown.agreement }
+        if run.cluster.comparison?.change.healing != nil { return shown.agreement }
         guard let path = run.cluster.details.arrivals, path.value == shown.value else { return nil }
 
         let valueState = run.cluster.snapshot.valueStates.state(of: path.value)
@@ -82,7 +100,8 @@ extension ClusterSnapshot {
     }
 
     /// The time after a value's last arrival in which its redundant copies arrive, but the next
-    /// value does not begin yet; nil unless clients send one value at a time.
+    /// value does not begin yet: 4/5 of the clients' rest between two values. Nil unless clients
+    /// send one value at a time.
     var settlingTime: TimeSpan? {
         guard scenario.workload.rate > 0, let rest = scenario.workload.rest else { return nil }
         return .microseconds(rest.microseconds * 4 / 5)

@@ -6,6 +6,9 @@ import Text
 
 /// A row of the menu: a scenario setting or a screen setting. It has the same name as its `:`
 /// command and its option.
+///
+/// Values are kept as the text that the user would type, such as `50ms`. The menu steps to another
+/// value with `value(_:after:)`, and applies it by running the command `line(setting:)`.
 struct Parameter: Hashable {
     /// The word after `:`.
     let name: String
@@ -16,22 +19,12 @@ struct Parameter: Hashable {
     /// True if a change restarts the run.
     var restartsRun = false
 
+    /// All rows, in the order of the menu.
     static let allCases: [Parameter] = {
-        let settings = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
-        // The topology comes early, because most people change it.
-        var sorted: [Setting] = []
-        for setting in settings.sorted(by: { $0.name == "topology" && $1.name != "topology" }) {
-            // Files list later settings at their end, but the menu keeps each group together.
-            let isLate = sorted.last?.name == "seed"
-            let last = isLate ? sorted.lastIndex { $0.group == setting.group } : nil
-            sorted.insert(setting, at: last.map { $0 + 1 } ?? sorted.count)
-        }
-        let ofScenario =
-            [
-                Parameter(
-                    name: "preset", group: "scenario", steps: Setting.all[0].steps,
-                    restartsRun: true)
-            ] + sorted.map(Parameter.init)
+        // The first setting is the preset.
+        let preset = Parameter(
+            name: "preset", group: "scenario", steps: Setting.all[0].steps, restartsRun: true)
+        let ofScenario = [preset] + menuSettings.map(Parameter.init)
         return ofScenario + [
             Parameter(name: "speed", group: "run", steps: Speed.all.map(\.label)),
             Parameter(name: "view", group: "screen", steps: ViewKind.named.map(\.rawValue)),
@@ -39,6 +32,27 @@ struct Parameter: Hashable {
             Parameter(name: "glyphs", group: "screen", steps: GlyphSet.allCases.map(\.rawValue)),
         ]
     }()
+
+    /// The settings after the preset that the menu can step through, in its order.
+    private static var menuSettings: [Setting] {
+        let steppable = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
+        // The topology comes early, because most people change it.
+        let topologyFirst = steppable.sorted { $0.name == "topology" && $1.name != "topology" }
+
+        // `Setting.all` has the order of files, which list newer settings after the seed. The menu
+        // keeps each group together, so it moves such a setting to the end of its group.
+        var ordered: [Setting] = []
+        for setting in topologyFirst {
+            if ordered.last?.name == "seed",
+                let endOfGroup = ordered.lastIndex(where: { $0.group == setting.group })
+            {
+                ordered.insert(setting, at: endOfGroup + 1)
+            } else {
+                ordered.append(setting)
+            }
+        }
+        return ordered
+    }
 
     /// The row called `name`; the first one if there is none.
     static func named(_ name: String) -> Parameter {
@@ -63,15 +77,19 @@ struct Parameter: Hashable {
 
     /// Returns the value `step` places after `value`; nil if there is none.
     func value(_ step: Int, after value: String) -> String? {
+        // The seed has no steps, and simply counts up or down.
         if name == "seed" {
             guard let seed = UInt64(value) else { return nil }
             let (next, overflows) =
                 step > 0 ? seed.addingReportingOverflow(1) : seed.subtractingReportingOverflow(1)
             return overflows ? nil : "\(next)"
         }
+
         if let index = steps.firstIndex(of: value) {
             return steps.indices.contains(index + step) ? steps[index + step] : nil
         }
+
+        // A value that is not among the steps moves to the nearest step in that direction.
         guard let number = Self.number(value) else { return steps.first }
         // A word at the end of the steps stands for no limit, and any other for zero.
         let rank = { (text: String) in Self.number(text) ?? (text == steps.last ? .infinity : 0) }

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Formats
 
-/// The rows of the menu, with the present values of their parameters.
+/// The rows of the menu of settings, with the present values of their parameters. It stores nothing
+/// of its own, but reads the state. `ParameterMenuBox` draws it.
 struct ParameterMenu {
     private let state: DashboardState
 
@@ -11,16 +12,21 @@ struct ParameterMenu {
     var selected: Parameter { state.run.views.menuRow }
     private var scenario: Scenario { state.run.cluster.snapshot.scenario }
 
-    /// The parameters of the menu.
+    /// The parameters that the present mode offers, whether they have an effect or not.
     var parameters: [Parameter] { state.run.mode.behavior.parameters(in: state) }
 
     /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
     var usualParameters: [Parameter] {
-        guard state.context.refusal(of: .protocolSettings) != nil else { return Parameter.allCases }
+        let hasProtocolSettings = state.context.refusal(of: .protocolSettings) == nil
+        if hasProtocolSettings { return Parameter.allCases }
+
+        // Of the workloads for real nodes, only those that spread values have a topology.
+        let spreadsValues = state.run.cluster.snapshot.answers == nil
         return Parameter.allCases.filter { parameter in
-            !["spreading", "repair"].contains(parameter.group)
-                && !["preset", "durable"].contains(parameter.name)
-                && (state.run.cluster.snapshot.answers == nil || parameter != .topology)
+            let isForSimulatedNodes =
+                ["spreading", "repair"].contains(parameter.group)
+                || ["preset", "durable"].contains(parameter.name)
+            return !isForSimulatedNodes && (spreadsValues || parameter != .topology)
         }
     }
 
@@ -57,14 +63,20 @@ struct ParameterMenu {
 
     /// Returns the value of `parameter` as the menu shows it.
     func phrase(of parameter: Parameter) -> String {
-        if parameter.name == "rate", case let workload = scenario.workload, workload.isPaced {
-            let count =
-                scenario.broadcastProtocol.batching == .eager ? "one" : "\(Workload.burstSize)"
-            return workload.valueInterval.map { "one every \($0.spaced)" } ?? "\(count) at a time"
+        let workload = scenario.workload
+
+        // Paced clients follow a schedule rather than the rate, so the row shows the schedule.
+        if parameter.name == "rate", workload.isPaced {
+            if let interval = workload.valueInterval { return "one every \(interval.spaced)" }
+            let sendsAtOnce = scenario.broadcastProtocol.batching == .eager
+            return sendsAtOnce ? "one at a time" : "\(Workload.burstSize) at a time"
         }
-        if parameter.name == "rest", scenario.workload.valueInterval != nil { return "none" }
-        if parameter.name == "dissemination", let file = scenario.protocolFile { return file.name }
-        if parameter.name == "dissemination", let name = scenario.textbookGossipName { return name }
+        if parameter.name == "rest", workload.valueInterval != nil { return "none" }
+
+        if parameter.name == "dissemination" {
+            if let file = scenario.protocolFile { return file.name }
+            if let name = scenario.textbookGossipName { return name }
+        }
         return parameter.phrase(for: value(of: parameter))
     }
 

@@ -4,9 +4,10 @@ import Text
 
 /// The combinations of settings that a Pareto search compares, all for the same cluster and load.
 ///
-/// For the challenge's cluster, they are topologies and batches. For any other cluster, they are
-/// the settings that `gossip-lab advise` would change. These are the interval, and the topology or
-/// the fan-out. A search takes about 300 short runs, all without faults.
+/// For the cluster of the Gossip Glomers challenges, they are topologies and batches. For any other
+/// cluster, they are the settings that `gossip-lab advise` would change. These are the interval,
+/// and the topology or the fan-out. A search takes about 300 short runs, all without faults.
+/// `ParetoSearch` collects their results.
 struct ParetoPlan: Hashable {
     /// A setting in which combinations differ.
     struct Axis: Hashable {
@@ -26,6 +27,7 @@ struct ParetoPlan: Hashable {
 
     /// The largest cluster for which a search takes seconds rather than minutes.
     static let largestNodeCount = 1_000
+    /// The fewest requests per second that a search needs.
     private static let minRate = 1.0
 
     /// True if the combinations are those for the challenges.
@@ -50,12 +52,15 @@ struct ParetoPlan: Hashable {
     /// Returns true if the combinations are for the cluster and the kind of protocol in `scenario`.
     func isAbout(_ scenario: Scenario) -> Bool {
         let isChallenge = Self.isChallenge(scenario)
-        guard !isForChallenge, !isChallenge else { return isForChallenge && isChallenge }
-        // Latency maps with the same name may differ.
+        if isForChallenge { return isChallenge }
+        if isChallenge { return false }
+
+        // The networks are compared too, because latency maps with the same name may differ.
         return scenario.network == subject.network
             && fixedOptions(of: Self.subject(of: scenario)) == fixedOptions(of: subject)
     }
 
+    /// Returns the values of the options that the search does not vary.
     private func fixedOptions(of scenario: Scenario) -> [SettingValue] {
         scenario.options.filter { option in !axes.contains { $0.name == option.name } }
             .map(\.value)
@@ -97,12 +102,13 @@ struct ParetoPlan: Hashable {
         }
     }
 
+    /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas.
     private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
         let traits = scenario.broadcastProtocol.traits
         // A topology and a time need no names: `tree4, 50 ms`.
-        if isForChallenge || traits.routing == .given && traits.tuning.settings.isEmpty {
-            return scenario.combinationName
-        }
+        let variesOnlyTopologyAndTime = traits.routing == .given && traits.tuning.settings.isEmpty
+        if isForChallenge || variesOnlyTopologyAndTime { return scenario.combinationName }
+
         return axes.compactMap { axis in
             Setting.named(axis.name).map { phrase(axis, $0.value(scenario).text) }
         }.joined(separator: ", ")
@@ -112,26 +118,33 @@ struct ParetoPlan: Hashable {
 // MARK: The challenge
 
 extension ParetoPlan {
+    /// The batch intervals to try, in milliseconds; 0 for no batches.
     private static let batchIntervals: [Int64] = [
         0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000,
     ]
 
     /// Every combination of topology and batches, with the challenge's whole run.
     static let challenge = ParetoPlan(
-        subject: Scenario(),
-        scenarios: batchIntervals.flatMap { milliseconds -> [Scenario] in
-            var scenario = Scenario()
-            if milliseconds > 0 {
-                scenario.broadcastProtocol.batching = .every(
-                    .milliseconds(milliseconds), sendsEmpty: false)
-            }
-            var direct = scenario
-            direct.broadcastProtocol.rule = .direct
-            return Overlay.all.map { overlay in
-                scenario.overlay = overlay
-                return scenario
-            } + [direct]
-        }, seedCount: 3, axes: [])
+        subject: Scenario(), scenarios: batchIntervals.flatMap(challengeScenarios(batchInterval:)),
+        seedCount: 3, axes: [])
+
+    /// Returns a scenario for each built-in topology, and one with the protocol `direct`.
+    private static func challengeScenarios(batchInterval milliseconds: Int64) -> [Scenario] {
+        var scenario = Scenario()
+        if milliseconds > 0 {
+            scenario.broadcastProtocol.batching = .every(
+                .milliseconds(milliseconds), sendsEmpty: false)
+        }
+
+        var direct = scenario
+        direct.broadcastProtocol.rule = .direct
+
+        let floods: [Scenario] = Overlay.all.map { overlay in
+            scenario.overlay = overlay
+            return scenario
+        }
+        return floods + [direct]
+    }
 }
 
 extension Scenario {

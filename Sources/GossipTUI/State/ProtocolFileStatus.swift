@@ -1,6 +1,7 @@
 import Engine
 
-/// The output and the mistakes of the protocol files on the screen.
+/// The output and the mistakes of the protocol files on the screen. A protocol file is a protocol
+/// that the user has written in Python; it is loaded again whenever the user saves it.
 struct ProtocolFileStatus: Hashable {
     /// A printed line with the number of the event that follows it.
     struct PrintedEntry: Hashable {

@@ -2,7 +2,12 @@ import Drawing
 import Engine
 import Text
 
-/// The spread of the membership updates about one suspected or dead node, in words.
+/// The spread of the membership updates about one suspected or dead node, in words: "12 of 24 nodes
+/// suspect n3."
+///
+/// A failure detector first *suspects* a node, and then declares it *dead*, unless the node
+/// *refutes* the suspicion. Each of these updates spreads as a rumour. `SuspicionView` puts the
+/// caption below the map, and `MapHeadline` shows the headline.
 struct RumorView {
     let rumor: FailureRumor
     let snapshot: ClusterSnapshot
@@ -11,10 +16,20 @@ struct RumorView {
     let status: MemberStatus?
 
     init(_ rumor: FailureRumor, in snapshot: ClusterSnapshot) {
-        (self.rumor, self.snapshot) = (rumor, snapshot)
-        let count = { rumor.count($0, snapshot.nodeStates) }
-        let isRefuted = snapshot.nodeStates[rumor.node.index] != .down && count(.alive) > 0
-        status = isRefuted ? .alive : [.dead, .suspect].first { count($0) > 0 }
+        self.rumor = rumor
+        self.snapshot = snapshot
+
+        let states = snapshot.nodeStates
+        let isRefuted = states[rumor.node.index] != .down && rumor.count(.alive, states) > 0
+        if isRefuted {
+            status = .alive
+        } else if rumor.count(.dead, states) > 0 {
+            status = .dead
+        } else if rumor.count(.suspect, states) > 0 {
+            status = .suspect
+        } else {
+            status = nil
+        }
     }
 
     private var name: String { snapshot.names[rumor.node] }
@@ -38,11 +53,14 @@ struct RumorView {
         let count = informed.count
         let share = StyledText.metric("\(count.grouped) of \(audience.grouped)")
         let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
+        // The correction for a node that is not down.
+        let trueState = isPaused ? "It is only paused." : "It is alive."
+
         switch status {
         case nil:
             return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
         case .suspect:
-            let truth = isDown ? "" : isPaused ? " It is only paused." : " It is alive."
+            let truth = isDown ? "" : " \(trueState)"
             return share + .label(" nodes suspect ") + .metric(name) + .label(".\(truth)")
         case .dead where isDown:
             guard hasTime, let time = detectionTime?.inSeconds.fixed(1) else {
@@ -56,7 +74,7 @@ struct RumorView {
                 + .label(": ") + .metric(name) + .label(" by ") + share + .label(".")
         case .dead:
             return share + .label(" nodes have declared ") + .metric(name) + .label(" dead. ")
-                + StyledText(isPaused ? "It is only paused." : "It is alive.", .fail)
+                + StyledText(trueState, .fail)
         case .alive:
             return .metric(name) + .label(" refuted it: ") + share
                 + .label(" nodes see it as alive again.")

@@ -1,8 +1,14 @@
 import Drawing
 import Engine
 
-/// Details that are fetched only for the open tab or the selection.
+/// The facts about a run that the panes need beyond its `ClusterSnapshot`.
+///
+/// `ClusterRun.details(for:)` fetches them for the panes on the screen and for the selection, so a
+/// field may be empty only because nothing shows it. The *followed value* is the value that the map
+/// shows, and its *path* is the list of its arrivals at the nodes.
 struct RunDetails: Hashable {
+    // MARK: Events and messages
+
     /// The newest events that pass the log's filter, oldest first.
     var entries: [NumberedEvent] = []
     /// The content of the replies in `entries`, by event number, for log and register workloads.
@@ -18,6 +24,9 @@ struct RunDetails: Hashable {
     var losses: [Message] = []
     /// For each cluster, the messages that were too quick to be seen in flight.
     var trails: [[MessageTrail]] = []
+
+    // MARK: Nodes and values
+
     /// Entry i is the load of node i; empty unless the load tab is open.
     var loads: [NodeLoad] = []
     /// The path of the followed value; nil if there is none, or if it is too old.
@@ -37,12 +46,18 @@ struct RunDetails: Hashable {
     var nodeReport: NodeReport?
     /// The uplink of the selected node; nil without a bandwidth limit, or a pane for it.
     var uplink: Uplink?
+
+    // MARK: The clusters of a race or a chapter
+
     /// The path of the followed value in each rival of a race.
     var rivalArrivals: [ValueArrivals?] = []
     /// For each cluster, the arrival with which the followed value got across a healed cut.
     var crossings: [ValueArrivals.Arrival?] = []
     /// The equivalent of `membership` in the other clusters of a chapter.
     var rivalMemberships: [MembershipMatrix?] = []
+
+    // MARK: The whole run
+
     /// The median time to the last node under the present settings, without faults.
     var usualLatency = TimeSpan.zero
     /// The values under the present settings; nil once one of them is complete.

@@ -1,7 +1,9 @@
 import Engine
 import Formats
 
-/// The order in which a key steps through the topologies.
+/// The order in which the key `t` steps through the topologies, and the rival that follows from it
+/// for a race. "The article" is "Efficient Gossip in Distributed Systems", which the `blog-`
+/// presets follow.
 extension Scenario {
     /// The topologies, with the most instructive first: the article's three, then the extremes,
     /// then the other built-in ones, and last the generators with their default arguments.
@@ -14,7 +16,8 @@ extension Scenario {
     /// The rival in a race for which none is named, as a word for `:race` and as a title.
     ///
     /// Grid and heap race each other, and any other topology races the next. A protocol that uses
-    /// no topology races the article's node or, in another cluster, only its protocol.
+    /// no topology races the article's preset with a heap and batches. In a cluster other than that
+    /// of the challenges, it races only the protocol of that preset.
     var usualRival: (word: String, title: String) {
         guard broadcastProtocol.usesTopology else {
             let article = NamedScenario.blogHeapBatched
@@ -41,11 +44,15 @@ extension Scenario {
     /// first.
     func topology(offset: Int, own: Overlay? = nil) -> Overlay {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
+        // An edited or seeded topology has the place of the topology on which it is based.
+        let current = overlay.base.unseeded
         guard let own, own.nodeCounts.contains(nodeCount) else {
-            return order.element(offset, after: overlay.base.unseeded)
+            return order.element(offset, after: current)
         }
-        if !order.contains(own.base.unseeded) { order.insert(own.base.unseeded, at: 0) }
-        let next = order.element(offset, after: overlay.base.unseeded)
-        return next == own.base.unseeded ? own : next
+
+        let ownBase = own.base.unseeded
+        if !order.contains(ownBase) { order.insert(ownBase, at: 0) }
+        let next = order.element(offset, after: current)
+        return next == ownBase ? own : next
     }
 }

@@ -2,7 +2,8 @@ import Engine
 import Search
 import Text
 
-/// The minimal run on the screen.
+/// Playing a minimal run on the screen. Its `lines` describe its events, with times in whole
+/// milliseconds, and playback stops at each line.
 extension MinimalRun {
     /// Returns the number of lines up to `now`, in whole milliseconds as they are shown.
     func lineCount(at now: Instant) -> Int {
@@ -14,11 +15,13 @@ extension MinimalRun {
 
     /// Returns the end of the next millisecond that has a line; nil if there is none after `now`.
     func nextStop(after now: Instant) -> Instant? {
-        lines.compactMap { $0.instant.map { $0 + .microseconds(999) } }.first { $0 > now }
+        let endsOfMilliseconds = lines.compactMap(\.instant).map { $0 + .microseconds(999) }
+        return endsOfMilliseconds.first { $0 > now }
     }
 }
 
-/// The state of shrinking the user's failed run to a minimal run.
+/// The state of *shrinking*: the search for the smallest run that still fails as the user's run
+/// did. `BackgroundShrinker` performs the search.
 enum ShrinkState: Hashable {
     case idle
     case searching(Progress)

@@ -1,7 +1,11 @@
 import Drawing
 import Engine
 
-/// The choice between the map and the spread, and the forecasts that keep the spread steady.
+/// The state of the *spread*, the view that draws the tree along which one value reached the nodes.
+/// It can take the place of the map.
+///
+/// `SpreadPane` lays the tree out from a forecast of all the value's arrivals, so that the picture
+/// stays steady while the value is still spreading.
 struct SpreadState: Hashable {
     /// The arrivals that the shown value will have in one cluster.
     struct Forecast: Hashable {

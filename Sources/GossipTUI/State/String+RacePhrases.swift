@@ -1,6 +1,7 @@
 /// The parts of the sentences about a race.
 extension [String] {
-    /// These sentences as one text, and then with ever fewer of them. Empty sentences are skipped.
+    /// These sentences as one text, and then with ever fewer of them, so that a pane can choose the
+    /// longest text that fits: `["A.", "B."]` gives `["A. B.", "A."]`. Empty sentences are skipped.
     var abridgments: [String] {
         let sentences = filter { !$0.isEmpty }
         return sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
@@ -13,6 +14,7 @@ extension [String] {
     }
 
     /// Returns these figures with the names of their clusters: `4 hops in heap, 8 hops in grid`.
+    /// Equal figures are joined: `4 hops in both`.
     func attributed(to names: [String]) -> String {
         if count > 1, allSatisfy({ $0 == self[0] }) {
             return "\(self[0]) in \(count == 2 ? "both" : "each")"

@@ -1,6 +1,7 @@
 import Engine
 
-/// The run from its start to the latest moment seen.
+/// The run from its start to the latest moment seen, with the events that `TimelineBar` marks on
+/// it. After a rewind, the screen shows an earlier moment, but the time line keeps its end.
 struct Timeline: Hashable {
     /// The latest moment seen.
     var end = Instant.zero
@@ -12,6 +13,6 @@ struct Timeline: Hashable {
     var broadcasts: [Instant] = []
     /// The times at which real nodes made mistakes.
     var mistakes: [Instant] = []
-    /// The batches with which the run began.
+    /// The batching with which the run began.
     var firstBatching = Batching.eager
 }

@@ -1,8 +1,11 @@
 import Drawing
 import Engine
 
-/// The ideas of the article, in its order. The screen names the key for the first that the user has
-/// not seen yet.
+/// A step of the tour for new users, through the ideas of the article "Efficient Gossip in
+/// Distributed Systems" in its order.
+///
+/// The screen hints at the key for the first step that the user has not seen yet, such as "t turns
+/// the grid into a heap". `Preferences.seenSteps` collects the steps that `shown(in:)` reports.
 enum TourStep: CaseIterable, Hashable {
     case heap
     case cut
@@ -44,14 +47,21 @@ enum TourStep: CaseIterable, Hashable {
         else { return nil }
 
         let snapshot = run.cluster.snapshot
-        let open = allCases.filter { !preferences.seenSteps.contains($0) }
+        let unseen = allCases.filter { !preferences.seenSteps.contains($0) }
+
+        // During a cut, the only hint is to heal it.
         guard snapshot.blockedLinks.isEmpty else {
-            return open.contains(.healing) && snapshot.isHealable ? .healing : nil
+            return unseen.contains(.healing) && snapshot.isHealable ? .healing : nil
         }
-        return open.first { step in
+
+        return unseen.first { step in
+            // Without a cut there is nothing to heal, and only the grid is followed by the heap.
+            if step == .healing { return false }
+            if step == .heap, snapshot.overlay != .grid { return false }
+
+            // The user's configuration may have taken the key for another action.
             let binding = preferences.keys.watching.first { $0.action == step.action }
-            let fits = step != .healing && (step != .heap || snapshot.overlay == .grid)
-            return fits && binding?.keys.isEmpty == false
+            return binding?.keys.isEmpty == false
         }
     }
 
