@@ -3,13 +3,20 @@ import Engine
 import Formats
 import Text
 
-/// One event, formatted for the log.
+/// One event, in the three columns of the `LogPane`:
+///
+/// ```
+/// time     location  text
+/// 0:12.34  n8        learns 1240 from n3
+/// ```
 struct LogLine {
     let entry: NumberedEvent
     let glyphs: GlyphSet
     var names = NodeNames()
+    /// False for real nodes whose workload spreads no values.
     var hasValues = true
-    /// The content of a reply in a keyed workload; nil for other events.
+    /// The content of a reply in a workload with keys, such as logs or transactions; nil for other
+    /// events.
     var answer: KeyedAnswer?
     /// A summary of the message or request; nil if its values describe it fully.
     var message: String?
@@ -32,16 +39,38 @@ struct LogLine {
         }
     }
 
-    var text: StyledText {
+    /// The description of the event, from the most specific source that it has.
+    var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
+
+    /// The description by the summary in `message`; nil if the event has none.
+    private var textWithSummary: StyledText? {
+        guard let message else { return nil }
+        return switch entry.event {
+        case .sent: .metric(message)
+        case .invoked: .label("is asked ") + .metric(message)
+        case .completed: .label("replies ") + .metric(message)
+        default: nil
+        }
+    }
+
+    /// The description of a message or request in a workload without values; otherwise nil.
+    private var textWithoutValues: StyledText? {
+        guard !hasValues else { return nil }
+        switch entry.event {
+        case .sent: return .label("is sent")
+        case .delivered:
+            let (verb, _) = entry.event.words(names)
+            return .label(verb)
+        case .invoked: return .label("gets a request")
+        case .completed: return answer?.words ?? .label("replies")
+        default: return nil
+        }
+    }
+
+    /// The event's own verb and object, such as `learns` and `1240 from n3`.
+    private var usualText: StyledText {
         let (verb, object) = entry.event.words(names)
         return switch entry.event {
-        case .sent where message != nil: .metric(message ?? "")
-        case .invoked where message != nil: .label("is asked ") + .metric(message ?? "")
-        case .completed where message != nil: .label("replies ") + .metric(message ?? "")
-        case .sent where !hasValues: .label("is sent")
-        case .delivered where !hasValues: .label(verb)
-        case .invoked where !hasValues: .label("gets a request")
-        case .completed where !hasValues: answer?.words ?? .label("replies")
         case .sent(let message), .delivered(let message):
             StyledText(verb + " ", style)
                 + .metric(InFlightPane.text(of: message.content, columns: 24))
@@ -53,9 +82,11 @@ struct LogLine {
         }
     }
 
+    /// The style of the verb.
     private var style: Style {
         switch entry.event {
         case .sent(let message) where message.content.purpose() == .repair: .repair
+        // The end of a fault.
         case .cut(.none), .impaired([]): .pass
         case .dropped(_, .cut), .cut: .cut
         case .dropped(_, .down): .crashed
@@ -85,7 +116,8 @@ extension KeyedAnswer {
             return .label("shows ")
                 + Self.list(sightings, by: \.key) { places in
                     let offsets = places.map(\.offset)
-                    let (least, most) = (offsets.min() ?? 0, offsets.max() ?? 0)
+                    let least = offsets.min() ?? 0
+                    let most = offsets.max() ?? 0
                     return least == most ? "\(least)" : "\(least) to \(most)"
                 }
         }
@@ -93,14 +125,15 @@ extension KeyedAnswer {
 
     /// Formats the elements grouped by key, with keys in order of first appearance.
     private static func list<Element>(
-        _ elements: [Element], by key: (Element) -> Int, _ words: ([Element]) -> String
+        _ elements: [Element], by keyOf: (Element) -> Int, _ describe: ([Element]) -> String
     ) -> StyledText {
         var keys: [Int] = []
-        for element in elements where !keys.contains(key(element)) { keys.append(key(element)) }
-        return .joining(
-            keys.map { one in
-                .label("\(one): ") + .metric(words(elements.filter { key($0) == one }))
-            })
+        for key in elements.map(keyOf) where !keys.contains(key) { keys.append(key) }
+
+        let groups = keys.map { key -> StyledText in
+            .label("\(key): ") + .metric(describe(elements.filter { keyOf($0) == key }))
+        }
+        return .joining(groups)
     }
 }
 

@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// The latest events, newest last.
+/// The pane of the log: the latest events, newest last. `LogLine` formats each event. Lines that a
+/// protocol file has printed stand between the events.
 ///
 /// ```
 ///  0:12.34  n3→n8    sends {1240}
@@ -57,14 +58,21 @@ struct LogPane: Pane {
 
     /// Returns the newest `count` events and printed lines, in their order.
     private func rows(_ count: Int) -> [Row] {
-        var (events, output, rows) = (entries[...], printed[...], [Row]())
+        var events = entries[...]
+        var output = printed[...]
+        var rows: [Row] = []
+
+        // Merge both lists from their ends. A printed line has the number of the event that follows
+        // it, so it is the newer of the two only if its number is greater.
         while rows.count < count {
-            if let last = output.last, last.number > events.last?.number ?? -1 {
+            let newestEventNumber = events.last?.number ?? -1
+            if let newestPrinted = output.last, newestPrinted.number > newestEventNumber {
                 let line = output.removeLast().line
                 let text = StyledText("prints ", .warning) + .metric(line.text)
                 rows.append((line.instant.fineClock, .label(names[line.node]), text))
-            } else if let event = events.popLast().map(line) {
-                rows.append((event.time, event.location, event.text))
+            } else if let entry = events.popLast() {
+                let line = line(for: entry)
+                rows.append((line.time, line.location, line.text))
             } else {
                 break
             }

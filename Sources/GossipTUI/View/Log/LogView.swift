@@ -1,7 +1,8 @@
 import Drawing
 import Engine
 
-/// The log of events, beside a small map on a wide screen.
+/// The view `log`: a `LogPane` with the events of the run, beside a small map on a screen of at
+/// least 116 columns.
 enum LogView: DashboardView {
     static let kind = ViewKind.log
 

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The one result that the map view shows in large digits.
+/// The one result that the map view shows in large digits, such as `time to the last node, value 4:
+/// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -13,8 +14,13 @@ struct MapHeadline {
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// Returns the headline of the protocol or of a suspicion, or else the time to the last node. A
-    /// challenge has the latency that it judges.
+    /// Returns the first of these headlines that exists:
+    ///
+    /// 1. The protocol's own.
+    /// 2. That of `rumor`, the news that a node is suspected or dead.
+    /// 3. The time that a single value took to reach its last node.
+    /// 4. In a challenge, the latency that it judges.
+    /// 5. The maximum over all values.
     func content(suspicion rumor: RumorView?) -> ProtocolState.Headline {
         if let own = snapshot.protocolState.headline { return own }
         if let rumor { return rumor.headline }
@@ -35,12 +41,11 @@ struct MapHeadline {
     /// The time of the latest finished value; nil under load, where it would change too fast to
     /// be read, unless the user follows a value.
     private var valueHeadline: ProtocolState.Headline? {
-        guard selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad,
-            !snapshot.hasHiddenValues,
-            let arrivals = cluster.details.finishedArrivals,
-            case let path = snapshot.deliveries(among: arrivals),
-            path.arrivals.count >= snapshot.liveCount
+        let isReadable = selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
+        guard isReadable, !snapshot.hasHiddenValues, let finished = cluster.details.finishedArrivals
         else { return nil }
+        let path = snapshot.deliveries(among: finished)
+        guard path.arrivals.count >= snapshot.liveCount else { return nil }
 
         let time = snapshot.nominalDuration(of: path)
         let rounds = snapshot.roundCount(of: path).map { ", \($0.grouped("round"))" } ?? ""
@@ -48,7 +53,7 @@ struct MapHeadline {
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(path.value)",
             time.reading.number, time.reading.unit + rounds, notes: [route(of: path)])
-        if path.arrivals.count < arrivals.arrivals.count {
+        if path.arrivals.count < finished.arrivals.count {
             headline.notes.append("Recoveries after a crash do not count.")
         }
         headline.value = path.value
@@ -60,17 +65,18 @@ struct MapHeadline {
     private func route(of path: ValueArrivals) -> String {
         let hops = path.lastHopCount.grouped("hop")
         let route = "\(hops) from \(snapshot.label(of: path.origin))"
-        guard let last = path.arrivals.last,
-            path.path(to: last.node, validationTime: .zero)
-                .contains(where: { $0.arrival.kind != .dissemination })
-        else { return route }
+        guard let last = path.arrivals.last else { return route }
+        let steps = path.path(to: last.node, validationTime: .zero)
+        let hasRepairStep = steps.contains { $0.arrival.kind != .dissemination }
+        guard hasRepairStep else { return route }
 
         let means = snapshot.scenario.broadcastProtocol.repair == .antiEntropy ? "gossip" : "repair"
         let long = "\(route), and a wait for \(means)"
         return long.columns <= columns ? long : "\(hops) and a wait for \(means)"
     }
 
-    /// Returns the maximum since the last change, as the histogram shows it.
+    /// Returns the maximum since the last change, as the histogram shows it: a nominal time, or the
+    /// measured time once real nodes have a verdict.
     private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
         let isJudged = cluster.realNodes?.verdict != nil
         return snapshot.statistics.latencies(measure).maximum.map {
@@ -88,18 +94,20 @@ struct MapHeadline {
             return ProtocolState.Headline(heading, notes: ["Shown once clients have read a value."])
         }
 
-        let isWhole = snapshot.missingValues.isEmpty || snapshot.phase == .finished
+        let countsAllValues = snapshot.missingValues.isEmpty || snapshot.phase == .finished
         let note =
             "median \(median.wholeMilliseconds) ms"
-            + (isWhole ? "" : "; only values that reached all nodes count")
+            + (countsAllValues ? "" : "; only values that reached all nodes count")
         let meaning = "A value is stable once no read misses it."
         return ProtocolState.Headline(
             heading, maximum.wholeMilliseconds, "ms", notes: [note, meaning])
     }
 
+    /// The longest time of any value since the last change, or the reason why there is none.
     private var slowestHeadline: ProtocolState.Headline {
         let heading = "time to the last node"
         let statistics = snapshot.statistics
+        // A value is hidden if real nodes got it in no message that visibly contains it.
         guard !snapshot.hasHiddenValues else {
             return ProtocolState.Headline(
                 heading, notes: ["Unknown: only reads show when a hidden value arrives."])
@@ -115,10 +123,10 @@ struct MapHeadline {
         }
 
         // A delivery can take longer than any complete value, as to a node that was down.
-        if measure == .delivery, let other = maximum(.delivery), other != longest {
+        if measure == .delivery, let slowest = maximum(.delivery), slowest != longest {
             let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
             return ProtocolState.Headline(
-                "max time to a node", other.reading.number, other.reading.unit,
+                "max time to a node", slowest.reading.number, slowest.reading.unit,
                 notes: ["the slowest of \(deliveries)"])
         }
 

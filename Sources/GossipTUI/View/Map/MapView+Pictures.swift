@@ -1,9 +1,15 @@
 import Drawing
 import Engine
 
-/// The maps and spreads of the clusters, which races and lessons also show.
+/// Creates the pictures of the clusters from the dashboard's state. Races and lessons show them
+/// too.
+///
+/// A *map* (`ClusterPane`) has the nodes, links and messages. A *spread* (`SpreadPane`) can take
+/// its place, and has the tree along which a value travelled. Both are about one value, the
+/// `ShownValue`.
 extension MapView {
-    /// Returns the map of the shown value. Sides from 1 are the rivals.
+    /// Returns a cluster's map, without the user's selection. Side 0 is the first cluster, and the
+    /// sides from 1 are its rivals in a race or a lesson.
     static func map(of state: DashboardState, side: Int = 0) -> ClusterPane {
         let cluster = state.run.cluster
         let shown = state.run.shownValue
@@ -12,23 +18,28 @@ extension MapView {
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: state.glyphs, focus: shown.spread(in: snapshot))
         pane.snapshot.outdatedNodes = NodeSet()
+        pane.hasRivals = !cluster.rivals.isEmpty
+
+        // The nodes are coloured by the time at which the value arrived, or in a large tree by hop.
         pane.scale = state.arrivalScale
         pane.arrivalMap = shown.arrivalMaps[side]
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
-        pane.hasRivals = !cluster.rivals.isEmpty
         if snapshot.isLargeTree, !pane.hasRivals, !state.run.views.showsSpread,
             let path = shown.arrivals[side]
         {
             pane.arrivalMap?.colorByHop(path, in: snapshot)
         }
 
-        let frame = state.run.clock.pictureSpeed.trailTimes.frame
-        pane.hasFastLinks = snapshot.scenario.network.meanLatencies.upperBound < frame
+        // A message that is faster than one frame of the screen is seen only by its trail.
+        let frameTime = state.run.clock.pictureSpeed.trailTimes.frame
+        pane.hasFastLinks = snapshot.scenario.network.meanLatencies.upperBound < frameTime
         pane.trails = cluster.details.trails(inCluster: side)
         if snapshot.blockedLinks.isEmpty {
             pane.crossing = cluster.details.crossing(inCluster: side)
         }
         if side == 0 { pane.heldRanges = cluster.details.heldRanges }
+
+        // Real nodes may use other links than those of the topology that they were given.
         if cluster.realNodes != nil {
             let given = snapshot.scenario.overlay.neighbors(nodeCount: snapshot.scenario.nodeCount)
             pane.hasObservedLinks = snapshot.neighbors != given
@@ -41,6 +52,7 @@ extension MapView {
         let run = state.run
         let details = run.cluster.details
         var pane = map(of: state)
+        // `map(of:)` has cleared the outdated nodes, which the main map shows.
         pane.snapshot = run.cluster.snapshot
         pane.focus = run.cluster.awaitedValue ?? pane.focus
         pane.arrivals = details.arrivals?.value == pane.focus?.value ? details.arrivals : nil
@@ -60,61 +72,13 @@ extension MapView {
             pane.countsMessages = layout.counterEdge == nil
             pane.caption = caption(of: pane, state, in: layout)
         }
+
         pane.chosenLinks = details.nodeReport?.links
         run.suspicionView?.show(in: &pane, hasHeadline: layout?.shows(.statistics) == false)
         return pane
     }
 
-    private static func caption(
-        of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout
-    ) -> StyledText {
-        let snapshot = pane.snapshot
-        let traits = state.run.mode.traits
-        let columns = (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2
-        let hasHeadline = !layout.shows(.statistics)
-        if layout.shows(.cluster),
-            let own = pane.protocolCaption(within: columns, hasHeadline: hasHeadline)
-        {
-            return own
-        }
-        // A chapter has its own words for a cluster without values.
-        if traits.isNarrated, snapshot.valueCount == 0 { return .empty }
-
-        if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
-            return repair
-        }
-
-        // Beside a challenge's latencies, a true latency would seem to contradict them.
-        let isFollowed = state.run.selection.followedValue != nil
-        let hidesTime = !isFollowed && state.latencyMeasure == .stable
-        let isFinished = pane.focus.map { $0.holderCount >= snapshot.liveCount } ?? false
-        var time: TimeSpan?
-        // The time of a recovery after a crash could exceed the histogram's maximum.
-        if isFinished, !hidesTime, let path = pane.arrivals,
-            snapshot.deliveries(among: path).arrivals.last == path.arrivals.last
-        {
-            time = snapshot.nominalDuration(of: path)
-        }
-        let value = pane.focus?.value
-        let path = layout.shows(.path) ? state.run.cluster.details.path : nil
-        let isExplained = path.map { $0.value == value && !$0.isChosen } ?? false
-
-        var caption = ClusterCaption(
-            snapshot: snapshot, focus: pane.focus, latency: isExplained ? nil : time,
-            isRepaired: pane.arrivalMap?.isRepaired ?? false,
-            hasTime: hasHeadline || (isFinished && !headline(of: state).isTime(of: value)))
-        let lastArrival = pane.arrivals?.arrivals.last?.at ?? .distantFuture
-        let isBesideEmptyHistogram = snapshot.statistics.deliveries.count == 0
-        caption.isFromEarlierSettings =
-            (isFollowed || isBesideEmptyHistogram) && lastArrival < snapshot.statistics.since
-        caption.tellsFate = !traits.withholdsAnswer
-        let isMoving = value.map { snapshot.valueStates.state(of: $0).isMoving } ?? false
-        if !traits.isNarrated, !isMoving {
-            caption.nextValueTime = state.run.cluster.details.nextValueTime
-        }
-        return caption.text(within: columns)
-    }
-
+    /// Returns the result that the pane of statistics shows beside the map.
     static func headline(of state: DashboardState) -> MapHeadline {
         MapHeadline(
             cluster: state.run.cluster, selection: state.run.selection,
@@ -133,9 +97,10 @@ extension MapView {
     static func spreads(of state: DashboardState, in areas: [Rect]) -> [(
         pane: SpreadPane, area: Rect
     )] {
-        zip(spreads(of: state), areas).map { pane, area in
+        let commonLines = areas.map(\.rows).min() ?? .max
+        return zip(spreads(of: state), areas).map { pane, area in
             var pane = pane
-            pane.commonLines = areas.map(\.rows).min() ?? .max
+            pane.commonLines = commonLines
             return (pane, area)
         }
     }

@@ -1,13 +1,18 @@
 import Drawing
 import Engine
 
-/// The picture of the cluster, with the most important panes of the other views beside it.
+/// The view `map`, with which the dashboard opens: the picture of the cluster, with the most
+/// important panes of the other views beside it.
+///
+/// This file lists the view's own panes and its footer. `ScreenLayout.layOutMap` decides which
+/// panes are shown, and where.
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 
     static let panes = [
         PaneSource(.cluster) { state, layout in
             let map = mainMap(of: state, in: layout)
+            // The tree along which the value travelled takes the map's place on request.
             return spreads(of: state).first?.replacing(map) ?? map
         },
         PaneSource(.statistics) { state, layout in
@@ -45,6 +50,7 @@ enum MapView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) { layout.layOutMap() }
 
+    /// Returns the keys of the footer, most important first: a narrow screen keeps the first ones.
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions = state.run.selectedMessage == nil ? [] : FooterKeys.messageCommands
         actions += [.menu(.open), .cluster(.nextTopology), .cluster(.toggleCut)]
@@ -67,6 +73,7 @@ extension ViewKind {
 }
 
 extension PaneKind {
+    /// The map itself.
     static let cluster = PaneKind("cluster", in: .map)
     /// The protocol's headline, and the cost of a value.
     static let statistics = PaneKind("statistics", in: .map)

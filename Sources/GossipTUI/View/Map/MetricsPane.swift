@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The protocol's headline in large digits, and the message cost of a value.
+/// The pane `statistics` beside the map: one result in large digits (see `MapHeadline`) with its
+/// notes, and the message cost of a value.
 ///
 /// ```
 ///  time to the last node, value 7
@@ -37,39 +38,59 @@ struct MetricsPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.columns > 0 else { return }
-        var lines = [StyledText(headline.heading, .title)]
-        if let number = headline.number, let result {
-            let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
-            // The large digits have no sign and no exponent.
-            let fits =
-                !number.contains { $0 == "-" || $0 == "e" } && large.columns <= area.columns
-                && area.rows >= LargeNumber.rows + 2
-            lines += fits ? large.lines(style: .metric) : [.metric(result)]
-        }
+        var lines = [StyledText(headline.heading, .title)] + resultLines(in: area)
+
         let cost = costLines(within: area.columns)
         for (index, note) in headline.notes.enumerated() {
-            // Only the first note matters more than the parts of the cost.
-            let room = area.rows - lines.count - (index == 0 ? 1 : cost.count)
+            // The first note may displace the detail of the cost; later notes may not.
+            let reservedRows = index == 0 ? 1 : cost.count
             let wrapped = note.wrapped(to: area.columns, style: .label)
-            if wrapped.count <= room { lines += wrapped }
+            if wrapped.count <= area.rows - lines.count - reservedRows { lines += wrapped }
         }
         canvas.write(lines, in: area)
-        let costCount = min(cost.count, area.rows - lines.count)
-        canvas.write(
-            cost,
-            in: area.highest(max(Self.rows + 1, lines.count + costCount)).lowest(max(0, costCount)))
+
+        // The cost ends in a fixed row, unless the notes push it down or the pane is lower.
+        let costRows = min(cost.count, area.rows - lines.count)
+        let usedArea = area.highest(max(Self.rows + 1, lines.count + costRows))
+        canvas.write(cost, in: usedArea.lowest(max(0, costRows)))
     }
 
-    /// Returns the cost of a value or, for the challenges, of an operation, and its parts.
+    /// Returns the result in large digits if they fit, or else in one line; empty if there is none.
+    private func resultLines(in area: Rect) -> [StyledText] {
+        guard let number = headline.number, let result else { return [] }
+        let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
+        // The large digits have no sign and no exponent.
+        let hasPlainDigits = !number.contains { $0 == "-" || $0 == "e" }
+        let fits = large.columns <= area.columns && area.rows >= LargeNumber.rows + 2
+        return hasPlainDigits && fits ? large.lines(style: .metric) : [.metric(result)]
+    }
+
+    // MARK: The cost
+
+    /// The line with the cost, and wordings for a line of detail below it, of which the first that
+    /// fits is shown.
+    private typealias CostText = (total: StyledText, details: [String])
+
+    /// Returns the cost of a value or, for the challenges, of an operation. A second line has a
+    /// detail, if one fits.
     private func costLines(within columns: Int) -> [StyledText] {
         guard snapshot.protocolState.hasValues else { return [snapshot.sentText] }
-        let (total, parts) =
-            ChallengeLimits.areMeant(for: snapshot.scenario)
-            ? operationCost : measuresDeliveries ? duplicateCost : valueCost
-        return [total] + parts.filter { $0.columns <= columns }.prefix(1).map(StyledText.label)
+        let cost: CostText =
+            if ChallengeLimits.areMeant(for: snapshot.scenario) {
+                operationCost
+            } else if measuresDeliveries {
+                duplicateCost
+            } else {
+                valueCost
+            }
+        guard let detail = cost.details.first(where: { $0.columns <= columns }) else {
+            return [cost.total]
+        }
+        return [cost.total, .label(detail)]
     }
 
-    private var operationCost: (total: StyledText, parts: [String]) {
+    /// The messages per operation, with the limits of the challenges.
+    private var operationCost: CostText {
         let bounds = ChallengeLimits.all.map {
             "\($0.messagesPerOperation.whole) in \($0.shortName)"
         }
@@ -80,8 +101,9 @@ struct MetricsPane: Pane {
         return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
     }
 
-    /// The reason why the article's batched heap has another cost, in several lengths; empty for
-    /// any other cluster.
+    /// The reason why the cost differs from the 16 messages per operation that the article behind
+    /// this project reports for a heap with batches, in several lengths; empty for any other
+    /// cluster.
     private var remarkOnArticle: [String] {
         let article = NamedScenario.blogHeapBatched.scenario
         let spreading = snapshot.scenario.broadcastProtocol
@@ -102,12 +124,14 @@ struct MetricsPane: Pane {
         ]
     }
 
-    private var duplicateCost: (total: StyledText, parts: [String]) {
+    /// The duplicates per node, with the messages per value.
+    private var duplicateCost: CostText {
         let messages = snapshot.settled(.messagesPerValue).map { "\($0.whole) messages per value" }
         return (snapshot.duplicatesText, [messages].compactMap(\.self))
     }
 
-    private var valueCost: (total: StyledText, parts: [String]) {
+    /// The messages per value, with the size of a batch or with the outcomes of the messages.
+    private var valueCost: CostText {
         guard let cost = snapshot.statistics.valueCost,
             let mean = snapshot.settled(.messagesPerValue), let counts = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
@@ -117,22 +141,23 @@ struct MetricsPane: Pane {
             + .label(count == 1 ? " message per value" : " messages per value")
         guard snapshot.areOutcomesKnown else { return (total, []) }
 
-        let valueCount = cost.newValuesPerUsefulMessage
-        if snapshot.scenario.broadcastProtocol.batching != .eager, valueCount >= 1.1 {
-            let size = ((valueCount * 10).rounded() / 10).grouped
+        let valuesPerBatch = cost.newValuesPerUsefulMessage
+        if snapshot.scenario.broadcastProtocol.batching != .eager, valuesPerBatch >= 1.1 {
+            let size = ((valuesPerBatch * 10).rounded() / 10).grouped
             return (
                 total, ["a useful batch has \(size) new values", "\(size) new values per batch"]
             )
         }
 
-        let starts = ["useful (first to arrive)", "useful (new)", "useful"]
+        let usefulWords = ["useful (first to arrive)", "useful (new)", "useful"]
         let lines = otherOutcomes(of: counts, among: count).flatMap { others in
-            starts.map { "\(counts[.useful].grouped) \($0), \(others)" }
+            usefulWords.map { "\(counts[.useful].grouped) \($0), \(others)" }
         }
         return (total, lines)
     }
 
-    /// Returns lists of those among `total` messages that are not useful, longest first.
+    /// Returns wordings for the messages among `total` that are not useful, longest first: every
+    /// outcome by name, then only the first by name, and then all as `32 other`.
     private func otherOutcomes(of counts: OutcomeCounts, among total: Int) -> [String] {
         func words(_ outcome: MessageOutcome) -> String {
             "\(counts[outcome].grouped) \(outcome.rawValue)"

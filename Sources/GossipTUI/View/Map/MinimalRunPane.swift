@@ -3,8 +3,9 @@ import Engine
 import Search
 import Text
 
-/// The events of the minimal failing run, its result, the advice, and the command that reproduces
-/// it. The current event is marked and kept in view.
+/// The events of the minimal failing run, to which shrinking has reduced a failure. Below them is
+/// the *conclusion*: the result, the advice, and the command that reproduces the run. While the run
+/// is replayed, the current event is marked and kept in view.
 ///
 /// ```
 ///   0.125 s  the link n0-n1 is cut
@@ -31,60 +32,72 @@ struct MinimalRunPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0, area.columns > 0 else { return }
-        let (events, latest) = events(within: area.columns)
+        let (events, pastLineCount) = events(within: area.columns)
         let conclusion = conclusion(within: area.columns)
-        // Keep some upcoming events in view as well.
-        let first = { (rows: Int) in max(0, latest - rows * 2 / 3) }
+
+        /// Returns the first line to show in `rows`, so that a third of them is left for upcoming
+        /// events.
+        func scrollOffset(rows: Int) -> Int { max(0, pastLineCount - rows * 2 / 3) }
+
         if conclusion.count <= area.rows / 2 {
-            // The conclusion stays in view, however many events there are.
+            // A short conclusion stays in view, and only the events scroll.
             let rows = min(area.rows - conclusion.count, events.count)
-            let shown = events.dropFirst(min(first(rows), events.count - rows)).prefix(rows)
-            canvas.write(shown + conclusion, in: area)
+            let skipped = min(scrollOffset(rows: rows), events.count - rows)
+            canvas.write(events.dropFirst(skipped).prefix(rows) + conclusion, in: area)
         } else {
+            // A long conclusion scrolls with the events. At the end, scroll as far as its result.
             let lines = events + conclusion
-            let wanted = isOver ? events.count + 1 : first(area.rows)
+            let wanted = isOver ? events.count + 1 : scrollOffset(rows: area.rows)
             let skipped = min(wanted, max(0, lines.count - area.rows))
             canvas.write(Array(lines.dropFirst(skipped)), in: area)
         }
     }
 
-    /// Returns the lines of all events, and the number of lines up to the current event.
-    private func events(within columns: Int) -> (lines: [StyledText], latest: Int) {
-        let count = run.lineCount(at: now)
+    /// Returns the lines of all events, and the number of lines up to the end of the current event.
+    private func events(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
+        let pastCount = run.lineCount(at: now)
         let timeColumns = run.lines.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
-        let indent = timeColumns + 4
+        let blankTime = String(repeating: " ", count: timeColumns)
+        // The marker and the gap after the time take two columns each.
+        let textColumns = max(12, columns - timeColumns - 4)
+
         var lines: [StyledText] = []
-        var latest = 0
-        for (index, line) in run.lines.enumerated() {
-            let isLatest = index == count - 1 && !isOver
-            let style: Style = index >= count ? .faint : isLatest ? .metric : .label
-            let mark = StyledText(isLatest ? "▶ " : "  ", .pass)
-            let time = line.time.rightAligned(to: timeColumns)
+        var pastLineCount = 0
+        for (index, event) in run.lines.enumerated() {
+            let hasHappened = index < pastCount
+            let isCurrent = index == pastCount - 1 && !isOver
+            let usualStyle: Style = hasHappened ? .label : .faint
+            let style: Style = isCurrent ? .metric : usualStyle
+
             // A label that is too wide for the time column becomes part of the text.
-            let words = time.columns > timeColumns ? "\(line.time)  \(line.text)" : line.text
-            let texts = words.wrapped(to: max(12, columns - indent))
-            for (row, text) in texts.enumerated() {
-                let isFirst = row == 0 && time.columns <= timeColumns
-                let lead = isFirst ? time : String(repeating: " ", count: timeColumns)
-                lines.append(
-                    (row == 0 ? mark : .label("  ")) + .faint("\(lead)  ")
-                        + StyledText(text, style))
+            let time = event.time.rightAligned(to: timeColumns)
+            let timeFits = time.columns <= timeColumns
+            let words = timeFits ? event.text : "\(event.time)  \(event.text)"
+
+            let marker = StyledText(isCurrent ? "▶ " : "  ", .pass)
+            let firstLead = marker + .faint("\(timeFits ? time : blankTime)  ")
+            let laterLead = StyledText.label("  ") + .faint("\(blankTime)  ")
+            for (row, text) in words.wrapped(to: textColumns).enumerated() {
+                lines.append((row == 0 ? firstLead : laterLead) + StyledText(text, style))
             }
-            if index < count { latest = lines.count }
+            if hasHappened { pastLineCount = lines.count }
         }
-        return (lines, latest)
+        return (lines, pastLineCount)
     }
 
-    /// Returns the result, the evidence, the advice and the command.
+    /// Returns a blank line, the result, the evidence, the advice and the command.
     private func conclusion(within columns: Int) -> [StyledText] {
-        let reasons = run.evidence + [run.advice].compactMap(\.self)
-        let result = (run.word.map { "\($0): " } ?? "") + run.result
-        let texts: [(String, Style)] =
-            [("", .label), (result, .fail)] + reasons.map { ($0, .label) } + [
-                ("", .label), (run.command, .faint),
-            ]
-        return texts.flatMap { text, style in
+        func paragraph(_ text: String, _ style: Style) -> [StyledText] {
             text.isEmpty ? [.empty] : text.wrapped(to: columns, style: style)
         }
+
+        let result = (run.word.map { "\($0): " } ?? "") + run.result
+        var lines: [StyledText] = [.empty]
+        lines += paragraph(result, .fail)
+        for evidence in run.evidence { lines += paragraph(evidence, .label) }
+        if let advice = run.advice { lines += paragraph(advice, .label) }
+        lines.append(.empty)
+        lines += paragraph(run.command, .faint)
+        return lines
     }
 }

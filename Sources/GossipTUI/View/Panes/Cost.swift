@@ -2,24 +2,28 @@ import Drawing
 import Engine
 import Text
 
-/// The messages per operation, once there are enough samples to show the number.
+/// The messages between nodes per client operation (msgs/op), once there are enough samples to show
+/// the number. Panes that show the cost create it, and show none while it is nil.
 struct Cost {
+    /// The messages per operation.
     let total: Double
 
-    /// The sample size that suffices: values that have spread as far as they can, or else
-    /// operations.
+    /// The sample size that suffices: this many values that have spread as far as they can, or else
+    /// this many operations.
     private static let enough = (values: 3, operations: 50)
 
     /// Creates the cost of a run; nil at the start, when most messages for the first values have
     /// not been sent yet.
     init?(_ run: ClusterSnapshot) {
         let traffic = run.statistics.traffic
-        let settledCount =
-            run.statistics.propagation.count
-            + min(run.statistics.incompleteCount, run.missingValues.reduce(0) { $0 + $1.count })
-        guard let total = traffic.messagesPerOperation,
-            run.phase == .finished || settledCount >= Self.enough.values
-                || traffic.operationCount >= Self.enough.operations
+        let completeCount = run.statistics.propagation.count
+        let missingCount = run.missingValues.reduce(0) { $0 + $1.count }
+        // A value has settled once it has reached every node, or is known to be missing somewhere.
+        let settledCount = completeCount + min(run.statistics.incompleteCount, missingCount)
+        let hasEnoughSamples =
+            settledCount >= Self.enough.values || traffic.operationCount >= Self.enough.operations
+
+        guard let total = traffic.messagesPerOperation, run.phase == .finished || hasEnoughSamples
         else { return nil }
         self.total = total
     }
@@ -35,25 +39,31 @@ struct Cost {
     var text: String { total < 100 ? total.withOneDecimal : total.whole }
 }
 
+/// The parts of the cost of a value, for the panes that explain it.
 extension ClusterSnapshot {
     /// Returns the messages per value by their outcomes, times `scale`; nil before a value has
-    /// spread. Those that were not useful are divided like the messages that have arrived or were
-    /// lost, so that the parts do not move with the messages in flight.
+    /// spread. A flood in the grid of 25 nodes has 24 useful and 32 redundant messages.
+    ///
+    /// The total and the useful messages are measured per value. The rest is divided in the
+    /// proportions of the messages that have arrived or were lost, so that the parts do not move
+    /// with the messages in flight.
     func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
         guard let cost = statistics.valueCost else { return nil }
         let total = Int((cost.messageCount * Double(scale)).rounded())
+        let usefulCount = Int((cost.usefulCount * Double(scale)).rounded())
         var counts = OutcomeCounts()
-        counts.add(min(total, Int((cost.usefulCount * Double(scale)).rounded())), to: .useful)
+        counts.add(min(total, usefulCount), to: .useful)
 
+        // Undelivered messages are lost or in flight. Only the lost ones have a weight.
         let traffic = statistics.traffic
         let weight = { (outcome: MessageOutcome) -> Int in
             min(traffic.outcomes[outcome], outcome == .undelivered ? traffic.droppedCount : .max)
         }
         let others = MessageOutcome.allCases.filter { $0 != .useful && weight($0) > 0 }
-        for (outcome, count) in zip(others, others.map(weight).apportioning(total - counts.total)) {
-            counts.add(count, to: outcome)
-        }
-        // If there are no such messages yet, the rest is in flight.
+        let shares = others.map(weight).apportioning(total - counts.total)
+        for (outcome, count) in zip(others, shares) { counts.add(count, to: outcome) }
+
+        // If no other outcome has a weight yet, the rest is in flight.
         counts.add(
             min(total - counts.total, traffic.outcomes[.undelivered] * scale), to: .undelivered)
         return counts

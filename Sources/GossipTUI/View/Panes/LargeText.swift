@@ -1,8 +1,21 @@
 import Drawing
 
-/// A word in a large bitmap font of half blocks, readable across a room.
+/// A word in a large bitmap font of half blocks, readable across a room. The dashboard uses it for
+/// outcomes and scores on a projector.
+///
+/// A character is five pixels high. A cell holds two pixels, one above the other, so the text takes
+/// three rows:
+///
+/// ```
+/// # #  ###      █ █ █▀█
+/// # #  # #      █▀█ █▀█
+/// ###  ###  →   ▀ ▀ ▀ ▀
+/// # #  # #
+/// # #  # #
+/// ```
 struct LargeText {
     static let rows = 3
+    private static let pixelRows = 5
     /// The smallest window that can spare the room.
     static let minWindow = (columns: 110, rows: 36)
 
@@ -12,7 +25,7 @@ struct LargeText {
 
     init(_ text: String) { self.text = text }
 
-    /// The rows of each character; `#` is filled.
+    /// The rows of pixels of each character; `#` is filled.
     private static let font: [Character: [String]] = [
         "0": ["###", "# #", "# #", "# #", "###"], "1": [" # ", "## ", " # ", " # ", "###"],
         "2": ["###", "  #", "###", "#  ", "###"], "3": ["###", "  #", " ##", "  #", "###"],
@@ -72,21 +85,30 @@ struct LargeText {
     /// Draws the text from the top left cell of `area`.
     func draw(on canvas: inout Canvas, in area: Rect, style: Style) {
         let bitmaps = text.compactMap { Self.font[$0] }
-        let dots = (0..<5).map { row in
+        let pixels: [[Bool]] = (0..<Self.pixelRows).map { row in
             bitmaps.map { $0[row] }.joined(separator: " ").map { $0 == "#" }
         }
-        for down in 0..<Self.rows {
-            for across in dots[0].indices {
-                let lower = down < 2 && dots[2 * down + 1][across]
-                guard let glyph = Self.half(dots[2 * down][across], lower) else { continue }
-                canvas[area.column + across, area.row + down] = Cell(glyph: glyph, style: style)
+
+        for row in 0..<Self.rows {
+            // The last row of cells has only upper pixels.
+            let hasLowerPixels = 2 * row + 1 < Self.pixelRows
+            for column in pixels[0].indices {
+                let upper = pixels[2 * row][column]
+                let lower = hasLowerPixels && pixels[2 * row + 1][column]
+                guard let glyph = Self.block(upper: upper, lower: lower) else { continue }
+                canvas[area.column + column, area.row + row] = Cell(glyph: glyph, style: style)
             }
         }
     }
 
     /// Returns the block character for two vertically stacked pixels; nil if both are empty.
-    private static func half(_ upper: Bool, _ lower: Bool) -> Unicode.Scalar? {
-        upper ? (lower ? "█" : "▀") : (lower ? "▄" : nil)
+    private static func block(upper: Bool, lower: Bool) -> Unicode.Scalar? {
+        switch (upper, lower) {
+        case (true, true): "█"
+        case (true, false): "▀"
+        case (false, true): "▄"
+        case (false, false): nil
+        }
     }
 
     /// Returns true if the window is large enough, and can show the font's blocks.

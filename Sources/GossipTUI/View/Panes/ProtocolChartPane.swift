@@ -2,22 +2,26 @@ import Drawing
 import Engine
 import Text
 
-/// A chart that the protocol gives of itself, in place of a pane about values.
+/// A chart that the protocol supplies about its own state, with a line of notes below it. `Screen`
+/// shows it in the place of a pane about values.
 struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 
     /// Creates the pane that replaces `kind`; nil if the protocol has no chart for it.
     init?(replacing kind: PaneKind, from state: ProtocolState, in view: ViewKind) {
-        // A single chart beside values leaves their sets in the other views.
+        // A protocol with a single chart shows it only beside the map. The other views keep their
+        // usual panes.
         if state.charts.count == 1, view != .map { return nil }
-        // Without values, the first chart gets the largest pane, and the statistics view has three.
-        let panes: [[PaneKind]] =
+
+        // Entry i has the panes that chart i replaces. Without values, the first chart gets the
+        // largest pane, and the statistics view has room for three charts.
+        let replacedPanes: [[PaneKind]] =
             state.hasValues
             ? [[.values], [.latency]] : [[.latency], [.values, .value], [.tradeOff]]
-        guard let chart = zip(panes, state.charts).first(where: { $0.0.contains(kind) })?.1 else {
-            return nil
-        }
-        self.chart = chart
+        guard let index = replacedPanes.firstIndex(where: { $0.contains(kind) }),
+            index < state.charts.count
+        else { return nil }
+        chart = state.charts[index]
     }
 
     var name: String { chart.name }

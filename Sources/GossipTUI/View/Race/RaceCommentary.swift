@@ -4,6 +4,10 @@ import Text
 
 /// The commentary on the current value of a race: which cluster is first, by how much, and why. It
 /// never speaks of other values, which are the subject of `RaceStandings`.
+///
+/// `RaceScreen` writes it after "This value:", as in `heap is first. From n14, it took 5 hops in
+/// heap, 6 hops in grid.` A *heat* is one value's spread through all clusters, and has a *run* for
+/// each. A *side* is the index of a cluster.
 struct RaceCommentary {
     private let names: [String]
     /// `both` or `all`.
@@ -32,16 +36,22 @@ struct RaceCommentary {
         guard let heat = heats.last else { return "" }
         let leaders = heat.leaders(at: now)
         if leaders.contains(side) { return leaders.count == 1 ? "first!" : "tie" }
-        guard let time = heat.runs[side].time else { return "" }
-        guard !leaders.isEmpty, let best = heat.runs.compactMap(\.time).min() else { return "" }
-        var lag = time - best < .milliseconds(1) ? "<1 ms" : (time - best).readingText
-        if let count = heat.runs[side].roundCount,
-            let fewest = heat.runs.compactMap(\.roundCount).min(),
-            count > fewest
-        {
-            lag = (count - fewest).grouped("round")
-        }
+        guard !leaders.isEmpty, let lag = lag(of: side, in: heat) else { return "" }
         return isBrief ? "+\(lag)" : "\(lag) later"
+    }
+
+    /// Returns the distance behind the best cluster, in rounds if it took more rounds, and
+    /// otherwise in time; nil if the value has not reached all its nodes.
+    private func lag(of side: Int, in heat: RaceCourse.Heat) -> String? {
+        let run = heat.runs[side]
+        guard let time = run.time, let best = heat.runs.compactMap(\.time).min() else { return nil }
+
+        if let rounds = run.roundCount, let fewest = heat.runs.compactMap(\.roundCount).min(),
+            rounds > fewest
+        {
+            return (rounds - fewest).grouped("round")
+        }
+        return time - best < .milliseconds(1) ? "<1 ms" : (time - best).readingText
     }
 
     // MARK: The sentence
@@ -51,6 +61,7 @@ struct RaceCommentary {
         guard let heat = heats.last else {
             return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
         }
+
         let origin = clusters[0].names[heat.origin]
         if heat.isInterrupted {
             let again = "\(origin) will run again."
@@ -59,24 +70,29 @@ struct RaceCommentary {
                 "interrupted by a fault, and not counted. \(again)", "not counted.",
             ]
         }
-        if let stop = stop(of: heat) { return stop }
+        if let texts = textsIfStranded(heat) { return texts }
 
-        let places = [role(of: heat.origin).map { "\(origin), \($0)" }, origin].compactMap(\.self)
+        // The origin with its role, if it has one, and without.
+        var places = [origin]
+        if let role = role(of: heat.origin) { places.insert("\(origin), \(role)", at: 0) }
+
         let leaders = heat.leaders(at: now)
-        guard let leader = leaders.first else { return places.map { "it started at \($0)." } }
+        guard !leaders.isEmpty else { return places.map { "it started at \($0)." } }
 
-        var verdict = "\(names[leader]) is first."
-        if leaders.count == names.count {
-            verdict = "a tie."
-        } else if leaders.count > 1 {
-            verdict = "\(leaders.map { names[$0] }.conjoined) tie."
-        }
+        let verdict = verdict(leaders: leaders)
         guard heat.isOver else {
             return places.map { "\(verdict) It started at \($0)." } + [verdict]
         }
         let comparison = comparison(in: heat, leaders: leaders)
         return places.map { "\(verdict) From \($0), it took \(comparison)." }
             + ["\(verdict) From \(origin): \(comparison).", verdict]
+    }
+
+    /// Names the clusters that were first, of which there is at least one.
+    private func verdict(leaders: [Int]) -> String {
+        if leaders.count == names.count { return "a tie." }
+        if leaders.count > 1 { return "\(leaders.map { names[$0] }.conjoined) tie." }
+        return "\(names[leaders[0]]) is first."
     }
 
     /// Returns the significance of an origin in some cluster; nil if it has none.
@@ -95,34 +111,55 @@ struct RaceCommentary {
     /// hop or, if gossip makes paths meaningless, by its result.
     private func comparison(in heat: RaceCourse.Heat, leaders: [Int]) -> String {
         let others = heat.runs.indices.filter { !leaders.contains($0) }
-        let next = others.min { heat.runs[$0].elapsed < heat.runs[$1].elapsed }
-        let sides = next.map { [leaders[0], $0] } ?? leaders
+        let runnerUp = others.min { heat.runs[$0].elapsed < heat.runs[$1].elapsed }
+        // If all clusters tie, all are listed.
+        let sides = runnerUp.map { [leaders[0], $0] } ?? leaders
         let runs = sides.map { heat.runs[$0] }
         func listing(_ figures: [String]) -> String {
             figures.attributed(to: sides.map { names[$0] })
         }
 
+        let results = runs.compactMap(\.result)
         let hasGossip = sides.contains { clusters[$0].scenario.gossipTime > .zero }
-        guard !hasGossip else { return listing(runs.compactMap(\.result)) }
+        guard !hasGossip else { return listing(results) }
 
-        let hopCounts = runs.map { Double(max(1, $0.hopCount)) }
-        let hopTimes = zip(runs, hopCounts).map { $0.elapsed.inMilliseconds / $1 }
-        // The larger factor is the reason.
-        if next == nil || hopCounts[1] * hopTimes[0] >= hopTimes[1] * hopCounts[0] {
-            return listing(runs.map { $0.hopCount.grouped("hop") })
-        }
-        let times = hopTimes.map { TimeSpan.microseconds(Int64($0 * 1_000)).readingText }
-        guard times[0] != times[1] else { return listing(runs.compactMap(\.result)) }
-        return listing(["\(times[0]) per hop", times[1]])
+        let hops = runs.map { $0.hopCount.grouped("hop") }
+        guard let runnerUp else { return listing(hops) }
+
+        // A time is the number of hops times the time of a hop. The reason for the lead is the
+        // factor in which the two clusters differ more. The two ratios are compared by
+        // cross-multiplying.
+        let first = HopFactors(heat.runs[leaders[0]])
+        let second = HopFactors(heat.runs[runnerUp])
+        let hopsDifferMore = second.count * first.milliseconds >= second.milliseconds * first.count
+        if hopsDifferMore { return listing(hops) }
+
+        guard first.timeText != second.timeText else { return listing(results) }
+        return listing(["\(first.timeText) per hop", second.timeText])
     }
 
-    /// Returns the reason why a value is stranded, longest first; nil if it has reached every node
-    /// or still can.
-    private func stop(of heat: RaceCourse.Heat) -> [String]? {
+    /// The time of a run as a product: its hops, and the mean time of a hop.
+    private struct HopFactors {
+        let count: Double
+        let milliseconds: Double
+
+        init(_ run: RaceCourse.Run) {
+            count = Double(max(1, run.hopCount))
+            milliseconds = run.elapsed.inMilliseconds / count
+        }
+
+        var timeText: String { TimeSpan.microseconds(Int64(milliseconds * 1_000)).readingText }
+    }
+
+    /// Returns the forms of the commentary, longest first, if the value is stranded in every
+    /// cluster that it has not finished: it has stopped, is blocked, or waits for a repair.
+    /// Otherwise returns nil.
+    private func textsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
         let stopped = clusters.indices.filter { heat.runs[$0].time == nil }
         let states = stopped.map { clusters[$0].valueStates.state(of: heat.value) }
         guard let state = states.first, states.allSatisfy(\.isStranded) else { return nil }
 
+        // If the clusters have different reasons, none is named.
         let predicate = (states.allSatisfy { $0 == state } ? state : .unknown).predicate()
         let place =
             stopped.count == names.count ? everyone : stopped.map { names[$0] }.conjoined

@@ -4,8 +4,9 @@ import Text
 
 /// The times of all values of a race, in a histogram below each cluster.
 ///
-/// A value is counted once it has finished or stopped in every cluster. A histogram has no maximum
-/// while one of its values is incomplete.
+/// A value is counted once it has finished or stopped in every cluster; `RaceCourse` then calls it
+/// a *scored heat*. A histogram has no maximum while one of its values is incomplete. All
+/// histograms share one axis. In a very low frame, the line with the title is left out.
 ///
 /// ```
 /// ├ all 9 values ── time to the last node ── max 500 ms ┤
@@ -21,12 +22,15 @@ struct RaceHistograms {
     /// The start of a histogram that has no title.
     private static let prefix = StyledText("all ", .title)
 
-    /// Returns the place of a run on the axis; nil if some nodes lack its value.
+    /// Returns the place of a run on the axis; nil if some nodes lack its value. The chart takes
+    /// only times, so each round is passed as one millisecond.
     private func sample(of run: RaceCourse.Run) -> TimeSpan? {
         guard round != nil else { return run.time }
         return run.roundCount.map { .milliseconds(Int64($0)) }
     }
 
+    /// The axis. Its step is one round, or else the shortest hop; zero if gossip or varying
+    /// latencies allow any time.
     private var scale: TallyChart.Scale {
         guard let round else {
             let hop = race.scenarios.map(\.constantHop).min() ?? .zero
@@ -45,7 +49,8 @@ struct RaceHistograms {
         let chart = TallyChart(
             samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
             scale: scale, columns: columns)
-        let newest = race.course.heats.last.flatMap { $0.isScored ? $0 : nil }
+        var newest = race.course.heats.last
+        if newest?.isScored == false { newest = nil }
 
         for (side, lane) in lanes.enumerated() {
             if let divider = lane.divider {
@@ -71,25 +76,27 @@ struct RaceHistograms {
         return count > 0 ? StyledText(" \(count.grouped) incomplete ", .warning) : .empty
     }
 
-    /// Writes `result` at a free end of a single row of bars. If there is none, a warning replaces
-    /// the axis.
+    /// Writes `result` in the top row of a histogram without a title, at an end that has no bars.
+    /// If neither end is free, a maximum is left out, and a warning replaces the axis.
     private func write(_ result: StyledText, besideBarsIn area: Rect, on canvas: inout Canvas) {
         let line = area.line(0).inset(columns: -1)
-        let ends = [line.columns - result.columns, Self.prefix.columns].map {
-            line.droppingColumns(max(0, $0)).leftmost(result.columns)
-        }
-        let free = ends.first { place in
+        let rightEnd = line.droppingColumns(max(0, line.columns - result.columns)).leftmost(
+            result.columns)
+        let leftEnd = line.droppingColumns(Self.prefix.columns).leftmost(result.columns)
+        let free = [rightEnd, leftEnd].first { place in
             (place.column..<place.endColumn).allSatisfy { canvas[$0, place.row].glyph == " " }
         }
+
+        let isWarning = result.spans.first?.style == .warning
         if let free {
             canvas.writeLine(result, in: free)
-        } else if result.spans.first?.style == .warning {
+        } else if isWarning {
             canvas.fill(area.lowest(1).inset(columns: -1), with: Cell(glyph: "─", style: .frame))
             canvas.writeLine(result, in: area.lowest(1))
         }
     }
 
-    /// Draws the number of values, and their `result`.
+    /// Draws the line across the frame: the longest title that fits, and the `result` at the right.
     private func drawTitle(
         _ side: Int, of heats: [RaceCourse.Heat], on canvas: inout Canvas, in line: Rect
     ) {

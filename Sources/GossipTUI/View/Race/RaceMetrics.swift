@@ -3,7 +3,8 @@ import Engine
 import Text
 
 /// The statistics of the clusters of a race over thousands of values: a table, and a latency
-/// histogram for each cluster.
+/// histogram for each cluster. The numbers come from `Race.trials`, a load test of each scenario,
+/// and not from the single values on the maps.
 ///
 /// ```
 /// ╭ statistics ── 1,009 values ─────────╮
@@ -23,37 +24,53 @@ struct RaceMetrics {
 
     /// The heights of the full table and of a table with only the main metrics.
     private static let tableRows = (all: 10, main: 7)
+    /// The least width of the screen for each cluster's histogram.
+    private static let minChartColumns = 30
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard race.trials.count == race.names.count else { return }
         let count = race.names.count
+        guard race.trials.count == count else { return }
         let table = RaceTable(names: race.names, snapshots: race.trials, glyphs: preferences.glyphs)
-        let spare = area.rows - 3 - LatencyChart.smallest.rows
-        guard area.columns >= 30 * count, spare >= Self.tableRows.main else {
+
+        // A small screen has only the table, without a frame.
+        let spareRows = area.rows - 3 - LatencyChart.smallest.rows
+        guard area.columns >= Self.minChartColumns * count, spareRows >= Self.tableRows.main else {
             return table.draw(on: &canvas, in: area)
         }
-        let top = area.highest(min(spare - 1, Self.tableRows.all) + 2)
-        let below = area.droppingRows(top.rows)
-        canvas.drawFrame(top, title: title(within: top.columns - 6))
-        table.draw(on: &canvas, in: PaneFrame.inside(of: top))
-        var charts = below.parts(count: count)
-        // Stacked histograms are easier to compare. Each shares its upper edge with the one above.
-        if below.rows > count * (LatencyChart.smallest.rows + 2) {
-            let edges = (0...count).map { (below.rows - 1) * $0 / count }
-            charts = (0..<count).map { below.highest(edges[$0 + 1] + 1).droppingRows(edges[$0]) }
-        }
-        for (side, frame) in charts.enumerated() {
-            let titles = ["time to the last node", "latency"].map { "\(race.names[side]) ── \($0)" }
-            let title = titles.first { $0.columns + 6 <= frame.columns } ?? titles[1]
-            canvas.drawFrame(frame, title: title, isFirst: frame.row == charts[0].row)
+
+        let tableFrame = area.highest(min(spareRows - 1, Self.tableRows.all) + 2)
+        canvas.drawFrame(tableFrame, title: title(within: tableFrame.columns - 6))
+        table.draw(on: &canvas, in: PaneFrame.inside(of: tableFrame))
+
+        let frames = chartFrames(in: area.droppingRows(tableFrame.rows))
+        for (side, frame) in frames.enumerated() {
+            let longTitle = "\(race.names[side]) ── time to the last node"
+            let title =
+                longTitle.columns + 6 <= frame.columns
+                ? longTitle : "\(race.names[side]) ── latency"
+            canvas.drawFrame(frame, title: title, isFirst: frame.row == frames[0].row)
             drawLatencies(side, on: &canvas, in: PaneFrame.inside(of: frame))
         }
     }
 
+    /// Returns a frame for each histogram. They are stacked if there is room, which makes them
+    /// easier to compare, and otherwise side by side.
+    private func chartFrames(in area: Rect) -> [Rect] {
+        let count = race.names.count
+        guard area.rows > count * (LatencyChart.smallest.rows + 2) else {
+            return area.parts(count: count)
+        }
+
+        // Each frame shares its upper edge with the frame above.
+        let edges = (0...count).map { (area.rows - 1) * $0 / count }
+        return (0..<count).map { area.highest(edges[$0 + 1] + 1).droppingRows(edges[$0]) }
+    }
+
+    /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
         let count = race.trials.map(\.valueCount).max() ?? 0
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
-        // The load test has only the faults of the scenario.
+        // The load test has only the faults of the scenario, and not those that the user has added.
         let lacksFaults =
             cluster.snapshot.disturbances.hasFaults && race.scenarios.first?.hasFaults == false
             && race.scenarios.first?.network.loss == 0
@@ -62,7 +79,7 @@ struct RaceMetrics {
             "\(name) ── \(count.grouped) values, from \(rate) requests a second; less is better",
             "\(name) ── \(count.grouped) values, less is better", name,
         ]
-        return titles.first { $0.columns <= columns } ?? titles[2]
+        return titles.first { $0.columns <= columns } ?? name
     }
 
     /// Draws a cluster's latency histogram. All clusters use the same axes.
@@ -74,7 +91,7 @@ struct RaceMetrics {
         }
         // The axes must also hold the slowest of the other clusters.
         let others = latencies.indices.filter { $0 != side }.map { latencies[$0] }
-        let slowest = others.max { $0.maximum ?? .zero < $1.maximum ?? .zero }
+        let slowest = others.max { ($0.maximum ?? .zero) < ($1.maximum ?? .zero) }
         LatencyChart(
             latencies: latencies[side], scale: preferences.latencyScale, comparison: slowest,
             drawsComparison: false

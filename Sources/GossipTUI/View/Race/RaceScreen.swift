@@ -17,6 +17,8 @@ import Text
 ///  All values: heap was first once, with 1 tie.
 /// ```
 ///
+/// A cluster is identified by its *side*, its index in the race. `RaceLayout` divides the screen,
+/// `RaceLane` draws each frame, and `RaceCommentary` and `RaceStandings` supply the two sentences.
 /// In the statistics view, the screen shows `RaceMetrics` instead.
 struct RaceScreen {
     let state: DashboardState
@@ -27,52 +29,64 @@ struct RaceScreen {
     /// The room that a legend in the upper edge leaves after the name.
     private static let statusColumns = 15
 
-    private func plan(in area: Rect) -> RaceLayout? {
+    private var showsStatistics: Bool { state.run.views.current == .statistics }
+
+    /// Returns the layout below the large score of a projector, if there is one; nil if there is no
+    /// room for maps.
+    private func layout(in area: Rect) -> RaceLayout? {
         let scoreRows = LargeText.isOn(in: state) ? LargeText.rows : 0
         return RaceLayout(
             of: race, in: area.droppingRows(scoreRows), hasSpreads: state.run.views.showsSpread)
     }
 
-    /// Returns the areas of the clusters' pictures; empty if there is no room, or if the
-    /// statistics are shown.
+    private func lane(_ side: Int) -> RaceLane {
+        RaceLane(race: race, side: side, now: cluster.now)
+    }
+
+    /// Returns the areas of the clusters' pictures; empty if there is no room, or if the statistics
+    /// are shown.
     func pictures(in area: Rect) -> [Rect] {
-        state.run.views.current == .statistics ? [] : plan(in: area)?.pictures ?? []
+        guard !showsStatistics, let layout = layout(in: area) else { return [] }
+        return layout.pictures
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if state.run.views.current == .statistics {
-            return RaceMetrics(race: race, cluster: cluster, preferences: state.preferences).draw(
-                on: &canvas, in: area)
+        if showsStatistics {
+            let metrics = RaceMetrics(race: race, cluster: cluster, preferences: state.preferences)
+            return metrics.draw(on: &canvas, in: area)
         }
+
         let commentary = RaceCommentary(race: race, in: cluster)
-        guard let plan = plan(in: area) else { return drawLines(commentary, on: &canvas, in: area) }
+        guard let layout = layout(in: area) else {
+            return drawLines(commentary, on: &canvas, in: area)
+        }
+
         if LargeText.isOn(in: state) {
             RaceStandings(race: race, in: cluster).largeScore(within: area.columns)
                 .drawCentered(on: &canvas, in: area, style: .title)
         }
         for side in race.names.indices {
-            drawFrame(side, commentary, on: &canvas, plan)
+            lane(side).drawFrame(commentary, on: &canvas, in: layout.lanes[side])
         }
-        drawLegends(on: &canvas, plan)
-        drawClusters(on: &canvas, plan)
+        drawLegends(on: &canvas, layout)
+        drawClusters(on: &canvas, layout)
+
         RaceHistograms(race: race, round: cluster.snapshots.commonRound).draw(
-            on: &canvas, in: plan.lanes)
-        if let frame = plan.chart {
+            on: &canvas, in: layout.lanes)
+        if let frame = layout.chart {
             RaceCurves(
                 names: race.names, clusters: cluster.snapshots,
                 paths: state.run.shownValue.arrivals, measure: race.measure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
-        drawSentences(commentary, on: &canvas, in: plan.words)
+        drawSentences(commentary, on: &canvas, in: layout.words)
     }
 
     /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
     /// screen must be redrawn.
     func drawMotion(on canvas: inout Canvas, in area: Rect) -> Bool {
-        guard state.run.views.current != .statistics, let plan = plan(in: area) else {
-            return false
-        }
-        drawClusters(on: &canvas, plan)
+        guard !showsStatistics, let layout = layout(in: area) else { return false }
+        drawClusters(on: &canvas, layout)
         return true
     }
 
@@ -81,105 +95,78 @@ struct RaceScreen {
     {
         let standings = RaceStandings(race: race, in: cluster)
         let upper = area.highest(min(max(1, area.rows / 2), 4))
-        let paragraphs: [(heading: StyledText, texts: [String], area: Rect)] = [
-            (.metric("This value:"), commentary.texts, upper),
-            (StyledText("All values:", .bar), standings.texts, area.droppingRows(upper.rows)),
-        ]
-        for (heading, texts, area) in paragraphs {
-            let choices = texts.map {
-                "\(heading.text) \($0)".wrapped(to: max(1, area.columns), style: .plain)
-            }
-            canvas.write(choices.first { $0.count <= area.rows } ?? choices.last ?? [], in: area)
-            if heading.columns <= area.columns { canvas.writeLine(heading, in: area) }
-        }
+        let lower = area.droppingRows(upper.rows)
+        drawParagraph(.metric("This value:"), texts: commentary.texts, on: &canvas, in: upper)
+        drawParagraph(
+            StyledText("All values:", .bar), texts: standings.texts, on: &canvas, in: lower)
     }
 
-    private var heat: RaceCourse.Heat? { race.course.heats.last }
-
-    /// True if the cluster won or tied the current heat.
-    private func hasWon(_ side: Int) -> Bool {
-        heat?.leaders(at: cluster.now).contains(side) ?? false
+    /// Writes `heading` with the first of `texts` that fits, or else with the last.
+    private func drawParagraph(
+        _ heading: StyledText, texts: [String], on canvas: inout Canvas, in area: Rect
+    ) {
+        let choices = texts.map {
+            "\(heading.text) \($0)".wrapped(to: max(1, area.columns), style: .plain)
+        }
+        canvas.write(choices.first { $0.count <= area.rows } ?? choices.last ?? [], in: area)
+        // The heading was wrapped as plain text. Write it again in its own style.
+        if heading.columns <= area.columns { canvas.writeLine(heading, in: area) }
     }
 
     // MARK: Clusters
 
-    /// Draws the map or the spread of each cluster, and the line below it.
-    private func drawClusters(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let spreads = MapView.spreads(of: state, in: plan.pictures)
-        for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
+    /// Draws the map of each cluster or its spread (the value's tree), and the line below it.
+    private func drawClusters(on canvas: inout Canvas, _ layout: RaceLayout) {
+        let spreads = MapView.spreads(of: state, in: layout.pictures)
         if spreads.isEmpty {
-            for (map, area) in zip(maps(in: plan.pictures), plan.pictures) {
+            for (map, area) in zip(maps(in: layout.pictures), layout.pictures) {
                 map.drawPicture(on: &canvas, in: area)
             }
+        } else {
+            for (spread, area) in spreads { spread.drawPicture(on: &canvas, in: area) }
         }
-        for (side, area) in plan.lanes.map(\.progress).enumerated() {
+
+        for (side, area) in layout.lanes.map(\.progress).enumerated() {
             canvas.fill(area.inset(columns: -1), with: .blank)
-            canvas.writeLine(progress(of: side, within: area.columns), in: area)
+            canvas.writeLine(lane(side).progress(within: area.columns), in: area)
         }
     }
 
     /// Writes each picture's legend, unless a frame with more room has one for the same symbols.
-    private func drawLegends(on canvas: inout Canvas, _ plan: RaceLayout) {
-        let spreads = MapView.spreads(of: state, in: plan.pictures)
-        let maps = maps(in: plan.pictures)
+    private func drawLegends(on canvas: inout Canvas, _ layout: RaceLayout) {
+        let spreads = MapView.spreads(of: state, in: layout.pictures)
+        let maps = maps(in: layout.pictures)
         func legend(_ side: Int, within columns: Int) -> StyledText {
             spreads.isEmpty
-                ? maps[side].legend(ofPictureIn: plan.pictures[side], within: columns)
-                : spreads[side].0.legend(ofPictureIn: spreads[side].1, within: columns)
-        }
-        let areas: [Rect] = zip(plan.lanes, race.names).map { lane, name in
-            lane.legend
-                ?? lane.frame.line(0).inset(columns: 2)
-                .droppingColumns(name.columns + Self.statusColumns)
+                ? maps[side].legend(ofPictureIn: layout.pictures[side], within: columns)
+                : spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
         }
 
-        var drawn: [StyledText] = []
+        // A legend without a line of its own stands in the upper edge, after the name and the
+        // status.
+        let areas: [Rect] = zip(layout.lanes, race.names).map { lane, name in
+            let upperEdge = lane.frame.line(0).inset(columns: 2)
+            return lane.legend ?? upperEdge.droppingColumns(name.columns + Self.statusColumns)
+        }
         let widest = areas.map(\.columns).reduce(0, max)
-        for side in areas.indices.sorted(by: { areas[$0].columns > areas[$1].columns }) {
+        let sidesByRoom = areas.indices.sorted { areas[$0].columns > areas[$1].columns }
+
+        var drawn: [StyledText] = []
+        for side in sidesByRoom {
+            // Legends are compared at one width, at which the same symbols give the same text.
             let whole = legend(side, within: widest)
             guard areas[side].rows > 0, !drawn.contains(whole) else { continue }
             drawn.append(whole)
 
             let text = legend(side, within: areas[side].columns)
             guard text.columns > 0 else { continue }
-            let indent = plan.lanes[side].legend == nil ? areas[side].columns - text.columns : 0
+            let isRightAligned = layout.lanes[side].legend == nil
+            let indent = isRightAligned ? areas[side].columns - text.columns : 0
             let place = areas[side].droppingColumns(indent).inset(columns: -1)
             canvas.writeLine(.label(" ") + text + .label(" "), in: place)
         }
     }
 
-    /// Draws the frame, with the name and the state in its upper edge.
-    private func drawFrame(
-        _ side: Int, _ commentary: RaceCommentary, on canvas: inout Canvas, _ plan: RaceLayout
-    ) {
-        let area = plan.lanes[side].frame
-        let style: Style = hasWon(side) ? .informed : .frame
-        canvas.drawBox(area, style: .frame)
-        // A win is about the current value, so its colour ends above the histogram.
-        canvas.fill(area.line(0).inset(columns: 1), with: Cell(glyph: "─", style: style))
-        for row in area.row...plan.lanes[side].progress.row {
-            canvas[area.column, row].style = style
-            canvas[area.endColumn - 1, row].style = style
-        }
-
-        let title = plan.lanes[side].title
-        let edges = title.droppingColumns(1).leftmost(title.columns - 3)
-        let status = commentary.status(
-            of: side, isBrief: plan.lanes[side].legend == nil || title.columns < 40)
-        // In a narrow frame, the name matters more than the status.
-        let fullColumns = race.names[side].columns + status.columns + 10
-        let canShorten = race.names[side].contains(" ")
-        let isNarrow = title.columns < (canShorten ? min(30, fullColumns) : fullColumns)
-        let room = title.columns - (isNarrow ? 5 : status.columns + 10)
-        let name = race.names[side].shortened(to: max(1, room))
-        let note =
-            StyledText("── ", style) + StyledText("\(status) ", hasWon(side) ? .best : .label)
-        canvas.writeLine(
-            StyledText(" \(name) ", .title) + (status.isEmpty || isNarrow ? .empty : note),
-            in: edges)
-    }
-
-    /// The picture of a cluster.
     /// Returns the map of each cluster, for the areas of their `pictures`.
     func maps(in pictures: [Rect]) -> [ClusterPane] {
         ClusterPane.drawnAlike(pictures.indices.map(clusterPane), in: pictures)
@@ -188,48 +175,26 @@ struct RaceScreen {
     private func clusterPane(_ side: Int) -> ClusterPane {
         var pane = MapView.map(of: state, side: side)
         pane.selectedNode = state.run.selection.markedNode
-        // Beside a cluster that only spreads values, estimates would hide the race.
-        if cluster.snapshots.contains(where: { $0.scenario.broadcastProtocol.traits.goal == nil }),
-            !pane.snapshot.runsProtocolFile
-        {
+
+        // A protocol with a goal may colour its nodes by their estimates. Beside a cluster that
+        // only spreads values, those colours would hide the race.
+        let someOnlySpreadValues = cluster.snapshots.contains {
+            $0.scenario.broadcastProtocol.traits.goal == nil
+        }
+        if someOnlySpreadValues, !pane.snapshot.runsProtocolFile {
             pane.snapshot.protocolState.markings.removeAll { $0.value == nil && $0.hasColors }
         }
         return pane
     }
 
-    // MARK: Results
-
-    /// Returns the nodes that the current value has reached or, once it has reached all, its time;
-    /// then its hops and messages.
-    private func progress(of side: Int, within columns: Int) -> StyledText {
-        guard let run = heat?.runs[side] else { return .empty }
-        let reach = "\(run.holderCount.grouped) of \(run.nodeCount.grouped)"
-        let result = StyledText(run.result ?? reach, hasWon(side) ? .informed : .metric)
-        let name = StyledText.label("this value")
-        let hops = StyledText.label(run.hopCount.grouped("hop"))
-        let costs = ["message", "msg"].map { StyledText.label(run.messageCount?.grouped($0) ?? "") }
-        let choices: [[StyledText]] = [
-            [name, result, hops, costs[0]], [name, result, hops, costs[1]],
-            [name, result, costs[1]], [result, costs[1]],
-        ]
-        return choices.map { .joining($0) }.first { $0.columns <= columns } ?? result
-    }
-
     // MARK: Small screens
 
+    /// Writes a line for each cluster in place of its frame, and then the sentences.
     private func drawLines(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect) {
         let area = area.inset(columns: 1)
-        let clusters = race.names.indices.map { side in
-            let run = heat?.runs[side]
-            let text = run.map {
-                $0.result ?? "\($0.holderCount.grouped) of \($0.nodeCount.grouped)"
-            }
-            return StyledText("\(race.names[side])  ", .title)
-                + StyledText(text ?? "", hasWon(side) ? .informed : .metric)
-                + .label("  \(commentary.status(of: side))")
-        }
         var rest = area
-        canvas.append(clusters, to: &rest)
+        canvas.append(race.names.indices.map { lane($0).summary(commentary) }, to: &rest)
+
         if rest.rows > 2 {
             let size = area.columns >= RaceLayout.minColumns - 2 ? "taller" : "larger"
             canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.lowest(1))

@@ -3,6 +3,11 @@ import Formats
 import Text
 
 /// The sentences about all values of a race so far: the wins, the slowest values and the losses.
+/// `RaceScreen` writes them after "All values:", as in `heap was first 20 times, grid once, with 4
+/// ties.`
+///
+/// A *side* is the index of a cluster, and a *heat* is one value's run through all clusters. Each
+/// private sentence is empty if it has nothing to say.
 struct RaceStandings {
     private let race: Race
     private let names: [String]
@@ -26,22 +31,23 @@ struct RaceStandings {
 
     /// The forms of the text, longest first.
     var texts: [String] {
-        let uncountedCount = race.course.heats.count(where: \.isInterrupted)
+        let unscoredCount = race.course.heats.count(where: \.isInterrupted)
         let noun = wins.isEmpty && losses.isEmpty ? "value" : "more value"
-        let uncounted = "Faults left \(uncountedCount.grouped(noun)) unscored."
-        let hasFaults = uncountedCount > 0 || !losses.isEmpty
-        let sentences = [
-            wins, slowest, losses, uncountedCount > 0 ? uncounted : "",
-            needsRepair && hasFaults ? RaceCommentary.repairAdvice : "", gossipReason,
-        ]
+        let unscored =
+            unscoredCount > 0 ? "Faults left \(unscoredCount.grouped(noun)) unscored." : ""
+        let hasFaults = unscoredCount > 0 || !losses.isEmpty
+        let advice = needsRepair && hasFaults ? RaceCommentary.repairAdvice : ""
+
+        // Shorter forms drop sentences from the end.
+        let forms = [wins, slowest, losses, unscored, advice, gossipReason].abridgments
         guard !wins.isEmpty else {
-            return sentences.abridgments.map { $0.prefix(1).lowercased() + $0.dropFirst() } + [
-                "no result yet."
-            ]
+            // The text continues the heading, so it must not begin with a capital.
+            let lowercased = forms.map { $0.prefix(1).lowercased() + $0.dropFirst() }
+            return lowercased + ["no result yet."]
         }
 
         let score = ranking.map { "\(race.names[$0]) \(winCounts[$0])" }.joined(separator: ", ")
-        return sentences.abridgments + ["wins: \(score)."]
+        return forms + ["wins: \(score)."]
     }
 
     /// Returns the wins of each cluster for a projector, with the names if they fit.
@@ -52,6 +58,7 @@ struct RaceStandings {
             ?? LargeText("WINS \(bare)")
     }
 
+    /// The wins of each cluster, most first, and the ties.
     private var wins: String {
         let winners = ranking.filter { winCounts[$0] > 0 }
         guard !winners.isEmpty else {
@@ -93,12 +100,16 @@ struct RaceStandings {
     /// The reason for the lead if the runner-up has only gossip; otherwise empty.
     private var gossipReason: String {
         let sides = ranking
-        guard winCounts[sides[0]] > winCounts[sides[1]], race.scenarios.count == names.count,
+        let leader = sides[0]
+        let runnerUp = sides[1]
+        guard winCounts[leader] > winCounts[runnerUp], race.scenarios.count == names.count,
             losses.isEmpty
         else { return "" }
 
-        let modes = sides.map { BareWord.name(of: race.scenarios[$0]) }
-        switch (modes[0], modes[1]) {
+        // A scenario has the name of a gossip mode, such as `push`, if it has only gossip.
+        let leaderMode = BareWord.name(of: race.scenarios[leader])
+        let runnerUpMode = BareWord.name(of: race.scenarios[runnerUp])
+        switch (leaderMode, runnerUpMode) {
         case (nil, .some): return "Gossip waits for the next round at every hop."
         case ("pull", "push"): return "Push must hit the last nodes by chance; with pull they ask."
         case ("push-pull", "push"), ("push-pull", "pull"):

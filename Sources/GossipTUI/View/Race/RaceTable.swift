@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// A table that compares the clusters' metrics, marks the best value in each row, and names the
-/// winner.
+/// A table that compares the metrics of a race's clusters, marks the best value in each row, and
+/// names the winner. `RaceMetrics` shows it. A *side* is the index of a cluster.
 ///
 /// ```
 ///                           grid      heap    ratio
@@ -19,17 +19,23 @@ struct RaceTable {
     /// The smallest relative difference that counts, which matches the precision of the quantiles.
     private static let precision = 0.01
 
+    /// The latencies are quantiles: 0.5 is the median, and 1 the maximum.
+    private static let medianLatency = Metric.latency(0.5)
+    static let maxLatency = Metric.latency(1)
+    /// The median and the maximum of the latencies that are estimated from the clients' reads.
+    private static let stableLatencies: [Metric] = [.stable(0.5), .stable(1)]
+
     /// The metrics that a small table keeps.
     private static let mainMetrics: [Metric] = [
-        .latency(0.5), .latency(1), .missing, .messagesPerOperation,
+        medianLatency, maxLatency, .missing, .messagesPerOperation,
     ]
 
     /// One metric for all clusters, with nil for a missing measurement. Lower is better.
-    private struct Row {
+    struct Row {
         let title: String
         let values: [Double?]
         var hasDecimals = false
-        /// False if neither value should be marked as better.
+        /// False if no value should be marked as better.
         var isJudged = true
         /// True if the row is kept in a small table.
         var isMain = false
@@ -46,9 +52,6 @@ struct RaceTable {
             }
             return best.count == known.count ? [] : best
         }
-
-        /// The better one of two clusters.
-        var better: RaceReport.Side? { best.first.map { $0 == 0 ? .a : .b } }
     }
 
     /// The width of the column of ratios, which only two clusters have.
@@ -57,38 +60,47 @@ struct RaceTable {
     func draw(on canvas: inout Canvas, in area: Rect) {
         var rows = rows
         let titleColumns = rows.map(\.title.columns).max() ?? 0
-        let longest = names.map(\.columns).max() ?? 0
-        let widest = (area.columns - titleColumns - ratioColumns) / names.count
-        let column = max(8, min(max(12, longest) + 2, widest))
-        let heads = shortNames(within: column - 2)
+
+        // Each cluster gets the same width, which includes two columns for the tick.
+        let longestName = names.map(\.columns).max() ?? 0
+        let availableColumns = (area.columns - titleColumns - ratioColumns) / names.count
+        let cellColumns = max(8, min(max(12, longestName) + 2, availableColumns))
+        let heads = shortNames(within: cellColumns - 2)
+        let indent = String(repeating: " ", count: titleColumns)
+        let cells = heads.map { $0.rightAligned(to: cellColumns - 2) + "  " }
         let heading =
-            StyledText(
-                String(repeating: " ", count: titleColumns)
-                    + heads.map { $0.rightAligned(to: column - 2) + "  " }.joined(), .title)
-            + .label(ratioColumns > 0 ? " ratio" : "")
+            StyledText(indent + cells.joined(), .title) + .label(ratioColumns > 0 ? " ratio" : "")
+
+        // A small screen may omit rows, but never part of the verdict. The heading takes a row too.
         let verdict = verdict(heads).wrapped(to: area.columns, style: .metric)
-        // A small screen may omit rows, but never part of the verdict.
         let room = max(0, area.rows - verdict.count)
-        while rows.count >= room, let last = rows.lastIndex(where: { !$0.isMain }) {
+        while rows.count + 1 > room, let last = rows.lastIndex(where: { !$0.isMain }) {
             rows.remove(at: last)
         }
-        let statistics =
-            [heading] + rows.map { line(for: $0, titleColumns: titleColumns, column: column) }
-        canvas.write(statistics.prefix(room) + verdict, in: area)
+
+        let table =
+            [heading]
+            + rows.map { line(for: $0, titleColumns: titleColumns, cellColumns: cellColumns) }
+        canvas.write(table.prefix(room) + verdict, in: area)
     }
 
-    /// Returns distinct names for the clusters, each at most `columns` wide.
+    /// Returns distinct names for the clusters, each at most `columns` wide. It tries the whole
+    /// names, their first words and their shortened forms, and falls back on placeholders.
     func shortNames(within columns: Int) -> [String] {
         let firstWords = names.map { String($0.prefix { $0 != " " }) }
         let areWords = firstWords.allSatisfy { $0.first?.isLetter ?? false }
-        let choices =
-            [names] + (areWords ? [firstWords] : []) + [names.map { $0.shortened(to: columns) }]
-        return choices.first { choice in
-            Set(choice).count == choice.count && choice.allSatisfy { $0.columns <= columns }
-        } ?? Race.placeholders(count: names.count)
+        var choices = [names]
+        if areWords { choices.append(firstWords) }
+        choices.append(names.map { $0.shortened(to: columns) })
+
+        let usable = choices.first { choice in
+            let areDistinct = Set(choice).count == choice.count
+            return areDistinct && choice.allSatisfy { $0.columns <= columns }
+        }
+        return usable ?? Race.placeholders(count: names.count)
     }
 
-    private func line(for row: Row, titleColumns: Int, column: Int) -> StyledText {
+    private func line(for row: Row, titleColumns: Int, cellColumns: Int) -> StyledText {
         var line = StyledText.label(row.title.padded(to: titleColumns))
         let best = row.best
         let usualStyle: Style = best.isEmpty ? .metric : .label
@@ -99,9 +111,10 @@ struct RaceTable {
             let style = isBetter ? .best : usualStyle
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
             let mark = isBetter ? tick : "  "
-            line += .sign(" ", .label, count: column - 2 - text.columns)
+            line += .sign(" ", .label, count: cellColumns - 2 - text.columns)
             line += StyledText(text, style) + StyledText(mark, .best)
         }
+
         if ratioColumns > 0, let a = row.values[0], let b = row.values[1], b > 0 {
             let ratio = a / b < 100 ? (a / b).withTwoDecimals : (a / b).whole.shortened(to: 6)
             line += .label(ratio.rightAligned(to: 6))
@@ -112,15 +125,17 @@ struct RaceTable {
     // MARK: Metrics
 
     private var rows: [Row] {
-        let metrics: [Metric] = [
-            .latency(0.5), .latency(1), .stable(0.5), .stable(1), .missing, .messagesPerOperation,
-        ]
+        var metrics: [Metric] = [Self.medianLatency, Self.maxLatency]
+        metrics += Self.stableLatencies
+        metrics += [.missing, .messagesPerOperation]
         let perValue = Row(
             title: Metric.messagesPerValue.heading,
             values: snapshots.map { $0.settled(.messagesPerValue) }, hasDecimals: true)
         var rows: [Row] = metrics.map(row) + [perValue, row(.redundantShare)]
-        // A cluster looks fast and cheap if its values reach few nodes.
-        if complete.count < names.count {
+
+        // A cluster looks fast and cheap if its values reach few nodes. So if any cluster lacks
+        // values, only the row of missing values gets a tick.
+        if completeSides.count < names.count {
             for index in rows.indices {
                 rows[index].isJudged = index == metrics.firstIndex(of: .missing)
             }
@@ -128,82 +143,30 @@ struct RaceTable {
         return rows
     }
 
-    private func row(_ metric: Metric) -> Row {
+    func row(_ metric: Metric) -> Row {
         Row(
             title: metric.heading, values: values(of: metric), hasDecimals: metric.unit == .number,
             isMain: Self.mainMetrics.contains(metric))
     }
 
-    private var cost: Row { row(.messagesPerOperation) }
-
-    private func values(of metric: Metric) -> [Double?] {
+    /// Returns a metric of each cluster as the table shows it; nil where it was not measured.
+    func values(of metric: Metric) -> [Double?] {
         snapshots.map { snapshot in
             guard let value = snapshot[metric] else { return nil }
             guard metric.isTime else { return value * metric.scale }
-            let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
-            // After a fault, it may be the time of a repair, which is no whole number of hops.
+
+            // A time is shown without its jitter. But after a fault, it may be the time of a
+            // repair, which is no whole number of hops.
             guard !snapshot.disturbances.hasFaults else { return value }
+            let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
             let nominal = snapshot.scenario.nominalTime(measured).inMilliseconds
             // Reads come at any time, so a stable latency has only the jitter that exceeds a hop.
-            return [.stable(0.5), .stable(1)].contains(metric) ? min(value, nominal) : nominal
+            return Self.stableLatencies.contains(metric) ? min(value, nominal) : nominal
         }
     }
 
     /// The clusters that have no missing values.
-    private var complete: [Int] {
+    var completeSides: [Int] {
         snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
-    }
-
-    /// Returns the current winner and the reasons, judged by messages and maximum latency.
-    func verdict(_ names: [String]) -> String {
-        let names = names.map(\.inSentence)
-        let isOver = snapshots.allSatisfy { $0.phase == .finished }
-        let verb = isOver ? "wins" : "is ahead"
-        let nobody = isOver ? "nobody wins" : "no leader yet"
-        guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
-        let latency = Row(title: "", values: values(of: .latency(1)))
-        guard names.count == 2 else { return ranking(of: names, verb: verb, nobody: nobody) }
-        let sides: [RaceReport.Side] = complete.map { $0 == 0 ? .a : .b }
-        let verdict = RaceVerdict(complete: sides, cheaper: cost.better, faster: latency.better)
-        switch verdict.complete {
-        case []: return "\(nobody): both lack values"
-        case [.a]: return "\(names[0]) \(verb): \(names[1]) lacks values"
-        case [.b]: return "\(names[1]) \(verb): \(names[0]) lacks values"
-        default:
-            let text = verdict.text(
-                names: names, verb: verb, cost: ("needs fewer messages", "messages are equal"),
-                speed: (
-                    "is faster",
-                    latency.isComparable ? "latencies are equal" : "latencies are not known yet"
-                ))
-            return (text ?? nobody) + repair(names)
-        }
-    }
-
-    /// Returns the verdict on more than two clusters. Those that lack values do not compete.
-    private func ranking(of names: [String], verb: String, nobody: String) -> String {
-        let complete = complete
-        guard !complete.isEmpty else { return "\(nobody): all lack values" }
-        guard complete.count > 1 else {
-            return "\(names[complete[0]]) \(verb): the others lack values"
-        }
-        let leaders: [[String]] = [Metric.messagesPerOperation, .latency(1)].map {
-            let all = values(of: $0)
-            return Row(title: "", values: complete.map { all[$0] }).best.map { names[complete[$0]] }
-        }
-        let lacking = names.indices.filter { !complete.contains($0) }.map { names[$0] }
-        let facts = zip(["fewest messages", "fastest", "lacking values"], leaders + [lacking])
-            .filter { !$0.1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
-        if leaders[0].count == 1, leaders[0] == leaders[1], lacking.isEmpty {
-            return "\(leaders[0][0]) \(verb): it needs the fewest messages and is the fastest"
-        }
-        return facts.isEmpty ? nobody : facts.joined(separator: "; ")
-    }
-
-    /// Returns a remark if only one of the clusters repairs losses; otherwise empty.
-    private func repair(_ names: [String]) -> String {
-        let survives = snapshots.map(\.scenario.broadcastProtocol.survivesPartitions)
-        guard survives.contains(false), let side = survives.firstIndex(of: true) else { return "" }
-        return "; only \(names[side]) recovers from a partition"
     }
 }

@@ -2,10 +2,15 @@ import Drawing
 import Engine
 
 /// The symbols of the cluster's picture with their meanings; other panes use some of them, too.
+///
+/// This is the section "Symbols" of the help. Each entry pairs a sample, in the style that the map
+/// gives it, with a description. Some entries appear only in the runs that can show their symbol.
+/// The *followed value* is the one value whose spread the map shows.
 struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
     private let glyphs: GlyphSet
+    /// The map's symbols in that set of characters.
     private let signs: ClusterGlyphs
 
     init(_ cluster: ClusterState, glyphs: GlyphSet) {
@@ -61,6 +66,8 @@ struct ClusterLegend {
             StyledText(glyphs == .braille ? "━━━" : "═══", .link),
             "a link with four or more messages")
         add(StyledText("─+─", .addedLink), "a link that you added")
+
+        // A mesh is the subset of its peers to which a GossipSub node forwards values.
         let hasMesh = cluster.snapshot.hasMesh
         add(
             StyledText("═══", .title),
@@ -71,6 +78,8 @@ struct ClusterLegend {
                 .sign("m", .title) + .label(" p"),
                 "its mesh and its other peers, in a large cluster")
         }
+
+        // The marks that the protocol itself gives to nodes.
         guard hasMesh || cluster.snapshot.protocolState.center != nil else { return }
         for group in cluster.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node")
@@ -91,10 +100,12 @@ struct ClusterLegend {
             StyledText(signs.trailSample, .useful),
             "the trail of a message that was too quick to see")
         add(StyledText(signs.extraTrailSample, .repair), "the trail of gossip")
+
         add(.label("[3] 3"), "a batch of three values")
         add(StyledText("[3]", .batch), "a batch with the followed value")
         add(.sign(signs.emptyBatch, .label), "an empty batch")
         add(.label("(3)"), "three values queued for the next batch")
+
         let hasControl =
             cluster.snapshot.runsProtocolFile
             || spreading.traits.messages.verbs.contains { $0.purpose == .control }

@@ -1,37 +1,11 @@
 import Drawing
 
-extension ViewKind {
-    /// All views, in the order of their row. The first is the default.
-    private static let views: [any DashboardView.Type] = [
-        MapView.self,
-        MessagesView.self,
-        NodesView.self,
-        StatisticsView.self,
-        LogView.self,
-    ]
-
-    /// The view of this name.
-    var definition: any DashboardView.Type { Self.views.first { $0.kind == self } ?? Self.views[0] }
-
-    /// The pane that has priority unless the user asks for another.
-    var mainPane: PaneKind { definition.panes[0].kind }
-}
-
-extension ViewKind: CaseIterable, RawRepresentable {
-    static let allCases = views.map { $0.kind }
-
-    /// The views that can be opened by name. The spread shares the map's place in the row.
-    static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
-
-    init?(rawValue: String) {
-        self.init(named: rawValue)
-        guard Self.named.contains(self) else { return nil }
-    }
-}
-
-/// A view of the main screen: its panes, their layout, its keys and its footer.
+/// A view of the main screen, such as the map or the log: its panes, their layout, its keys and its
+/// footer. The user switches between the views in the row below the panes.
 ///
-/// A view has a folder of its own. `ViewState` keeps the user's place in it.
+/// A view is a type without instances, in a folder of its own, and is listed in `ViewKind.views`
+/// below. `ViewKind` and `PaneKind` are only names, by which the state refers to a view and a pane.
+/// `ViewState` keeps the user's place in a view.
 protocol DashboardView: Sendable {
     static var kind: ViewKind { get }
     /// The panes that belong to the view, the main pane first. There is at least one.
@@ -62,11 +36,13 @@ extension DashboardView {
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
 }
 
-/// Creates a pane, by handing it the parts of the state that it shows.
+/// The recipe for one pane of a view: it creates the pane from the parts of the state that the pane
+/// shows.
 struct PaneSource: Sendable {
     let kind: PaneKind
     /// Returns the name before the summary line; nil for the name of `kind`.
     let name: @Sendable (ClusterState) -> String?
+    /// Creates the pane for the current frame.
     let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
 
     init(
@@ -79,7 +55,40 @@ struct PaneSource: Sendable {
     }
 }
 
+// MARK: From names to views and panes
+
+extension ViewKind {
+    /// All views, in the order of their row. The first is the default.
+    private static let views: [any DashboardView.Type] = [
+        MapView.self,
+        MessagesView.self,
+        NodesView.self,
+        StatisticsView.self,
+        LogView.self,
+    ]
+
+    /// The view of this name.
+    var definition: any DashboardView.Type { Self.views.first { $0.kind == self } ?? Self.views[0] }
+
+    /// The pane that has priority unless the user asks for another.
+    var mainPane: PaneKind { definition.panes[0].kind }
+}
+
+extension ViewKind: CaseIterable, RawRepresentable {
+    static let allCases = views.map { $0.kind }
+
+    /// The views that can be opened by name. The spread, the tree along which a value travelled,
+    /// shares the map's place in the row.
+    static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
+
+    init?(rawValue: String) {
+        self.init(named: rawValue)
+        guard Self.named.contains(self) else { return nil }
+    }
+}
+
 extension PaneKind {
+    /// The recipe for the pane of this name.
     var source: PaneSource {
         let sources = view.definition.panes
         return sources.first { $0.kind == self } ?? sources[0]

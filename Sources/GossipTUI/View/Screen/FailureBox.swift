@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// A mistake in a protocol file: one that has stopped the run, or a save that cannot be loaded.
+/// The box that reports a mistake in a protocol file, the user's own protocol in Python: either a
+/// mistake that has stopped the run, or a save that cannot be loaded.
 ///
 /// ```
 /// ╭ retry.py:21 ─────────────────────────────────────────╮
@@ -36,6 +37,10 @@ struct FailureBox {
         state.run.views.current == .map && cluster.rivals.isEmpty ? 0 : fullWidthRows
     }
 
+    /// True if the code failed on an event of the run, and false if it could not be loaded.
+    private var hasFailedInRun: Bool { failure.occasion != nil }
+
+    /// The height of the box if it spans the screen; at most two fifths of the screen's.
     private var fullWidthRows: Int {
         min(lines(columns: max(3, state.columns - 4)).count + 2, state.rows * 2 / 5)
     }
@@ -45,19 +50,24 @@ struct FailureBox {
         guard area.columns > 4, area.rows > 2 else { return }
         canvas.drawBox(area, style: .cut)
         canvas.fill(area.inner, with: .blank)
+
+        // The upper edge names the file and the line, without the folder if space is tight.
         let edges = area.inset(columns: 1)
-        let place = "\(failure.path.pathParts.name)\(failure.line > 0 ? ":\(failure.line)" : "")"
-        let title = failure.place.columns + 2 <= edges.columns ? failure.place : place
+        let lineSuffix = failure.line > 0 ? ":\(failure.line)" : ""
+        let shortPlace = "\(failure.path.pathParts.name)\(lineSuffix)"
+        let title = failure.place.columns + 2 <= edges.columns ? failure.place : shortPlace
         canvas.writeLine(StyledText(" \(title) ", .fail), in: edges)
+
         let hint = hints.first { $0.columns <= edges.columns } ?? .empty
         canvas.writeLine(hint, in: edges.lowest(1))
+
         let inside = PaneFrame.inside(of: area)
         canvas.write(lines(columns: inside.columns), in: inside)
     }
 
     /// The next step, in ever fewer words.
     private var hints: [StyledText] {
-        guard failure.occasion != nil else {
+        guard hasFailedInRun else {
             return [" not loaded: the run keeps the previous code ", " not loaded "].map(
                 StyledText.label)
         }
@@ -86,25 +96,35 @@ struct FailureBox {
         return lines + failure.printed.suffix(3).map { .label("printed ") + .metric($0) }
     }
 
-    /// Returns the reserved rows, or whole panes beside the map. Without them, the box covers the
-    /// side of the map on which the selected node is not.
+    /// Returns the place of the box, by the first rule that applies:
+    ///
+    /// 1. The rows that are reserved above the body.
+    /// 2. Without a map, the bottom of the body.
+    /// 3. The panes beside the map, if they are wide enough.
+    /// 4. The bottom of the map, or its top if the code has failed in the run and the box would
+    ///    hide the selected node.
     private func area(in layout: ScreenLayout) -> Rect {
-        let (body, rows) = (layout.body, fullWidthRows)
+        let body = layout.body
+        let rows = fullWidthRows
         guard reservedRows == 0 else {
             return Rect(row: body.row - rows, columns: body.columns, rows: rows)
         }
         guard let map = layout.frame(of: .cluster) else { return body.lowest(rows) }
+
         let beside = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
         if let first = beside.first, first.columns >= Self.minColumnsBesideMap {
-            let end = first.row + lines(columns: first.columns - 4).count + 2
-            let last = beside.map { $0.endRow - 1 }.first { $0 >= end } ?? body.endRow - 1
-            return body.droppingColumns(first.column).highest(last - body.row)
+            // Cover whole panes: extend the box to the next edge between two of them.
+            let neededEndRow = first.row + lines(columns: first.columns - 4).count + 2
+            let lowerEdges = beside.map { $0.endRow - 1 }
+            let endRow = lowerEdges.first { $0 >= neededEndRow } ?? body.endRow - 1
+            return body.droppingColumns(first.column).highest(endRow - body.row)
         }
+
         let picture = ClusterPane.pictureArea(in: map.inner)
         let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
-        let below = body.highest(body.rows - 1).lowest(rows)
-        let isHidden =
-            picture.row + nodes.area(of: state.run.selection.node.index).endRow > below.row
-        return isHidden && failure.occasion != nil ? body.highest(rows) : below
+        let selectedNode = nodes.area(of: state.run.selection.node.index)
+        let bottom = body.highest(body.rows - 1).lowest(rows)
+        let hidesSelectedNode = picture.row + selectedNode.endRow > bottom.row
+        return hidesSelectedNode && hasFailedInRun ? body.highest(rows) : bottom
     }
 }

@@ -1,22 +1,24 @@
 import Drawing
 import Engine
 
+/// The help for a beginner, which follows the main keys: how to use the arrows and the mouse, and
+/// some commands to type.
 extension HelpOverlay {
     /// The two sections of the first page that are not rows of the key table.
     var firstSteps: [Section] { [nodesAndMouse, exampleCommands] }
 
     private var nodesAndMouse: Section {
         let arrows = [Direction.left, .up, .down, .right].compactMap { direction in
-            state.keys.watching.first { $0.action == .selection(.move(direction)) }?.keys.first?
-                .label
+            let binding = state.keys.watching.first { $0.action == .selection(.move(direction)) }
+            return binding?.keys.first?.label
         }
-        let broadcasts = state.context.refusal(of: .broadcasts) == nil
+        let clickBroadcasts = state.context.refusal(of: .broadcasts) == nil
         return section(
             "Nodes and the mouse",
             [
                 (arrows.joined(), "select a node"),
                 (state.keys.label(for: .cluster(.killOrRestart)), "kill or restart it"),
-                ("click", broadcasts ? "select a node, broadcast there" : "select a node"),
+                ("click", clickBroadcasts ? "select a node, broadcast there" : "select a node"),
                 ("drag", "across links: cut them"),
                 ("drag", "node to node: link, or cut"),
             ])

@@ -1,7 +1,8 @@
 import Drawing
 
 extension HelpOverlay {
-    /// The words of the histogram, the statistics and the timeline.
+    /// The help's glossary: the words of the histogram, the statistics and the timeline, each with
+    /// its meaning.
     static let words: [Entry] = [
         ("delivery", "the arrival of one value at one node"),
         ("pending", "a delivery that has yet to happen"),

@@ -1,13 +1,24 @@
 import Drawing
-import Engine
 import Text
 
 /// The help: the keys that matter most, the other key bindings by group, and the legend.
+///
+/// This file lays out the `sections` in one to three columns, which scroll together:
+///
+/// ```
+/// ╭ help ── Esc closes, / searches, ↑ ↓ scroll ─────╮
+/// │ Start here               Nodes and the mouse    │
+/// │ space  pause or resume   ←↑↓→   select a node   │
+/// │ t      next topology                            │
+/// ```
 struct HelpOverlay {
     let state: DashboardState
 
     /// The narrowest margin, in columns, in which the panes stay visible beside the help.
     private static let narrowestMargin = 8
+
+    /// The room between two columns of text.
+    private static let gap = 2
 
     struct Section: Hashable {
         var heading: String
@@ -21,30 +32,51 @@ struct HelpOverlay {
         var keywords = ""
     }
 
+    /// A section as lines of text, which are never divided between two columns.
+    private typealias Block = [StyledText]
+
+    /// The whole help in columns of text, which may be longer than the screen.
+    private struct HelpPage {
+        /// The lines of each column, from left to right.
+        let texts: [[StyledText]]
+        /// The width of each column.
+        let width: Int
+
+        /// The height of the longest column, with the frame.
+        var framedHeight: Int { (texts.map(\.count).max() ?? 0) + 2 }
+    }
+
+    var keys: KeyMap { state.keys }
+
+    /// The text that the user searches for; nil if no search is open.
+    var search: String? { state.input.popup.helpBrowser?.search }
+
     /// Draws the help, scrolled by `skipped` lines or as far as possible.
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
         guard let page = page(in: canvas.bounds) else { return }
-        let title = title(isLong: page.height + 2 > canvas.rows)
-        let textColumns = page.texts.count * (page.width + 2) + 2
+
+        let title = title(isLong: page.framedHeight > canvas.rows)
+        let textColumns = page.texts.count * (page.width + Self.gap) + 2
         let columns = max(textColumns, min(canvas.columns, title.columns + 6))
-        let rows = min(canvas.rows, page.height + 2)
+        let rows = min(canvas.rows, page.framedHeight)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: (canvas.rows - rows) / 2,
             columns: columns, rows: rows)
+
         // Next to the edge of the screen, only a strip of the panes would be left.
         if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
-        let overflow = page.height + 2 - rows
         canvas.drawFrame(box, title: title)
+
+        let firstLine = min(max(0, skipped), page.framedHeight - rows)
         for (index, text) in page.texts.enumerated() {
-            let area = PaneFrame.inside(of: box).droppingColumns(index * (page.width + 2))
-            let shown = text.dropFirst(min(max(0, skipped), overflow))
-            canvas.write(Array(shown), in: area.leftmost(page.width))
+            let area = PaneFrame.inside(of: box).droppingColumns(index * (page.width + Self.gap))
+            canvas.write(Array(text.dropFirst(firstLine)), in: area.leftmost(page.width))
         }
     }
 
     private func title(isLong: Bool) -> String {
         let scrolling = isLong ? ", ↑ ↓ scroll" : ""
-        guard let search = state.input.popup.helpBrowser?.search else {
+        guard let search else {
             return "help ── \(keys.label(for: .close)) closes, / searches\(scrolling)"
         }
         return "help ── /\(search) (Esc shows all)\(scrolling)"
@@ -53,121 +85,35 @@ struct HelpOverlay {
     /// Returns the number of lines that do not fit on the screen.
     func overflow() -> Int {
         let screen = Rect(columns: state.columns, rows: state.rows)
-        return page(in: screen).map { max(0, $0.height + 2 - screen.rows) } ?? 0
+        return page(in: screen).map { max(0, $0.framedHeight - screen.rows) } ?? 0
     }
 
-    /// Returns the help in one to three columns, with the width of each and the height of the
-    /// longest; nil if the screen has no room at all.
-    private func page(in screen: Rect) -> (texts: [[StyledText]], width: Int, height: Int)? {
+    // MARK: Layout
+
+    /// Returns the help in one to three columns; nil if the screen has no room at all.
+    private func page(in screen: Rect) -> HelpPage? {
         let room = screen.inner
-        let columnCount = room.columns >= 116 ? 3 : room.columns >= 70 ? 2 : 1
-        let width = min(52, (room.columns - 2 * columnCount) / columnCount)
+        let columnCount =
+            switch room.columns {
+            case 116...: 3
+            case 70...: 2
+            default: 1
+            }
+        let width = min(52, (room.columns - Self.gap * columnCount) / columnCount)
         guard width >= 12, room.rows >= 1 else { return nil }
-        let blocks = sections.map { section in
+
+        let blocks: [Block] = sections.map { section in
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
-        let hasFirstPage = columnCount > 1 && state.input.popup.helpBrowser?.search == nil
+        let hasFirstPage = columnCount > 1 && search == nil
         let texts =
             hasFirstPage
             ? Self.withFirstPage(blocks, over: columnCount)
             : Self.balanced(blocks, over: columnCount)
-        return (texts, width, texts.map(\.count).max() ?? 0)
+        return HelpPage(texts: texts, width: width)
     }
 
-    /// Distributes the blocks so that even a low screen begins with the main keys, and beside them
-    /// the two sections of `firstSteps`.
-    private static func withFirstPage(_ blocks: [[StyledText]], over count: Int) -> [[StyledText]] {
-        let tops = [blocks[0], blocks[1] + [.empty] + blocks[2], blocks[3]].prefix(count)
-        let height = tops.map(\.count).reduce(0, max) + 1
-        let rests = balanced(Array(blocks[(count + 1)...]), over: count)
-        return zip(tops, rests + [[]]).map { top, rest in
-            top + Array(repeating: .empty, count: height - top.count) + rest
-        }
-    }
-
-    private var keys: KeyMap { state.keys }
-
-    /// The key bindings that currently apply, by group, followed by the legend. A search also
-    /// covers the commands.
-    var sections: [Section] {
-        let inapplicableActions = state.context.inapplicableActions
-        let bindings = (keys.watching + keys.partitionMenu).filter {
-            !inapplicableActions.contains($0.action)
-        }
-        var groups = KeyBinding.Group.allCases.map { group in
-            Section(
-                heading: group == .partition
-                    ? "\(group.rawValue), after \(keys.label(for: .cluster(.openPartitionMenu)))"
-                        + " or \(keys.label(for: .cluster(.toggleCut)))"
-                    : group.rawValue,
-                entries: bindings.filter { $0.group == group && !$0.keys.isEmpty }.map {
-                    Entry(
-                        label: StyledText($0.label, .key), summary: $0.summary,
-                        keywords: Self.keywords(for: $0))
-                })
-        }
-        groups.insert(contentsOf: firstSteps, at: 1)
-
-        let legend = Section(
-            heading: "Symbols",
-            entries: ClusterLegend(state.run.cluster, glyphs: state.glyphs).entries)
-        let challenge = Section(
-            heading: "The challenge",
-            entries: [
-                Entry(
-                    label: StyledText(keys.label(for: .menu(.open)), .key),
-                    summary:
-                        "the menu's first line, preset maelstrom-grid, sets the challenge's load; then try topologies and batches"
-                )
-            ])
-        let words = Section(heading: "Words", entries: Self.words)
-        let others: [Section] =
-            [words] + (state.run.cluster.realNodes == nil ? [challenge, legend] : [legend])
-        let all = groups + others + (state.input.popup.helpBrowser?.search == nil ? [] : [commands])
-        let found = all.map { section in
-            let entries = section.entries.filter(isFound)
-            // Matches in the name come before matches in the description.
-            return Section(
-                heading: section.heading,
-                entries: entries.filter(isNamed) + entries.filter { !isNamed($0) })
-        }.filter { !$0.entries.isEmpty }
-        return found.isEmpty ? [Section(heading: "No matches.", entries: [])] : found
-    }
-
-    /// Other names of the action: in the footer, in a configuration file, and as a command.
-    private static func keywords(for binding: KeyBinding) -> String {
-        let command: String? = if case .time(.skip) = binding.action { "seek" } else { nil }
-        return [binding.footer, binding.name, command].compactMap(\.self).joined(separator: " ")
-    }
-
-    /// The commands and their arguments.
-    private var commands: Section {
-        Section(
-            heading: "Commands, after \(keys.label(for: .input(.type(""))))",
-            entries: TypedCommand.all.map { word in
-                Entry(
-                    label: StyledText(word.name, .key),
-                    summary: word.choices.isEmpty
-                        ? word.example ?? "" : word.choices.joined(separator: ", "))
-            })
-    }
-
-    private func isFound(_ entry: Entry) -> Bool {
-        isNamed(entry) || isSearched(entry.summary + " " + entry.keywords)
-    }
-
-    private func isNamed(_ entry: Entry) -> Bool {
-        isSearched(entry.label.spans.map(\.text).joined())
-    }
-
-    private func isSearched(_ text: String) -> Bool {
-        guard let search = state.input.popup.helpBrowser?.search, !search.isEmpty else {
-            return true
-        }
-        return text.lowercased().contains(search.lowercased())
-    }
-
-    /// Returns each entry in lines of at most `width` columns.
+    /// Returns the entries in lines of at most `width` columns, with their summaries aligned.
     static func lines(of entries: [Entry], width: Int) -> [StyledText] {
         let indent = (entries.map(\.label.columns).max() ?? 0) + 2
         return entries.flatMap { entry in
@@ -177,11 +123,29 @@ struct HelpOverlay {
         }
     }
 
+    /// Distributes the blocks over two or three columns, so that even a low screen begins with the
+    /// main keys, and beside them the two sections of `firstSteps`. The other blocks follow below.
+    private static func withFirstPage(_ blocks: [Block], over count: Int) -> [[StyledText]] {
+        let mainKeys = blocks[0]
+        let firstSteps = blocks[1] + [.empty] + blocks[2]
+        let nextKeys = blocks[3]
+        let tops = [mainKeys, firstSteps, nextKeys].prefix(count)
+        let topHeight = tops.map(\.count).reduce(0, max) + 1
+
+        // The tops have used one block for each column, and one more in the second.
+        let rests = balanced(Array(blocks[(count + 1)...]), over: count)
+        // With few blocks, `rests` has fewer columns than `tops`.
+        return zip(tops, rests + [[]]).map { top, rest in
+            top + Array(repeating: .empty, count: topHeight - top.count) + rest
+        }
+    }
+
     /// Distributes the blocks over the columns, in order, so that the longest column is as short as
-    /// possible.
-    private static func balanced(_ blocks: [[StyledText]], over count: Int) -> [[StyledText]] {
-        let column = { (part: ArraySlice<[StyledText]>) in Array(part.joined(separator: [.empty])) }
+    /// possible. It tries each end of the first column, and balances the rest recursively.
+    private static func balanced(_ blocks: [Block], over count: Int) -> [[StyledText]] {
+        let column = { (part: ArraySlice<Block>) in Array(part.joined(separator: [.empty])) }
         guard count > 1, blocks.count > 1 else { return [column(blocks[...])] }
+
         let choices = (1..<blocks.count).map { split in
             [column(blocks[..<split])] + balanced(Array(blocks[split...]), over: count - 1)
         }

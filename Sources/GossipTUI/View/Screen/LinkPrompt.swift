@@ -1,10 +1,15 @@
 import Drawing
 import Engine
 
-/// The instruction while the user draws a link, with keys or with the mouse.
+/// The instruction while the user draws a link, with keys or with the mouse, such as `release to
+/// link n1 and n7`. `NoticeLine` shows it.
+///
+/// With the mouse, the user drags from one node to another. With keys, the user marks a node as
+/// `Selection.linkStart`, selects the other node, and presses the key again.
 struct LinkPrompt {
     let selection: Selection
     @Indirect var snapshot: ClusterSnapshot
+    /// The effect that a finished link has in the current mode.
     let meaning: ModeTraits.Drag
     let keys: KeyMap
     /// False while a popup takes the keys.
@@ -15,21 +20,31 @@ struct LinkPrompt {
     /// The text; nil if no link is being drawn.
     var text: String? {
         if meaning == .drop { return dropPrompt }
-        if let source = drag.node, drag.pointer != nil {
-            let name = snapshot.names[source]
-            guard let node = drag.target, node != source else {
-                return "drag from \(name) to another node"
-                    + (meaning == .cutOrLink ? ", or across links to cut them" : "")
-            }
-            let ends = "\(name) and \(snapshot.names[node])"
-            guard snapshot.hasLink(between: source, and: node) else {
-                return "release to link \(ends)"
-            }
-            return meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: node)
-                ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
+        if let source = drag.node, isDragging { return mousePrompt(from: source) }
+        if let start = selection.linkStart, hasKeys { return keyPrompt(from: start) }
+        return nil
+    }
+
+    private var isDragging: Bool { drag.pointer != nil }
+
+    private func mousePrompt(from source: NodeID) -> String {
+        let name = snapshot.names[source]
+        guard let target = drag.target, target != source else {
+            return "drag from \(name) to another node"
+                + (meaning == .cutOrLink ? ", or across links to cut them" : "")
         }
 
-        guard let start = selection.linkStart, hasKeys else { return nil }
+        let ends = "\(name) and \(snapshot.names[target])"
+        guard snapshot.hasLink(between: source, and: target) else {
+            return "release to link \(ends)"
+        }
+        let removesLink =
+            meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: target)
+        return removesLink
+            ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
+    }
+
+    private func keyPrompt(from start: NodeID) -> String {
         let key = keys.label(for: .cluster(.toggleLink))
         let name = snapshot.names[start]
         let cancel = "\(keys.label(for: .close)) cancels"
@@ -37,18 +52,20 @@ struct LinkPrompt {
             return
                 "link from \(name): select the other node with the arrows, then \(key); \(cancel)"
         }
+
         let verb = snapshot.hasLink(between: start, and: selection.node) ? "unlink" : "link"
         return "press \(key) to \(verb) \(name) and \(snapshot.names[selection.node]); \(cancel)"
     }
 
-    /// The instruction while a puzzle's message is being chosen; nil if none is.
+    /// The instruction while the user chooses a message to drop in a puzzle, by its sender and its
+    /// receiver; nil if no sender has been chosen.
     private var dropPrompt: String? {
-        guard let source = drag.pointer == nil ? selection.linkStart : drag.node else { return nil }
-        let target = drag.pointer == nil ? selection.node : drag.target ?? source
+        guard let source = isDragging ? drag.node : selection.linkStart else { return nil }
+        let target = isDragging ? (drag.target ?? source) : selection.node
         let start = "the first message from \(snapshot.names[source])"
         guard target != source else { return "\(start): choose its receiver" }
-        let verb =
-            drag.pointer == nil ? "press \(keys.label(for: .message(.alter(.drop))))" : "release"
+
+        let verb = isDragging ? "release" : "press \(keys.label(for: .message(.alter(.drop))))"
         return "\(verb) to drop or restore \(start) to \(snapshot.names[target])"
     }
 }

@@ -1,7 +1,8 @@
 import Drawing
 import Engine
 
-/// The outcome below the header, in every view: in one line, or for a projector in large letters.
+/// The outcome of a judged run, below the header in every view: in one line, or for a projector in
+/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
@@ -27,6 +28,11 @@ struct OutcomeBar {
             let line = withHint(line(within: area.columns - 2), within: area.columns - 2)
             return canvas.writeLine(line, in: area.inset(columns: 1))
         }
+        drawLarge(on: &canvas, in: area)
+    }
+
+    /// Draws the outcomes side by side in large letters, each above its reason.
+    private func drawLarge(on canvas: inout Canvas, in area: Rect) {
         let width = area.columns / outcomes.count
         for (index, outcome) in outcomes.enumerated() {
             let part = area.droppingColumns(index * width).leftmost(width).inset(columns: 1)
@@ -38,28 +44,35 @@ struct OutcomeBar {
         }
     }
 
-    /// Returns the outcomes in one line. Their padding or the heading gives way first, and then
-    /// their reasons from the last to the first.
+    /// Returns the outcomes in one line, in the first of these forms that fits:
+    ///
+    /// 1. With the heading, and with or without padding around the words.
+    /// 2. Without the heading, with padding. A single outcome is never shortened further.
+    /// 3. Without padding, and with ever fewer reasons, which are dropped from the last to the
+    ///    first.
     private func line(within columns: Int) -> StyledText {
-        func line(reasonCount: Int, padding: String) -> StyledText {
-            let parts = outcomes.enumerated().map { index, outcome -> StyledText in
-                let word = StyledText(padding + outcome.word + padding, outcome.status.badge)
-                return .joining([word, .label(index < reasonCount ? outcome.reason : "")], by: " ")
+        let padded = line(reasonCount: outcomes.count, padding: " ")
+        if !heading.isEmpty {
+            let unpadded = line(reasonCount: outcomes.count, padding: "")
+            let headed = [padded, unpadded].map {
+                StyledText.joining([.label(heading), $0], by: " ")
             }
-            return .joining(parts, by: "  " + padding)
+            if let line = headed.first(where: { $0.columns <= columns }) { return line }
         }
 
-        let whole = line(reasonCount: outcomes.count, padding: " ")
-        let headed = [whole, line(reasonCount: outcomes.count, padding: "")].map {
-            StyledText.joining([.label(heading), $0], by: " ")
-        }
-        if !heading.isEmpty, let line = headed.first(where: { $0.columns <= columns }) {
-            return line
-        }
+        if outcomes.count <= 1 || padded.columns <= columns { return padded }
 
-        guard outcomes.count > 1, whole.columns > columns else { return whole }
         let shorter = (0...outcomes.count).reversed().map { line(reasonCount: $0, padding: "") }
         return shorter.first { $0.columns <= columns } ?? shorter[outcomes.count]
+    }
+
+    /// Returns the words of all outcomes, and the reasons of the first `reasonCount`.
+    private func line(reasonCount: Int, padding: String) -> StyledText {
+        let parts = outcomes.enumerated().map { index, outcome -> StyledText in
+            let word = StyledText(padding + outcome.word + padding, outcome.status.badge)
+            return .joining([word, .label(index < reasonCount ? outcome.reason : "")], by: " ")
+        }
+        return .joining(parts, by: "  " + padding)
     }
 
     /// Returns `line` with the hint after it if both fit into `columns`.

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// A part of the screen with a title.
+/// A part of the screen with a title, such as the log. `Screen` draws the frame and the title, and
+/// lets the pane fill the inside. If `ScreenLayout` has no room for a frame, it shows the summary.
 protocol Pane {
     /// The name and, after ` ── `, a description.
     var title: String { get }

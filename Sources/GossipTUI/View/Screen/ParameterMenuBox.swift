@@ -36,6 +36,8 @@ struct ParameterMenuBox {
         if shown.last != menu.rows.last {
             canvas[area.endColumn - 3, area.endRow - 1] = Cell(glyph: "↓", style: .key)
         }
+
+        // A group is named only on the first of its visible lines.
         let lines = zip(shown, [""] + shown.map(\.group)).map { parameter, groupAbove in
             line(for: parameter, of: parameter.group == groupAbove ? "" : parameter.group)
         }
@@ -60,26 +62,36 @@ struct ParameterMenuBox {
     /// The columns for names and a space; fewer if values would have no room.
     private var nameColumns: Int { area.columns >= 30 ? 21 : max(6, area.columns - 14) }
 
+    /// Returns the line of a parameter: its group, its name, and its value or the reason why it is
+    /// inactive.
     private func line(for parameter: Parameter, of group: String) -> StyledText {
         let isChosen = parameter == menu.selected
+        let inactiveReason = menu.inactiveReason(of: parameter)
+
         let hasGroups = area.columns - 4 >= Self.fullColumns
         let lead = hasGroups ? StyledText.faint(group.padded(to: Self.groupColumns)) : .empty
-        let inactiveReason = menu.inactiveReason(of: parameter)
+        let usualStyle: Style = inactiveReason == nil ? .label : .faint
         let name = StyledText(
-            parameter.label.shortened(to: nameColumns - 1),
-            isChosen ? .selected : inactiveReason == nil ? .label : .faint)
+            parameter.label.shortened(to: nameColumns - 1), isChosen ? .selected : usualStyle)
         let start = lead + name.padded(to: nameColumns)
+
         if let inactiveReason { return start + .faint(inactiveReason) }
-        let phrase = StyledText.metric(menu.phrase(of: parameter))
-        guard isChosen else { return start + phrase }
-        func value(_ step: Int) -> String? {
-            parameter.value(step, after: menu.value(of: parameter))
-                .map { parameter == .topology ? parameter.phrase(for: $0) : $0 }
+        let value = StyledText.metric(menu.phrase(of: parameter))
+        guard isChosen else { return start + value }
+
+        let previous = neighboringValue(of: parameter, step: -1).map { "\($0) " } ?? ""
+        let next = neighboringValue(of: parameter, step: 1).map { " \($0)" } ?? ""
+        let choice = StyledText.faint(previous) + .label("‹ ") + value + .label(" ›") + .faint(next)
+        let warning: StyledText =
+            parameter.restartsRun ? .label(" ") + StyledText("restarts", .warning) : .empty
+        return start + choice + warning
+    }
+
+    /// Returns the value before (-1) or after (1) the current value; nil if there is none.
+    private func neighboringValue(of parameter: Parameter, step: Int) -> String? {
+        guard let value = parameter.value(step, after: menu.value(of: parameter)) else {
+            return nil
         }
-        let (previous, next) = (value(-1).map { "\($0) " } ?? "", value(1).map { " \($0)" } ?? "")
-        let choice =
-            StyledText.faint(previous) + .label("‹ ") + phrase + .label(" ›") + .faint(next)
-        return start + choice
-            + (parameter.restartsRun ? .label(" ") + StyledText("restarts", .warning) : .empty)
+        return parameter == .topology ? parameter.phrase(for: value) : value
     }
 }

@@ -1,7 +1,11 @@
 import Drawing
 import Text
 
-/// The menu of partitions.
+/// The popup that lists the ways to partition the cluster, each with its key. `Screen` draws it,
+/// and a click asks it for the entry under the pointer.
+///
+/// The entries are aligned in a grid, with their whole descriptions. If that needs too many rows,
+/// they are packed together with only their first words, and cannot be clicked.
 struct PartitionMenu {
     let bindings: [KeyBinding]
     /// The whole area, border included.
@@ -16,29 +20,42 @@ struct PartitionMenu {
     /// Places the menu at the lower edge of `area`, with as many entries on a line as fit.
     init(bindings: [KeyBinding], in area: Rect) {
         self.bindings = bindings
+        let columns = area.columns - 4
+        let grid = Self.grid(bindings, within: columns)
+        let gridFits = grid.lines.count + 2 <= area.rows
+        entryColumns = gridFits ? grid.entryColumns : nil
+        lines = gridFits ? grid.lines : Self.packed(bindings, within: columns)
+        self.area = area.lowest(lines.count + 2)
+    }
+
+    /// Returns the entries with their descriptions, row by row, in cells as wide as the widest.
+    private static func grid(_ bindings: [KeyBinding], within columns: Int) -> (
+        lines: [StyledText], entryColumns: Int
+    ) {
         let labelColumns = bindings.map(\.label.columns).max() ?? 0
-        let full = bindings.map {
+        let entries = bindings.map {
             StyledText($0.label.padded(to: labelColumns), .key)
                 + StyledText("  \($0.summary)", .plain)
         }
-        let columns = area.columns - 4
-        let widest = (full.map(\.columns).max() ?? 0) + Self.gap
-        let perLine = max(1, (columns + Self.gap) / widest)
-        let fullLines = stride(from: 0, to: full.count, by: perLine).map { first in
-            full[first...].prefix(perLine).enumerated().reduce(StyledText.empty) { line, entry in
-                line.padded(to: entry.offset * widest) + entry.element
+        let entryColumns = (entries.map(\.columns).max() ?? 0) + gap
+        let perLine = max(1, (columns + gap) / entryColumns)
+
+        var lines: [StyledText] = []
+        for first in stride(from: 0, to: entries.count, by: perLine) {
+            var line = StyledText.empty
+            for (place, entry) in entries[first...].prefix(perLine).enumerated() {
+                line = line.padded(to: place * entryColumns) + entry
             }
+            lines.append(line)
         }
-        let isFull = fullLines.count + 2 <= area.rows
-        entryColumns = isFull ? widest : nil
-        lines = isFull ? fullLines : Self.packed(bindings, within: columns)
-        self.area = area.lowest(lines.count + 2)
+        return (lines, entryColumns)
     }
 
     /// Returns short entries, as many on a line as fit.
     private static func packed(_ bindings: [KeyBinding], within columns: Int) -> [StyledText] {
         let entries = bindings.map { binding in
-            StyledText.key(binding.label, String(binding.summary.prefix { $0 != ":" && $0 != " " }))
+            let firstWord = binding.summary.prefix { $0 != ":" && $0 != " " }
+            return StyledText.key(binding.label, String(firstWord))
         }
         return StyledText.packing(entries, by: " ", within: columns)
     }
@@ -57,8 +74,10 @@ struct PartitionMenu {
         let inside = PaneFrame.inside(of: area)
         guard let entryColumns, inside.contains(point) else { return nil }
         let perLine = max(1, (inside.columns + Self.gap) / entryColumns)
-        let index = (point.column - inside.column) / entryColumns
-        guard index < perLine else { return nil }
-        return bindings.dropFirst((point.row - inside.row) * perLine + index).first?.action
+        let place = (point.column - inside.column) / entryColumns
+        guard place < perLine else { return nil }
+
+        let index = (point.row - inside.row) * perLine + place
+        return bindings.dropFirst(index).first?.action
     }
 }

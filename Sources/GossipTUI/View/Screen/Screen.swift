@@ -8,9 +8,10 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 
 /// The main screen, and the menus and overlays above it.
 ///
-/// A judged run has its outcome below the header. `ScreenLayout` places the panes of the current
-/// view. This is the map view; a smaller screen has one column and summary lines, and a tiny
-/// screen only the lines:
+/// The mode of the run decides what is drawn: the intro, a lesson, or the main screen with the
+/// panes of a view or with a race. A run that is judged has its outcome below the header.
+/// `ScreenLayout` places the panes of the current view. This is the map view; a smaller screen has
+/// one column and summary lines, and a tiny screen only the lines:
 ///
 /// ```
 ///  GossipTUI  grid · flood · …                             ▶ x1  0:12.34
@@ -58,13 +59,25 @@ struct Screen {
         let layout = ScreenLayout(state)
         Header(context: state.context, clock: state.run.clock, glyphs: state.glyphs).draw(
             on: &canvas)
+
         // The heading explains names such as `3d`.
         let isChallenge = cluster.realNodes == nil && cluster.fileStatus.failure == nil
         OutcomeBar(outcomes: state.outcomes, heading: isChallenge ? "challenge" : "", hint: hint)
             .draw(on: &canvas, in: layout.outcome)
+
         body(layout, &canvas)
         FailureBox(state)?.draw(on: &canvas, in: layout)
+        drawTimelineAndNotice(of: layout, on: &canvas)
 
+        // On a screen too low for a footer, the command line takes the last row.
+        let isTyping = state.input.popup.commandLine != nil
+        if let row = layout.footerRow ?? (isTyping ? canvas.rows - 1 : nil) {
+            Footer(state).draw(on: &canvas, row: row)
+        }
+    }
+
+    /// Draws the timeline, and over its start the notice or else the tour's next key.
+    private func drawTimelineAndNotice(of layout: ScreenLayout, on canvas: inout Canvas) {
         let notice = NoticeLine.text(of: state)
         var clearColumns = 0...0
         if let row = layout.timelineRow {
@@ -76,24 +89,28 @@ struct Screen {
             }
             clearColumns = timeline.labelColumns...timeline.lineColumns
         }
+
         if let notice {
             NoticeLine(text: notice, paragraphs: state.notice.paragraphs)
                 .draw(on: &canvas, endingAt: layout.noticeRow, clearColumns: clearColumns)
         }
-        let isTyping = state.input.popup.commandLine != nil
-        if let row = layout.footerRow ?? (isTyping ? canvas.rows - 1 : nil) {
-            Footer(state).draw(on: &canvas, row: row)
-        }
+    }
+
+    // MARK: Partial redraws
+
+    /// True if a box, a popup or a long notice may lie over the picture of the cluster.
+    private var mayCoverPicture: Bool {
+        let hasLongNotice = (state.notice.text?.columns ?? 0) >= 2 * state.columns
+        return state.run.selectedMessage != nil || cluster.fileStatus.rejectedSave != nil
+            || state.input.popup.isOpen || hasLongNotice
     }
 
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
     /// must be redrawn.
     func drawMotion(on canvas: inout Canvas) -> Bool {
-        guard state.run.selectedMessage == nil, cluster.fileStatus.rejectedSave == nil,
-            !state.input.popup.isOpen, canvas.columns == state.columns, canvas.rows == state.rows,
-            // A long notice lies over the picture.
-            (state.notice.text?.columns ?? 0) < 2 * state.columns
-        else { return false }
+        let hasSameSize = canvas.columns == state.columns && canvas.rows == state.rows
+        guard hasSameSize, !mayCoverPicture else { return false }
+
         let layout = ScreenLayout(state)
         switch state.run.mode {
         case .intro, .lesson: return false
@@ -102,6 +119,7 @@ struct Screen {
                 on: &canvas, in: layout.body)
         case .playground, .minimalRun: break
         }
+
         guard let frame = layout.frame(of: .cluster) else { return false }
         let area = ClusterPane.pictureArea(in: frame.inner)
         if let spread = MapView.spreads(of: state).first {
@@ -112,8 +130,12 @@ struct Screen {
         return true
     }
 
+    // MARK: Panes
+
+    /// Draws the body of the main screen: the panes, their lower edge, and the selected message.
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
+
         // On a narrow screen, the map's footer has no room for this key.
         let needsKey = state.run.views.current == .map && (80..<89).contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
@@ -123,6 +145,14 @@ struct Screen {
             TrafficCounter(snapshot: cluster.snapshot, showsCost: showsCost).draw(
                 on: &canvas, in: edge)
         }
+
+        drawSummaryLines(of: layout, on: &canvas)
+        MessageBox(for: state.run.selectedMessage, cluster, glyphs: state.glyphs, in: layout)?.draw(
+            on: &canvas)
+    }
+
+    /// Draws the panes that have only a line. If no pane has a frame, it asks for a larger window.
+    private func drawSummaryLines(of layout: ScreenLayout, on canvas: inout Canvas) {
         let nameColumns = layout.lines.map { name(of: $0.pane).columns }.max() ?? 0
         for line in layout.lines {
             let name = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
@@ -133,20 +163,20 @@ struct Screen {
             let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
             canvas.writeLine(name + summary, in: area)
         }
+
         if layout.slots.isEmpty, let last = layout.lines.last, last.row + 1 < layout.body.endRow {
             let size = canvas.columns >= 30 ? "taller" : "larger"
             let subject = state.run.views.current == .map ? "map needs" : "panes need"
             let hint = StyledText.faint("The \(subject) a \(size) window.")
             canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
         }
-        MessageBox(for: state.run.selectedMessage, cluster, glyphs: state.glyphs, in: layout)?.draw(
-            on: &canvas)
     }
 
     /// Draws the panes of a chapter, whose map has no frame unless it is part of another view.
     func drawLessonPanes(on canvas: inout Canvas) {
         let layout = ScreenLayout(state)
         for slot in layout.slots {
+            // The slot of a map without a frame begins above the body.
             if slot.pane == .cluster, slot.frame.row < layout.body.row {
                 pane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
             } else {
@@ -176,11 +206,13 @@ struct Screen {
         }
     }
 
+    /// Returns the protocol's own chart that takes the place of `pane`; nil if there is none.
     private func chart(replacing pane: PaneKind) -> ProtocolChartPane? {
         ProtocolChartPane(
             replacing: pane, from: cluster.snapshot.protocolState, in: state.run.views.current)
     }
 
+    /// Returns the name before a pane's summary line.
     private func name(of pane: PaneKind) -> String {
         chart(replacing: pane)?.name ?? pane.source.name(cluster) ?? pane.name
     }

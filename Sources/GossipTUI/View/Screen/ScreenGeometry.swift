@@ -2,6 +2,10 @@ import Drawing
 import Engine
 
 /// The places of nodes, links, messages and values on the screen, for the mouse and the arrows.
+///
+/// It keeps nothing from drawing: each question computes the `ScreenLayout` of `state` again. A
+/// cluster's *picture* is either its map or its *spread*, the tree along which a value travelled. A
+/// race has a picture for each cluster.
 struct ScreenGeometry {
     /// The largest distance between a click and its node, in cells.
     private static let reach = (columns: 1, rows: 0)
@@ -36,8 +40,12 @@ struct ScreenGeometry {
 
     /// Returns the next node in a direction in the first picture; `node` itself if there is none.
     func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
-        spreads.first.flatMap { $0.neighbor(of: node, toward: direction, in: $1) }
-            ?? clusterLayout.neighbor(of: node, toward: direction)
+        if let (spread, area) = spreads.first,
+            let next = spread.neighbor(of: node, toward: direction, in: area)
+        {
+            return next
+        }
+        return clusterLayout.neighbor(of: node, toward: direction)
     }
 
     /// The spreads on the screen; empty while it shows maps.
@@ -55,7 +63,8 @@ struct ScreenGeometry {
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.
     func node(at point: Point) -> NodeID? {
         guard !run.views.showsSpread else {
-            return spreads.lazy.compactMap { $0.node(at: point, in: $1) }.first
+            return spreads.lazy.compactMap { spread, area in spread.node(at: point, in: area) }
+                .first
         }
         return pictures.lazy.compactMap { area, layout in
             layout.node(near: point.relative(to: area), reach: Self.reach)
@@ -72,7 +81,8 @@ struct ScreenGeometry {
 
     /// Returns the value at this place; nil if there is none.
     func value(at point: Point) -> ValueID? {
-        guard run.views.current != .map || run.suspicionView == nil,
+        let showsSuspicion = run.views.current == .map && run.suspicionView != nil
+        guard !showsSuspicion,
             let area = ScreenLayout(state).frame(of: .values).map(PaneFrame.inside(of:)),
             area.contains(point)
         else { return nil }
@@ -86,6 +96,8 @@ struct ScreenGeometry {
             .moment(at: point, row: row)
     }
 
+    // MARK: Cutting links
+
     /// Returns the links that a straight line crosses, without those of a node at either end of it.
     func linksCrossed(from start: Point, to end: Point) -> [LinkGroup] {
         guard let area = clusterArea else { return [] }
@@ -98,46 +110,65 @@ struct ScreenGeometry {
             }
         }
 
+        let stroke = Segment(start: start, end: end)
         let positions = layout.positions
         let pane = MapView.map(of: state)
         let neighbors = run.cluster.snapshot.neighbors
         var links: [LinkGroup] = []
         for (index, destinations) in neighbors.enumerated() {
-            for destination in destinations where destination.index != index {
-                let isSecond =
-                    destination.index < index
-                    && neighbors[destination.index].contains(NodeID(index))
-                let link = (positions[index], positions[destination.index])
-                let isTouched = [start, end].contains { $0 == link.0 || $0 == link.1 }
-                guard !isSecond, !isTouched else { continue }
+            let source = NodeID(index)
+            for destination in destinations where destination != source {
+                // A link in both directions is examined once, from its lower node.
+                let isReverse =
+                    destination.index < index && neighbors[destination.index].contains(source)
+                let link = Segment(start: positions[index], end: positions[destination.index])
+                guard !isReverse, !stroke.sharesEnd(with: link) else { continue }
 
-                // A link may bend. In a field of nodes it has no line, and counts as straight.
-                let line =
+                // A drawn link may bend. In a territory, where each node is an area and no link is
+                // drawn, a link counts as straight.
+                let cells: [Point]? =
                     layout.isTerritory
-                    ? nil : pane.line(from: NodeID(index), to: destination, inPicture: area)
-                guard line != nil || layout.isTerritory else { continue }
-                let points = [link.0] + (line ?? []) + [link.1]
-                let isCrossed = zip(points, points.dropFirst()).contains {
-                    Self.cross((start, end), $0)
+                    ? [] : pane.line(from: source, to: destination, inPicture: area)
+                guard let cells else { continue }
+                if stroke.crosses(polyline: [link.start] + cells + [link.end]) {
+                    links.append(LinkGroup(between: source, and: destination))
                 }
-                if isCrossed { links.append(LinkGroup(between: NodeID(index), and: destination)) }
             }
         }
         return links
     }
 
-    /// Returns true if two line segments intersect. Collinear segments do not count.
-    private static func cross(_ one: (Point, Point), _ other: (Point, Point)) -> Bool {
-        let sides = (side(of: other.0, to: one), side(of: other.1, to: one))
-        return sides != (0, 0) && sides.0 * sides.1 <= 0
-            && side(of: one.0, to: other) * side(of: one.1, to: other) <= 0
-    }
+    /// A straight line between two cells.
+    private struct Segment {
+        let start: Point
+        let end: Point
 
-    /// The side of a line on which a point lies: -1, 0 or 1.
-    private static func side(of point: Point, to way: (Point, Point)) -> Int {
-        let across = (way.1.column - way.0.column) * (point.row - way.0.row)
-        let down = (way.1.row - way.0.row) * (point.column - way.0.column)
-        return (across - down).signum()
+        func sharesEnd(with other: Segment) -> Bool {
+            start == other.start || start == other.end || end == other.start || end == other.end
+        }
+
+        /// Returns true if the segment intersects the line that joins `points` in their order.
+        func crosses(polyline points: [Point]) -> Bool {
+            zip(points, points.dropFirst()).contains { intersects(Segment(start: $0, end: $1)) }
+        }
+
+        /// Returns true if neither segment lies wholly on one side of the other. Collinear segments
+        /// do not count.
+        private func intersects(_ other: Segment) -> Bool {
+            let startSide = side(of: other.start)
+            let endSide = side(of: other.end)
+            let isCollinear = startSide == 0 && endSide == 0
+            return !isCollinear && startSide * endSide <= 0
+                && other.side(of: start) * other.side(of: end) <= 0
+        }
+
+        /// Returns the sign of the cross product: -1 or 1 for the two sides of the segment's line,
+        /// and 0 for a point on that line.
+        private func side(of point: Point) -> Int {
+            let across = (end.column - start.column) * (point.row - start.row)
+            let down = (end.row - start.row) * (point.column - start.column)
+            return (across - down).signum()
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 import Drawing
 
-/// A pane's claim to rows in a column.
+/// The rows that a pane asks for in a column of panes; see `ScreenLayout.layOutColumns`.
 struct PaneClaim {
     /// A small map.
     static let map = PaneClaim(.cluster, rows: 14, weight: 2)
@@ -8,19 +8,30 @@ struct PaneClaim {
     let pane: PaneKind
     /// The fewest rows in which the pane is useful; 0 if the run has no such pane.
     var rows: Int
-    /// The pane's share of the spare rows.
+    /// The pane's share of the rows that are left once the panes have their minimum.
     var weight: Int
 
     init(_ pane: PaneKind, rows: Int, weight: Int = 0) {
-        (self.pane, self.rows, self.weight) = (pane, rows, weight)
+        self.pane = pane
+        self.rows = rows
+        self.weight = weight
     }
 }
 
-/// The layouts from which views choose: one pane, or columns of panes, as many as fit.
+/// The layouts from which a `DashboardView` chooses: one pane, or columns of as many panes as fit.
+/// The main pane is the pane that the user has asked for.
 extension ScreenLayout {
+    /// The narrowest screen on which panes stand side by side.
+    private static let minColumnsSideBySide = 76
+    /// The width of each column without the main pane, in percent, if there are three columns.
+    private static let sidePercentOfThree = 31
+    /// The additional rows of a main pane that is not the usual main pane of its view.
+    private static let rowsForRequestedPane = 7
+
     /// True if the screen has room for three columns.
     var isWide: Bool { columns >= 150 }
 
+    /// Gives the whole body to the main pane.
     mutating func fillWithMainPane() { stack([(content.mainPane, body.rows - 2)], in: body) }
 
     /// Places one pane, beside a small map if the screen has at least `minColumns`.
@@ -33,43 +44,54 @@ extension ScreenLayout {
     /// pane's column is the widest; of two columns, the other has `sidePercent` of the width.
     mutating func layOutColumns(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
         var stacks = claims.map { $0.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
-        if columns < 76 { stacks = [Array(stacks.joined())] }
+        if columns < Self.minColumnsSideBySide { stacks = [Array(stacks.joined())] }
+
         let mainIndex = stacks.firstIndex { $0.contains { $0.pane == content.mainPane } }
         guard let mainIndex else { return fillWithMainPane() }
-        let narrow = columns * (stacks.count == 2 ? sidePercent : 31) / 100
+
+        let sideWidth = columns * (stacks.count == 2 ? sidePercent : Self.sidePercentOfThree) / 100
+        let mainWidth = columns - sideWidth * (stacks.count - 1)
         var rest = body
         for (index, claims) in stacks.enumerated() {
-            let width = index == mainIndex ? columns - narrow * (stacks.count - 1) : narrow
-            stack(rows(for: claims), in: rest.leftmost(width))
+            let width = index == mainIndex ? mainWidth : sideWidth
+            stack(heights(for: claims), in: rest.leftmost(width))
             rest = rest.droppingColumns(width)
         }
     }
 
-    /// Returns the panes of a column that fit, with rows that fill it. The main pane is served
+    /// Returns the panes of a column that fit, with heights that fill it. The main pane is served
     /// first, and gets more than its minimum if the user has asked for it by name.
-    private func rows(for claims: [PaneClaim]) -> [(PaneKind, Int)] {
+    private func heights(for claims: [PaneClaim]) -> [PaneHeight] {
         let main = content.mainPane
+        let isRequestedByName = main != main.view.mainPane
         var claims = claims
-        // Each pane takes a row for its upper edge.
+        // The column's lower edge takes a row, and each pane takes a row for its upper edge.
         var spare = body.rows - 1
+
+        // 1. Grant each pane its minimum, or drop it. The first pane shrinks instead.
         let order =
             claims.indices.filter { claims[$0].pane == main }
             + claims.indices.filter { claims[$0].pane != main }
         for index in order {
             var wanted = claims[index].rows
-            if claims[index].pane == main && main != main.view.mainPane {
-                wanted = wanted + 7
+            if claims[index].pane == main && isRequestedByName {
+                wanted += Self.rowsForRequestedPane
             }
             if index == order[0] { wanted = min(wanted, spare - 1) }
-            claims[index].rows = wanted < spare ? wanted : 0
-            if wanted < spare { spare -= wanted + 1 }
+
+            let fits = wanted < spare
+            claims[index].rows = fits ? wanted : 0
+            if fits { spare -= wanted + 1 }
         }
         claims.removeAll { $0.rows == 0 }
+
+        // 2. Share the spare rows by weight. If no pane has a weight, the last takes them all.
         if claims.allSatisfy({ $0.weight == 0 }) { claims[claims.count - 1].weight = 1 }
-        var weights = claims.reduce(0) { $0 + $1.weight }
+        var remainingWeight = claims.reduce(0) { $0 + $1.weight }
         return claims.map { claim in
-            let extra = claim.weight == 0 ? 0 : spare * claim.weight / weights
-            (spare, weights) = (spare - extra, weights - claim.weight)
+            let extra = claim.weight == 0 ? 0 : spare * claim.weight / remainingWeight
+            spare -= extra
+            remainingWeight -= claim.weight
             return (claim.pane, claim.rows + extra)
         }
     }

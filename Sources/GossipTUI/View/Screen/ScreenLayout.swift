@@ -1,14 +1,28 @@
 import Drawing
-import Engine
-import Lessons
 
-/// The layout of a view's panes on a screen of a given size. A pane that does not fit is reduced to
-/// a summary line or omitted; the main pane goes last.
+/// The places of a view's panes on a screen of a given size. `Screen` draws by it, and
+/// `ScreenGeometry` finds the target of a click by it.
+///
+/// ```
+///  header
+///  outcome               only in a run that is judged
+/// ╭ slot ────╮╭ slot ─╮  ┐
+/// │          │├ slot ─┤  │ body
+/// ╰─ viewBar ╯╰───────╯  ┘
+///  timeline
+///  footer
+/// ```
+///
+/// The initializer lets the current `DashboardView` fill the body, with `stack`, `place` and
+/// `addLines`. A pane that does not fit is reduced to a summary line or omitted. The main pane,
+/// which the user has asked for, is the last to give way.
 struct ScreenLayout: Hashable {
+    /// A pane with a frame.
     struct Slot: Hashable {
         var pane: PaneKind
         /// Border included; it shares its upper edge with the slot above unless `isFirst`.
         var frame: Rect
+        /// True if the slot is the top of its stack.
         var isFirst: Bool
     }
 
@@ -18,66 +32,8 @@ struct ScreenLayout: Hashable {
         var row: Int
     }
 
-    /// The parts of the screen around the body.
-    enum Frame: Hashable {
-        /// The header, the outcome, the row of views, the timeline and the footer.
-        case main
-        /// A title and a text.
-        case lesson(LessonLayout)
-    }
-
-    /// The content of the body.
-    enum Filling: Hashable {
-        /// The panes of the current view.
-        case view
-        /// The same, with the events of the minimal run beside the map.
-        case minimalRun
-        /// The picture that a chapter asks for.
-        case chapter(Chapter.View)
-        /// Several clusters side by side, and no panes.
-        case clusters
-    }
-
-    /// The facts about a run that decide which panes it has, and their sizes.
-    struct Content: Hashable {
-        var nodeCount: Int
-        /// The pane that the user asked for, which also determines the view.
-        var mainPane = PaneKind.cluster
-        /// True if the spread takes the place of the map.
-        var hasSpread = false
-        /// True if the main pane has the whole screen.
-        var isZoomed = false
-        /// The rows for the outcome below the header; 0 if the run has none.
-        var outcomeRows = 0
-        /// The rows that a mistake in a protocol file takes above the body.
-        var failureRows = 0
-        /// The rows for the reasons of the outcome.
-        var verdictRows = 4
-        var hasAdvice = false
-        /// The rows for the replies of real nodes that broadcast no values; otherwise nil.
-        var answerRows: Int?
-        /// True if the pane of values has a row for each key instead of each node.
-        var hasKeys = false
-        /// The rows that the whole table of topologies needs; 0 if there is no table.
-        var topologyRows = 0
-        /// True if the map has the effect of the latest change beside it.
-        var hasChangeSummary = false
-        /// True if charts of the protocol take the place of the value sets or the histogram.
-        var hasProtocolCharts = false
-        /// True if the nodes keep member lists.
-        var hasMembership = false
-        /// True if the path to the last node has a pane.
-        var hasPath = false
-        /// True if nodes have uplinks, and if the map has one beside it.
-        var hasUplinks = false
-        var hasUplinkBesideMap = false
-        /// True if the statistics count per delivery, and not per client operation.
-        var measuresDeliveries = false
-        /// True if a search has given the trade-off chart something to compare, or is about to.
-        var hasTradeOff = false
-        var frame = Frame.main
-        var filling = Filling.view
-    }
+    /// A pane with its height inside the frame, for `stack`. A height of 0 leaves the pane out.
+    typealias PaneHeight = (pane: PaneKind, rows: Int)
 
     let columns: Int
     let rows: Int
@@ -86,7 +42,10 @@ struct ScreenLayout: Hashable {
     private(set) var lines: [Line] = []
 
     init(columns: Int, rows: Int, _ content: Content) {
-        (self.columns, self.rows, self.content) = (columns, rows, content)
+        self.columns = columns
+        self.rows = rows
+        self.content = content
+
         switch content.filling {
         case .view, .minimalRun: layOutView()
         case .chapter(let view): layOutLesson(view)
@@ -96,7 +55,8 @@ struct ScreenLayout: Hashable {
 
     private mutating func layOutView() {
         let main = content.mainPane
-        guard columns >= 20 && body.rows >= 4 else {
+        let hasRoomForFrames = columns >= 20 && body.rows >= 4
+        guard hasRoomForFrames else {
             let others: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
             let first = main == .cluster ? [] : [main]
             addLines(first + others.filter { !first.contains($0) }, row: body.row)
@@ -105,52 +65,24 @@ struct ScreenLayout: Hashable {
         if content.isZoomed { fillWithMainPane() } else { main.view.definition.layOut(&self) }
     }
 
-    init(_ state: DashboardState) {
-        let cluster = state.run.cluster
-        var content = Content(nodeCount: cluster.snapshot.scenario.nodeCount)
-        content.mainPane = state.run.views.mainPane
-        content.hasTradeOff = state.paretoSearch.isSearching || state.paretoSearch.choice != nil
-        content.isZoomed = state.run.views.isZoomed
-        content.hasSpread = state.run.views.spread.isShown
-        content.outcomeRows = OutcomeBar.rows(for: state)
-        content.failureRows = FailureBox(state)?.reservedRows ?? 0
-        content.verdictRows = cluster.realNodes.map { $0.counterexample == nil ? 7 : 11 } ?? 4
-        content.hasAdvice = cluster.realNodes?.advice != nil
-        content.answerRows = cluster.snapshot.answers.map { ($0.counts.count + 1) / 2 }
-        content.hasKeys = cluster.snapshot.answers?.haveKeys ?? false
-        content.hasMembership = cluster.hasMembership
-        content.hasPath = cluster.showsHopTimes
-        content.measuresDeliveries = cluster.measuresDeliveries
-        content.hasUplinks = cluster.hasUplinks
-        content.hasUplinkBesideMap = state.run.hasUplinkBesideMap
-        content.topologyRows =
-            cluster.snapshot.ignoresTopology
-            ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
-        content.hasChangeSummary = cluster.comparison?.change.hasSummary == true
-        content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
-        switch state.run.mode {
-        case .intro, .playground: break
-        case .minimalRun: content.filling = .minimalRun
-        case .race: content.filling = .clusters
-        case .lesson(let mode):
-            content.frame = .lesson(LessonLayout(state, mode.shown))
-            content.filling = cluster.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
-        }
-        self.init(columns: state.columns, rows: state.rows, content)
-    }
+    // MARK: Menus
 
     /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
     /// or else the lower part of the screen.
     var popupArea: Rect {
         if content.filling == .clusters { return lowerPart }
-        if content.frame != .main, body.rows >= Self.minMenuRows {
+        let isLesson = content.frame != .main
+        if isLesson, body.rows >= Self.minMenuRows {
+            // Centre the menu, about 80 columns wide.
             return body.inset(columns: max(0, (body.columns - 80) / 2))
         }
         guard let cluster = frame(of: .cluster) else {
             return body.rows >= Self.minMenuRows ? body : Rect(columns: columns, rows: rows)
         }
+
         let beside = slots.map(\.frame).filter { $0.column == cluster.endColumn }
-        guard let first = beside.first, let last = beside.last, first.columns >= 46 else {
+        guard let first = beside.first, let last = beside.last, first.columns >= Self.minMenuColumns
+        else {
             return lowerPart
         }
         return body.droppingColumns(first.column).leftmost(first.columns)
@@ -161,6 +93,9 @@ struct ScreenLayout: Hashable {
     private var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
 
     private static let minMenuRows = 6
+    private static let minMenuColumns = 46
+
+    // MARK: Panes
 
     /// Returns the frame of a pane; nil if it has only a line, or is left out.
     func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
@@ -176,6 +111,8 @@ struct ScreenLayout: Hashable {
     /// True if the pane has a frame or a line. Only then are its details fetched.
     func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
 
+    // MARK: Areas of the screen
+
     /// The row of views; nil if the screen is too small for frames.
     var viewBar: ViewBar? {
         guard content.frame == .main else { return nil }
@@ -186,7 +123,8 @@ struct ScreenLayout: Hashable {
         }
     }
 
-    /// The part of the lower edge that counts messages; nil if there is no room for it.
+    /// The part of the lower edge for the `TrafficCounter`; nil outside the map view, or if there
+    /// is no room for it.
     var counterEdge: Rect? {
         guard content.mainPane.view == .map, let bar = viewBar,
             let last = slots.last?.frame
@@ -216,12 +154,15 @@ struct ScreenLayout: Hashable {
             row: top, columns: columns, rows: max(0, (timelineRow ?? footerRow ?? rows) - top))
     }
 
+    // MARK: Placing panes
+
     /// Stacks panes of these inner heights from the top of `area`, skipping panes of no height.
-    mutating func stack(_ panes: [(PaneKind, Int)], in area: Rect) {
+    mutating func stack(_ panes: [PaneHeight], in area: Rect) {
         var row = area.row
         for (pane, rows) in panes where rows > 0 {
             let frame = Rect(column: area.column, row: row, columns: area.columns, rows: rows + 2)
             slots.append(Slot(pane: pane, frame: frame, isFirst: row == area.row))
+            // The next pane's upper edge replaces this pane's lower edge.
             row += rows + 1
         }
     }

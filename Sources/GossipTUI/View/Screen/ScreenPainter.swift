@@ -6,16 +6,16 @@ import Engine
 /// move, so that the nodes, the caption and the panes always show the same instant.
 struct ScreenPainter {
     /// The time between full redraws in seconds. It is just under 0.1 to allow for jitter.
-    private static let interval = 0.09
+    private static let fullRedrawInterval = 0.09
     /// The time until the next full redraw at the usual frame rate.
     private static let longestWait = TimeSpan.milliseconds(120)
 
     /// The latest frame, in Unicode; nil if the next frame must be a full redraw.
     private var latest: Canvas?
     /// The state of the latest full redraw.
-    @Indirect private var whole: RunState?
+    @Indirect private var fullRedrawState: RunState?
     /// The time of the latest full redraw, in seconds.
-    private var wholeTime = 0.0
+    private var fullRedrawTime = 0.0
 
     /// Forces a full redraw of the next frame.
     mutating func invalidate() { latest = nil }
@@ -23,43 +23,54 @@ struct ScreenPainter {
     /// Returns the picture of `state`; `time` is in seconds.
     mutating func picture(of state: DashboardState, at time: Double) -> Canvas {
         // A still screen is always redrawn in full. `take()` avoids a copy of the canvas.
-        if state.run.isMoving, time - wholeTime < Self.interval, var canvas = latest.take(),
-            let moved = movingOnlyMessages(of: state), Screen(state: moved).drawMotion(on: &canvas)
+        let mayMoveOnlyMessages =
+            state.run.isMoving && time - fullRedrawTime < Self.fullRedrawInterval
+        if mayMoveOnlyMessages, var canvas = latest.take(),
+            let moved = movingOnlyMessages(of: state)
         {
-            latest = canvas
-            return canvas.shown(with: state.glyphs)
+            let isDrawn = Screen(state: moved).drawMotion(on: &canvas)
+            if isDrawn {
+                latest = canvas
+                return canvas.shown(with: state.glyphs)
+            }
         }
+
         let canvas = Screen(state: state).drawing
         latest = canvas
-        whole = state.run
-        wholeTime = time
+        fullRedrawState = state.run
+        fullRedrawTime = time
         return canvas.shown(with: state.glyphs)
     }
 
     /// Returns `state` with the nodes and values of the latest full redraw; nil if there is none,
     /// if its clusters have other links, or if a message would never be drawn.
     private func movingOnlyMessages(of state: DashboardState) -> DashboardState? {
-        guard let whole else { return nil }
-        let old = whole.cluster.snapshots
+        guard let drawn = fullRedrawState else { return nil }
+        let old = drawn.cluster.snapshots
         let new = state.run.cluster.snapshots
         guard old.elementsEqual(new, by: { $0.neighbors == $1.neighbors }) else { return nil }
 
-        // Few messages stay as they are until the next full redraw, which must not miss one.
-        let nextRedraw = whole.cluster.now + state.run.clock.speed.clusterTime(of: Self.longestWait)
-        guard !new.contains(where: { $0.hasMessage(after: whole.cluster.now, before: nextRedraw) })
-        else { return nil }
+        // While there are few messages, no new message appears between two full redraws. One that
+        // is sent and arrives between them would never be seen.
+        let nextRedraw = drawn.cluster.now + state.run.clock.speed.clusterTime(of: Self.longestWait)
+        let wouldMissMessage = new.contains {
+            $0.hasMessage(after: drawn.cluster.now, before: nextRedraw)
+        }
+        guard !wouldMissMessage else { return nil }
 
-        let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: whole.selection.value) }
+        let moved = zip(old, new).map { $0.movingMessages(to: $1, focus: drawn.selection.value) }
         var state = state
         state.run.cluster.snapshot = moved[0]
         state.run.cluster.rivals = Array(moved.dropFirst())
-        state.run.cluster.details = whole.cluster.details
-        state.run.cluster.comparison = whole.cluster.comparison
-        state.run.cluster.demonstration = whole.cluster.demonstration
-        state.run.selection.focus = whole.selection.focus
-        state.run.selection.followedValue = whole.selection.followedValue
-        state.run.views.spread = whole.views.spread
-        if case .race = state.run.mode, case .race = whole.mode { state.run.mode = whole.mode }
+
+        // The picture must agree with the panes, which stay as they were drawn.
+        state.run.cluster.details = drawn.cluster.details
+        state.run.cluster.comparison = drawn.cluster.comparison
+        state.run.cluster.demonstration = drawn.cluster.demonstration
+        state.run.selection.focus = drawn.selection.focus
+        state.run.selection.followedValue = drawn.selection.followedValue
+        state.run.views.spread = drawn.views.spread
+        if case .race = state.run.mode, case .race = drawn.mode { state.run.mode = drawn.mode }
         return state
     }
 }
@@ -77,22 +88,30 @@ extension ClusterSnapshot {
             && messages.contains { $0.sentAt > start && $0.arrivesAt < end }
     }
 
-    /// Returns this snapshot with the time and the messages of a later snapshot, as far as they
-    /// agree with the rest. A message that has delivered the value in focus waits at its receiver.
+    /// Returns this snapshot with the time of a later snapshot, and with those of its messages that
+    /// agree with the nodes and counts on the screen. The first rule that applies decides:
+    ///
+    /// 1. If the messages are few enough to be counted, they stay the same, and only move on.
+    /// 2. If the number of nodes that hold the value in focus is the same, all messages are
+    ///    replaced.
+    /// 3. Otherwise the messages with that value stay, so that one that has delivered it waits at
+    ///    its receiver. The others are replaced, unless there are too many to sort out.
     fileprivate func movingMessages(to later: ClusterSnapshot, focus: ValueID?) -> ClusterSnapshot {
         var moved = self
         moved.now = later.now
         guard messages.count > Self.maxCountableMessages else { return moved }
-        moved.messages = later.messages
-        if let focus, spread(of: focus)?.holderCount != later.spread(of: focus)?.holderCount {
-            // Among so many, nobody misses the newest, and sorting them out would take long.
-            guard messages.count <= Self.maxExchangedMessages else {
-                moved.messages = messages
-                return moved
-            }
-            moved.messages.removeAll { $0.content.carries(focus) }
-            moved.messages += messages.filter { $0.content.carries(focus) }
+
+        guard let focus, spread(of: focus)?.holderCount != later.spread(of: focus)?.holderCount
+        else {
+            moved.messages = later.messages
+            return moved
         }
+
+        // Among so many, nobody misses the newest, and sorting them out would take long.
+        guard messages.count <= Self.maxExchangedMessages else { return moved }
+        moved.messages = later.messages
+        moved.messages.removeAll { $0.content.carries(focus) }
+        moved.messages += messages.filter { $0.content.carries(focus) }
         return moved
     }
 }

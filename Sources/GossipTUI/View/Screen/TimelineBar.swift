@@ -8,15 +8,20 @@ import Text
 /// ```
 ///  timeline ◀━━━━━━━╳━━━✓━━t━━━━━━┃────────▶  0:08.20 of 0:12.34  0 back to now
 /// ```
+///
+/// `┃` is the moment on the screen, here in the past. `╳` is a cut, `✓` is its end, and a letter is
+/// the key that makes the change marked there: `t` changes the topology.
 struct TimelineBar {
     private let cluster: ClusterState
     private let preferences: Preferences
     /// The word before the line; empty on a narrow screen.
     private let name: StyledText
-    /// The first column of the line and its length.
+    /// The first column of the line.
     private let start: Int
+    /// The columns of the line, without the arrows at its ends.
     private let length: Int
-    private let words: StyledText
+    /// The words after the line.
+    private let status: StyledText
 
     init(_ cluster: ClusterState, _ clock: PlaybackClock, _ preferences: Preferences, columns: Int)
     {
@@ -24,21 +29,27 @@ struct TimelineBar {
         self.preferences = preferences
         name = columns >= 60 ? .faint("timeline ") : .empty
         start = name.columns + 2
-        let end = cluster.timeline.end.fineClock
-        let status: StyledText =
-            switch clock.pacing {
-            case .usual: .faint("live")
-            case .autoPaused: .label("auto-paused")
-            case .fastForward: .label("fast-forward")
-            }
-        words =
-            cluster.timeline.isLive
-            // The header already shows the time. Repeating it here would only add output for the
-            // terminal.
-            ? status
-            : .metric(cluster.now.fineClock) + .label(" of \(end)  ")
-                + .key(preferences.keys.label(for: .time(.goLive)), "back to now")
-        length = max(0, columns - start - words.columns - 4)
+        status = Self.status(of: cluster, clock, keys: preferences.keys)
+        length = max(0, columns - start - status.columns - 4)
+    }
+
+    /// Returns the kind of playback or, in the past, the position and the key that leaves it.
+    private static func status(of cluster: ClusterState, _ clock: PlaybackClock, keys: KeyMap)
+        -> StyledText
+    {
+        guard cluster.timeline.isLive else {
+            return .metric(cluster.now.fineClock)
+                + .label(" of \(cluster.timeline.end.fineClock)  ")
+                + .key(keys.label(for: .time(.goLive)), "back to now")
+        }
+
+        // The header already shows the time. Repeating it here would only add output for the
+        // terminal.
+        return switch clock.pacing {
+        case .usual: .faint("live")
+        case .autoPaused: .label("auto-paused")
+        case .fastForward: .label("fast-forward")
+        }
     }
 
     /// The columns up to the end of the word before the line.
@@ -52,13 +63,16 @@ struct TimelineBar {
         canvas.write(name, column: 1, row: row, width: name.columns)
         canvas[start - 1, row] = Cell(glyph: "◀", style: .frame)
         canvas[start + length, row] = Cell(glyph: "▶", style: .frame)
+
+        // The line is thick up to the current position, which hides any mark in its cell.
         let here = column(of: cluster.now)
         let line = Rect(column: start, row: row, columns: length, rows: 1)
         canvas.fill(line, with: Cell(glyph: "─", style: .frame))
         canvas.fill(line.leftmost(here + 1), with: Cell(glyph: "━", style: .label))
         for (instant, cell) in marks { canvas[start + column(of: instant), row] = cell }
         canvas[start + here, row] = Cell(glyph: "┃", style: .metric)
-        canvas.write(words, column: start + length + 2, row: row, width: words.columns)
+
+        canvas.write(status, column: start + length + 2, row: row, width: status.columns)
     }
 
     /// The marks on the line. Where two share a cell, the later one in this list is seen.
@@ -78,12 +92,10 @@ struct TimelineBar {
                 batching = next.batching
                 marks.append((mark.instant, key(of: .cluster(.cycleBatchInterval))))
             case .changed(let change):
-                let isTopology = change.overlay != nil
-                marks.append(
-                    (
-                        mark.instant,
-                        key(of: isTopology ? .cluster(.nextTopology) : .input(.type("")))
-                    ))
+                // Any change but that of the topology gets the key that opens the command line.
+                let action: Action =
+                    change.overlay != nil ? .cluster(.nextTopology) : .input(.type(""))
+                marks.append((mark.instant, key(of: action)))
             default:
                 if let cell = mark.event.faultMark(in: glyphs) {
                     marks.append((mark.instant, cell))
@@ -93,15 +105,15 @@ struct TimelineBar {
         return marks + timeline.mistakes.map { ($0, Cell(glyph: glyphs.mistake, style: .fail)) }
     }
 
-    /// Returns the key of `action` as a mark; a tick if its name needs more than one cell.
+    /// Returns the key of `action` as a mark; `|` if its name needs more than one cell.
     private func key(of action: Action) -> Cell {
         let label = preferences.keys.label(for: action)
         let glyph = label.columns == 1 ? label.unicodeScalars.first : nil
         return Cell(glyph: glyph ?? "|", style: .key)
     }
 
-    /// Names the next key of the tour. Like a notice, it covers the start of the line, so that the
-    /// line stays in its place.
+    /// Names the key for the next idea that the user has not tried yet. Like a notice, the hint
+    /// covers the start of the line, so that the line stays in its place.
     func drawHint(for step: TourStep, on canvas: inout Canvas, row: Int) {
         guard length > 0, !cluster.isPast else { return }
 
@@ -120,6 +132,7 @@ struct TimelineBar {
         return Instant(microseconds: end * Int64(column) / Int64(max(1, length - 1)))
     }
 
+    /// Returns the cell of `instant`, counted from the start of the line.
     private func column(of instant: Instant) -> Int {
         let end = max(1, cluster.timeline.end.microseconds)
         let share = Double(min(instant.microseconds, end)) / Double(end)

@@ -24,23 +24,29 @@ struct TrafficCounter {
 
     /// Draws the longest form that fits between the corners of `edge`.
     func draw(on canvas: inout Canvas, in edge: Rect) {
-        let messageCount = snapshot.messages.count + snapshot.omittedMessageCount
-        let count = StyledText.metric(messageCount.grouped)
-        let noun = messageCount == 1 ? "message" : "messages"
-        var choices = [count + .label(" \(noun) in flight"), count + .label(" in flight")]
-        if showsCost, let (cost, unit) = cost {
-            let noun = cost == "1" ? "message" : "messages"
-            let long = count + .label(" in flight · ") + .metric(cost)
-            let short = .label("messages: ") + count + .label(" now, ") + .metric(cost)
-            let costs = [
-                long + .label(" \(noun) per \(unit)"), short + .label(" per \(unit)"),
-                .metric(cost) + .label(" \(noun) per \(unit)"),
-            ]
-            choices = costs + choices
-        }
-        guard let text = choices.first(where: { $0.columns + 4 <= edge.columns }) else { return }
+        // The text needs a space and a corner on each side.
+        guard let text = texts.first(where: { $0.columns + 4 <= edge.columns }) else { return }
         let line = .label(" ") + text + .label(" ")
         let start = edge.endColumn - 1 - line.columns
         canvas.write(line, column: start, row: edge.row, width: line.columns)
+    }
+
+    /// The forms of the counter in order of preference: first those with the cost, then those
+    /// without.
+    private var texts: [StyledText] {
+        let messageCount = snapshot.messages.count + snapshot.omittedMessageCount
+        let count = StyledText.metric(messageCount.grouped)
+        let noun = messageCount == 1 ? "message" : "messages"
+        let withoutCost = [count + .label(" \(noun) in flight"), count + .label(" in flight")]
+        guard showsCost, let cost else { return withoutCost }
+
+        let costNoun = cost.number == "1" ? "message" : "messages"
+        let number = StyledText.metric(cost.number)
+        let long =
+            count + .label(" in flight · ") + number + .label(" \(costNoun) per \(cost.unit)")
+        let short =
+            .label("messages: ") + count + .label(" now, ") + number + .label(" per \(cost.unit)")
+        let costAlone = number + .label(" \(costNoun) per \(cost.unit)")
+        return [long, short, costAlone] + withoutCost
     }
 }

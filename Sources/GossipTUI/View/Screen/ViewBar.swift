@@ -12,20 +12,25 @@ struct ViewBar {
     /// The lower edge of the panes, corners included.
     let edge: Rect
     let current: ViewKind
-    /// True if the map view shows the spread, and has that name.
+    /// True if the map view shows a value's tree instead of the map, and is then named `spread`.
     let hasSpread: Bool
 
     /// The views with their cells, left to right.
     var entries: [(view: ViewKind, area: Rect)] {
-        for views in [ViewKind.allCases, [current]] {
-            var rest = edge.inset(columns: 1).droppingColumns(1)
-            guard views.reduce(0, { $0 + columns(of: $1) }) <= rest.columns else { continue }
-            return views.map { view in
-                defer { rest = rest.droppingColumns(columns(of: view)) }
-                return (view, rest.leftmost(columns(of: view)))
-            }
+        let room = edge.inset(columns: 1).droppingColumns(1)
+        let choices = [ViewKind.allCases, [current]]
+        let fitting = choices.first { views in
+            views.reduce(0) { $0 + columns(of: $1) } <= room.columns
         }
-        return []
+
+        var rest = room
+        var entries: [(view: ViewKind, area: Rect)] = []
+        for view in fitting ?? [] {
+            let width = columns(of: view)
+            entries.append((view, rest.leftmost(width)))
+            rest = rest.droppingColumns(width)
+        }
+        return entries
     }
 
     /// Returns the view at `point`; nil if there is none.
@@ -49,5 +54,6 @@ struct ViewBar {
         (view == .map && hasSpread ? .spread : view).rawValue
     }
 
+    /// Returns the width of a view's name with its brackets or spaces.
     private func columns(of view: ViewKind) -> Int { name(of: view).columns + 2 }
 }

@@ -1,0 +1,93 @@
+import Drawing
+import Engine
+import Text
+
+/// The frame and the texts of one cluster in a race. `RaceScreen` draws the picture and the
+/// histogram between them.
+///
+/// ```
+/// ╭ heap ── first! ────────────────╮   the name and the status
+/// │              n0                │
+/// │ this value  400 ms  4 hops     │   the progress
+/// ```
+struct RaceLane {
+    let race: Race
+    /// The index of the cluster in the race.
+    let side: Int
+    let now: Instant
+
+    /// The width of a title below which the status is brief: `+300 ms` for `300 ms later`.
+    private static let minColumnsForLongStatus = 40
+
+    private var name: String { race.names[side] }
+
+    /// The spread of the current value through this cluster; nil before the first value.
+    private var run: RaceCourse.Run? { race.course.heats.last?.runs[side] }
+
+    /// True if the cluster was first with the current value, alone or in a tie.
+    private var hasWon: Bool { race.course.heats.last?.leaders(at: now).contains(side) ?? false }
+
+    /// Draws the frame, with the name and the `commentary`'s status in its upper edge.
+    func drawFrame(_ commentary: RaceCommentary, on canvas: inout Canvas, in lane: RaceLayout.Lane)
+    {
+        let area = lane.frame
+        let hasWon = hasWon
+        let style: Style = hasWon ? .informed : .frame
+        canvas.drawBox(area, style: .frame)
+
+        // A win is about the current value, so its colour ends above the histogram.
+        canvas.fill(area.line(0).inset(columns: 1), with: Cell(glyph: "─", style: style))
+        for row in area.row...lane.progress.row {
+            canvas[area.column, row].style = style
+            canvas[area.endColumn - 1, row].style = style
+        }
+
+        let columns = lane.title.columns
+        let sharesEdgeWithLegend = lane.legend == nil
+        let status = commentary.status(
+            of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
+
+        // In a narrow frame, the name matters more than the status. From 30 columns, a name of
+        // several words is shortened instead.
+        let statusColumns = status.columns + 10
+        let fullColumns = name.columns + statusColumns
+        let canShortenName = name.contains(" ")
+        let hasRoomForStatus = columns >= (canShortenName ? min(30, fullColumns) : fullColumns)
+        let nameColumns = columns - (hasRoomForStatus ? statusColumns : 5)
+
+        let title = StyledText(" \(name.shortened(to: max(1, nameColumns))) ", .title)
+        let note = StyledText("── ", style) + StyledText("\(status) ", hasWon ? .best : .label)
+        let showsStatus = hasRoomForStatus && !status.isEmpty
+        canvas.writeLine(
+            title + (showsStatus ? note : .empty),
+            in: lane.title.droppingColumns(1).leftmost(columns - 3))
+    }
+
+    /// Returns the `result` of the current value, with its hops and messages as far as they fit.
+    func progress(within columns: Int) -> StyledText {
+        guard let run else { return .empty }
+        let result = result
+        let heading = StyledText.label("this value")
+        let hops = StyledText.label(run.hopCount.grouped("hop"))
+        let longCost = StyledText.label(run.messageCount?.grouped("message") ?? "")
+        let shortCost = StyledText.label(run.messageCount?.grouped("msg") ?? "")
+
+        let choices: [[StyledText]] = [
+            [heading, result, hops, longCost], [heading, result, hops, shortCost],
+            [heading, result, shortCost], [result, shortCost],
+        ]
+        return choices.map { .joining($0) }.first { $0.columns <= columns } ?? result
+    }
+
+    /// Returns the whole lane in one line, for a screen without room for maps.
+    func summary(_ commentary: RaceCommentary) -> StyledText {
+        StyledText("\(name)  ", .title) + result + .label("  \(commentary.status(of: side))")
+    }
+
+    /// The nodes that the current value has reached, `19 of 25`, or, once it has reached all, its
+    /// time or rounds.
+    private var result: StyledText {
+        let text = run.map { $0.result ?? "\($0.holderCount.grouped) of \($0.nodeCount.grouped)" }
+        return StyledText(text ?? "", hasWon ? .informed : .metric)
+    }
+}
