@@ -1,10 +1,14 @@
 extension Array<Int> {
     /// Divides `cellCount` cells in proportion to the elements, which must not be negative.
     ///
-    /// With the largest remainder method, a short part never takes the cell of a longer part.
+    /// For example, `[5, 3, 1]` divides 4 cells into `[2, 1, 1]`. This is the largest remainder
+    /// method, with which a smaller element never gets more cells than a larger element.
     package func apportioning(_ cellCount: Int) -> [Int] {
+        // Each element gets its exact share, rounded down.
         let total = Swift.max(1, reduce(0, +))
         let quotas = map { ($0 * cellCount).quotientAndRemainder(dividingBy: total) }
+
+        // The cells that are left go to the elements that lost the most by rounding.
         let spareCount = cellCount - quotas.reduce(0) { $0 + $1.quotient }
         let favored = indices.sorted { quotas[$0].remainder > quotas[$1].remainder }
             .prefix(spareCount)

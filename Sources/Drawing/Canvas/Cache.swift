@@ -1,10 +1,13 @@
 import Synchronization
 
 /// The most recently used results of a pure function, so that frames need not compute them again.
+///
+/// Views keep a cache in a static constant, for results such as the layout of a cluster. When it is
+/// full, the least recently used entry is dropped.
 package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     /// The entries, most recently used first.
     private let entries = Mutex<[(key: Key, value: Value)]>([])
-    /// Enough for the four clusters of a race, each in two sizes.
+    /// The most entries: enough for the four clusters of a race, each in two sizes.
     private let capacity = 8
 
     package init() {}
@@ -19,6 +22,8 @@ package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable 
             return entries[0].value
         }
         if let stored { return stored }
+
+        // The lock is not held during the computation.
         let value = compute()
         entries.withLock { $0 = [(key, value)] + $0.prefix(capacity - 1) }
         return value

@@ -5,7 +5,10 @@ package struct Cell: Hashable, Sendable {
     package var glyph: Unicode.Scalar
     package var style: Style
 
-    package init(glyph: Unicode.Scalar, style: Style) { (self.glyph, self.style) = (glyph, style) }
+    package init(glyph: Unicode.Scalar, style: Style) {
+        self.glyph = glyph
+        self.style = style
+    }
 
     package static let blank = Cell(glyph: " ", style: .plain)
     /// The placeholder in the right cell of a double-width glyph.
@@ -14,7 +17,11 @@ package struct Cell: Hashable, Sendable {
     package static let comparison = Cell(glyph: "═", style: .comparison)
 }
 
-/// A grid of cells that views draw on. Drawing outside the grid is clipped.
+/// A grid of cells that views draw on: the whole screen, or a picture to be drawn into it. Drawing
+/// outside the grid is clipped. `changes(since:)` compares a finished frame with the previous one.
+///
+/// A double-width glyph, such as `字`, takes two cells: the glyph itself, and `Cell.covered` to its
+/// right. Overwriting either half replaces the other half with a blank.
 package struct Canvas: Hashable, Sendable {
     package let columns: Int
     package let rows: Int
@@ -63,8 +70,10 @@ package struct Canvas: Hashable, Sendable {
             let cellCount = glyph.columns
             guard cellCount > 0 else { continue }
             guard next + cellCount <= end else { return }
+
+            // A wide glyph that starts left of the canvas cannot be shown in half.
             let isWide = cellCount == 2
-            let isBlank = glyph == "\n" || glyph == "\t" || isWide && next < 0
+            let isBlank = glyph == "\n" || glyph == "\t" || (isWide && next < 0)
             self[next, row] = Cell(glyph: isBlank ? " " : glyph, style: style)
             if isWide {
                 self[next + 1, row] = Cell(glyph: isBlank ? " " : Cell.covered, style: style)
@@ -84,9 +93,9 @@ package struct Canvas: Hashable, Sendable {
     /// Draws another canvas with its top left cell at a position.
     package mutating func draw(_ picture: Canvas, column: Int, row: Int) {
         let area = Rect(column: column, row: row, columns: picture.columns, rows: picture.rows)
-        for target in area.rowRange.clamped(to: 0..<rows) {
-            let indices = clearedIndices(of: area, inRow: target)
-            let line = picture.row(target - row).dropFirst(max(0, -column))
+        for targetRow in area.rowRange.clamped(to: 0..<rows) {
+            let indices = clearedIndices(of: area, inRow: targetRow)
+            let line = picture.row(targetRow - row).dropFirst(max(0, -column))
             cells.replaceSubrange(indices, with: line.prefix(indices.count))
         }
     }
@@ -95,8 +104,10 @@ package struct Canvas: Hashable, Sendable {
     /// that straddle its edges.
     private mutating func clearedIndices(of area: Rect, inRow row: Int) -> Range<Int> {
         let shown = area.columnRange.clamped(to: 0..<columns)
-        let (first, end) = (row * columns + shown.lowerBound, row * columns + shown.upperBound)
+        let first = row * columns + shown.lowerBound
+        let end = row * columns + shown.upperBound
         guard first < end else { return first..<end }
+
         if cells[first].glyph == Cell.covered { cells[first - 1].glyph = " " }
         if shown.upperBound < columns, cells[end].glyph == Cell.covered { cells[end].glyph = " " }
         return first..<end
@@ -104,10 +115,14 @@ package struct Canvas: Hashable, Sendable {
 
     /// Draws the border of `area` with round corners, and clears its inside.
     package mutating func drawBox(_ area: Rect, style: Style) {
-        let (right, bottom) = (area.endColumn - 1, area.endRow - 1)
+        let right = area.endColumn - 1
+        let bottom = area.endRow - 1
+
+        // Fill everything with `─`, all but the top and bottom rows with `│`, and then the inside.
         fill(area, with: Cell(glyph: "─", style: style))
         fill(area.inset(columns: 0, rows: 1), with: Cell(glyph: "│", style: style))
         fill(area.inner, with: .blank)
+
         self[area.column, area.row] = Cell(glyph: "╭", style: style)
         self[right, area.row] = Cell(glyph: "╮", style: style)
         self[area.column, bottom] = Cell(glyph: "╰", style: style)
@@ -117,7 +132,8 @@ package struct Canvas: Hashable, Sendable {
     /// The glyphs, one line per row, without trailing blanks.
     package var text: String { plane { $0.glyph } }
 
-    /// Returns a character for each cell, one line per row, without trailing blanks.
+    /// Returns one aspect of the cells, such as their glyphs or their styles, as text: the
+    /// character that `scalar` gives for each cell, one line per row, without trailing blanks.
     package func plane(_ scalar: (Cell) -> Unicode.Scalar) -> String {
         (0..<rows).map { row in
             var line = String.UnicodeScalarView()
@@ -129,74 +145,5 @@ package struct Canvas: Hashable, Sendable {
 
     private func isInBounds(_ column: Int, _ row: Int) -> Bool {
         column >= 0 && column < columns && row >= 0 && row < rows
-    }
-}
-
-extension Canvas {
-    /// A run of adjacent changed cells in one row.
-    package struct Change: Hashable {
-        package let row: Int
-        /// The column of the first cell.
-        package let column: Int
-        package let cells: ArraySlice<Cell>
-    }
-
-    /// Returns the changes that turn `previous` into this picture, row by row. Both have the same
-    /// size; nil is a blank screen.
-    package func changes(since previous: Canvas?) -> [Change] {
-        let previous = previous ?? Canvas(columns: columns, rows: rows)
-        precondition(previous.columns == columns && previous.rows == rows, "different sizes")
-        var changes: [Change] = []
-        for row in 0..<rows {
-            let end = (row + 1) * columns
-            var index = row * columns
-            while index < end {
-                var start = index
-                while index < end && cells[index] != previous.cells[index] { index += 1 }
-                if index > start {
-                    // A wide glyph is drawn as a whole.
-                    if cells[start].glyph == Cell.covered { start -= 1 }
-                    changes.append(
-                        Change(row: row, column: start % columns, cells: cells[start..<index]))
-                }
-                index += 1
-            }
-        }
-        return changes
-    }
-
-    /// Returns the text and escape sequences that turn `previous` into this picture on a terminal.
-    /// Both have the same size; nil is a blank screen.
-    package func output(since previous: Canvas?, in theme: Theme) -> String {
-        var output = ""
-        var style: Style?
-        var sequences: [Style: String] = [:]
-        for change in changes(since: previous) {
-            output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
-            for cell in change.cells where cell.glyph != Cell.covered {
-                if cell.style != style {
-                    let sequence = sequences[cell.style] ?? theme.look(of: cell.style).sequence
-                    sequences[cell.style] = sequence
-                    output += sequence
-                    style = cell.style
-                }
-                output.unicodeScalars.append(cell.glyph)
-            }
-        }
-        return output
-    }
-}
-
-extension Appearance {
-    /// The ANSI escape sequence (SGR) for this appearance.
-    fileprivate var sequence: String {
-        let numbers: [(Attributes, Int)] = [(.bold, 1), (.dim, 2), (.underline, 4), (.reverse, 7)]
-        if let color = background {
-            return "\u{1b}[0;38;5;\(color.ink);48;5;\(color.number)m"
-        }
-        let codes =
-            [0] + numbers.filter { attributes.contains($0.0) }.map(\.1)
-            + [color.map { 30 + Int($0.rawValue) }].compactMap(\.self)
-        return "\u{1b}[" + codes.map { "\($0)" }.joined(separator: ";") + "m"
     }
 }

@@ -27,6 +27,7 @@ extension GlyphSet {
     /// The arrow between the sender and the receiver of a message.
     package var arrow: String { self == .ascii ? "->" : "→" }
 
+    /// Returns the stand-in for `glyph` in the set `blocks`. Most glyphs need none.
     private static func block(for glyph: Unicode.Scalar) -> Unicode.Scalar {
         switch glyph {
         case "╭": "┌"
@@ -47,6 +48,7 @@ extension GlyphSet {
         }
     }
 
+    /// Returns the stand-in for `glyph` in ASCII; `?` if it has none.
     private static func ascii(for glyph: Unicode.Scalar) -> Unicode.Scalar {
         switch glyph {
         case "━", "═": "="
@@ -85,8 +87,9 @@ extension Canvas {
         for row in 0..<rows {
             for column in 0..<columns {
                 let glyph = self[column, row].glyph
-                let isAlone = glyph == Cell.covered && glyphs == .ascii
-                shown[column, row].glyph = isAlone ? " " : glyphs.fallback(for: glyph)
+                // In ASCII, a wide glyph becomes a narrow one, which leaves its right cell empty.
+                let isVacated = glyph == Cell.covered && glyphs == .ascii
+                shown[column, row].glyph = isVacated ? " " : glyphs.fallback(for: glyph)
             }
         }
         return shown

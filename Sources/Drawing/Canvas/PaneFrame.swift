@@ -25,6 +25,7 @@ extension Canvas {
             self[area.column, area.row].glyph = "├"
             self[area.endColumn - 1, area.row].glyph = "┤"
         }
+
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
         let name = words.prefix { $0 != "──" }
         var heading = StyledText(" \(name.joined(separator: " ")) ", .title)
@@ -32,8 +33,10 @@ extension Canvas {
             let note = words.dropFirst(name.count + 1).joined(separator: " ")
             let whole = heading + StyledText("── ", .frame) + .label("\(note) ")
             // A note of which not even the first word fits is left out.
-            let least = heading.columns + 5 + note.prefix { $0 != " " }.count
-            if min(least, whole.columns) <= area.columns - 3 { heading = whole }
+            // The 5 columns are for `── ` before the word, and a blank and an ellipsis after it.
+            let firstWord = note.prefix { $0 != " " }
+            let leastColumns = heading.columns + 5 + firstWord.count
+            if min(leastColumns, whole.columns) <= area.columns - 3 { heading = whole }
         }
         write(heading, column: area.column + 1, row: area.row, width: max(0, area.columns - 3))
     }

@@ -3,10 +3,14 @@ package struct Point: Hashable, Sendable {
     package var column: Int
     package var row: Int
 
-    package init(column: Int, row: Int) { (self.column, self.row) = (column, row) }
+    package init(column: Int, row: Int) {
+        self.column = column
+        self.row = row
+    }
 }
 
-/// A rectangle of cells.
+/// A rectangle of cells: its top left cell is at `column` and `row`, and its size is `columns` by
+/// `rows`. Views divide their area with its methods: `area.droppingRows(1).leftmost(10)`.
 package struct Rect: Hashable, Sendable {
     package var column: Int
     package var row: Int
@@ -14,7 +18,10 @@ package struct Rect: Hashable, Sendable {
     package var rows: Int
 
     package init(column: Int = 0, row: Int = 0, columns: Int, rows: Int) {
-        (self.column, self.row, self.columns, self.rows) = (column, row, columns, rows)
+        self.column = column
+        self.row = row
+        self.columns = columns
+        self.rows = rows
     }
 
     /// The first column to the right of the rectangle, and the first row below it.

@@ -1,5 +1,6 @@
 import Text
 
+/// Wrapping and abridging of prose, for panes that have too little room for all of it.
 extension String {
     /// Returns the text as a paragraph, in lines of at most `width` cells.
     package func wrapped(to width: Int, style: Style) -> [StyledText] {
@@ -26,37 +27,50 @@ extension [StyledText] {
         guard count > rows, rows > 0, self[rows - 1].isContinued else {
             return Array(prefix(Swift.max(0, rows)))
         }
-        let first = self[..<rows].lastIndex { !$0.isContinued }.map { $0 + 1 } ?? 0
-        let words = (first...rows).flatMap { row in
+
+        // The words of the paragraph that is cut. They include the first row that does not fit, so
+        // that the last visible word has a successor.
+        let firstRow = self[..<rows].lastIndex { !$0.isContinued }.map { $0 + 1 } ?? 0
+        let words = (firstRow...rows).flatMap { row in
             self[row].text.split { $0 == " " }.map { (row: row, text: $0) }
         }
-        var end = (row: rows - 1, length: self[rows - 1].text.count, mark: "…")
+
+        // Find the last place to cut: after `length` characters of `row`, followed by `ending`.
+        var cut = (row: rows - 1, length: self[rows - 1].text.count, ending: "…")
         var sentence: [Substring] = []
         for ((row, word), next) in zip(words, words.dropFirst()) where row < rows {
-            let length = word.base[..<word.endIndex].count
+            let lengthThroughWord = word.base[..<word.endIndex].count
             if word.endsSentence || next.text == "·" {
-                (end, sentence) = ((row, length, ""), [])
+                cut = (row: row, length: lengthThroughWord, ending: "")
+                sentence = []
                 continue
             }
+
             sentence.append(word)
-            if Self.isClause(sentence, before: next.text) { end = (row, length - 1, ".") }
+            if Self.isClause(sentence, before: next.text) {
+                // A full stop replaces the comma, colon or semicolon.
+                cut = (row: row, length: lengthThroughWord - 1, ending: ".")
+            }
         }
-        return self[..<end.row] + [self[end.row].prefix(end.length, ending: end.mark)]
+        return self[..<cut.row] + [self[cut.row].prefix(cut.length, ending: cut.ending)]
     }
 
-    /// Returns true if the first `words` of a sentence are complete without `next` and the rest.
+    /// Returns true if the first `words` of a sentence are complete without `next` and the rest:
+    /// they end in a semicolon or a colon, or in a comma before `so`, `because`, `which` or `and`.
     private static func isClause(_ words: [Substring], before next: Substring) -> Bool {
         let hasOpenBracket = words.count { $0.contains("(") } > words.count { $0.contains(")") }
         guard words.count >= minClauseWords, !hasOpenBracket, let last = words.last, last.count > 1
         else { return false }
+
         guard last.hasSuffix(",") else { return last.hasSuffix(";") || last.hasSuffix(":") }
         // After an earlier comma, `and` may end a list.
         return ["so", "because", "which"].contains(next)
-            || next == "and" && words.count { $0.hasSuffix(",") } == 1
+            || (next == "and" && words.count { $0.hasSuffix(",") } == 1)
     }
 }
 
 extension Substring {
-    /// True if the word is the last of a sentence. A single mark is the name of a key.
+    /// True if the word is the last of a sentence. A mark on its own, such as `?`, is the name of a
+    /// key, and ends nothing.
     fileprivate var endsSentence: Bool { count > 1 && [".", "?", "!"].contains(where: hasSuffix) }
 }

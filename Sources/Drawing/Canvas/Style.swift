@@ -1,5 +1,8 @@
 /// The semantic style of a cell, which a theme maps to colours and attributes. The raw value
 /// represents the style in the screens that tests compare.
+///
+/// The *value in focus* is the broadcast value whose spread the dashboard follows. A *filled* node
+/// is drawn in reverse video. `Theme` has the colours.
 package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case plain = "."
     /// The name of the program or of a pane.

@@ -1,6 +1,7 @@
 import Text
 
-/// One line of text in several styles.
+/// One line of text in several styles. Views join the parts with `+`, and write the line on a
+/// `Canvas`: `.metric("25") + .label(" nodes")`. Widths are in terminal cells, not in characters.
 package struct StyledText: Hashable {
     /// A part of the line in one style.
     package struct Span: Hashable {
@@ -55,7 +56,8 @@ package struct StyledText: Hashable {
         _ parts: [StyledText], by separator: String = "  ", style: Style = .label,
         within columns: Int = .max
     ) -> StyledText {
-        var (line, room) = (StyledText.empty, columns)
+        var line = StyledText.empty
+        var room = columns
         for part in parts {
             let width = part.columns
             guard width > 0 else { continue }
@@ -94,7 +96,8 @@ package struct StyledText: Hashable {
 
     /// Returns the first `count` characters, followed by `ending` in the style of the last one.
     func prefix(_ count: Int, ending: String) -> StyledText {
-        var (kept, room) = ([Span](), count)
+        var kept = [Span]()
+        var room = count
         for span in spans where room > 0 {
             kept.append(Span(text: String(span.text.prefix(room)), style: span.style))
             room -= span.text.count
@@ -112,6 +115,7 @@ extension [StyledText] {
     /// Returns the index of the part at a column of a line in which the parts are `gap` cells
     /// apart; nil if there is none.
     package func index(atColumn column: Int, gap: Int) -> Int? {
+        // The column after the current part. The first part has no gap before it.
         var end = -gap
         return firstIndex { part in
             end += gap + part.columns
@@ -121,11 +125,14 @@ extension [StyledText] {
 }
 
 extension Canvas {
-    /// Writes a line within `width` cells, cut after a whole word if necessary.
+    /// Writes a line within `width` cells, cut after a whole word and with an ellipsis if
+    /// necessary.
     package mutating func write(_ line: StyledText, column: Int, row: Int, width: Int) {
         let isShortened = line.columns > width
-        let kept = isShortened ? line.text.start(within: width - 1) : nil
-        let end = column + (kept?.columns ?? width)
+        // A shortened line leaves a cell for the ellipsis.
+        let keptColumns = isShortened ? line.text.start(within: width - 1).columns : width
+        let end = column + keptColumns
+
         var next = column
         for span in line.spans {
             write(span.text, column: next, row: row, style: span.style, width: max(0, end - next))

@@ -1,4 +1,5 @@
-/// The colours and attributes of all styles.
+/// A mapping from the `Style` of a cell, which says what the cell means, to its `Appearance` on the
+/// terminal. The user chooses the theme; views know only styles.
 package enum Theme: String, CaseIterable, Hashable, Sendable {
     /// Colours on the terminal's own background.
     case terminal
@@ -10,8 +11,9 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
     case monochrome
 }
 
-/// Each colour has one meaning: blue is the value in focus and its timely arrival, yellow is delay,
-/// red is broken, green is complete or passed, and magenta is anti-entropy.
+/// Each colour has one meaning: blue is the value in focus (which the dashboard follows) and its
+/// timely arrival, yellow is delay, red is broken, green is complete or passed, and magenta is
+/// anti-entropy.
 ///
 /// Colour never carries information alone: the character, position or an attribute repeats it.
 /// Black, white and bright colours are avoided, because many palettes use them as backgrounds.
@@ -28,6 +30,7 @@ extension Theme {
         }
     }
 
+    /// Returns the background of the few styles that have one: nodes on the map, and batches.
     private static func background(of style: Style) -> ArrivalColor? {
         switch style {
         case .tile: .absent
@@ -36,7 +39,7 @@ extension Theme {
         }
     }
 
-    /// Nothing dim, and colours in bold.
+    /// Returns the appearance in `highContrast`: nothing is dim, and colours are bold.
     private static func contrasting(_ style: Style) -> Appearance {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
@@ -49,7 +52,7 @@ extension Theme {
         }
     }
 
-    /// No red or green.
+    /// Returns the appearance in `colorBlind`, which has no red or green.
     private static func colorBlindAppearance(_ style: Style) -> Appearance {
         switch style {
         case .holder: Appearance(.cyan, .reverse)
@@ -64,6 +67,7 @@ extension Theme {
         }
     }
 
+    /// Returns the appearance in `terminal`, from which the other coloured themes are derived.
     private static func colored(_ style: Style) -> Appearance {
         switch style {
         case .plain, .label, .comparison: Appearance(nil)
@@ -92,6 +96,7 @@ extension Theme {
         }
     }
 
+    /// Returns the attributes in `monochrome`.
     private static func colorless(_ style: Style) -> Appearance.Attributes {
         switch style {
         case .plain, .label, .lagging, .bar, .pass, .comparison, .tile: []
@@ -104,7 +109,7 @@ extension Theme {
         case .holder: .reverse
         case .batch: [.reverse, .bold]
         case .outdated, .crossingEnd: [.reverse, .underline]
-        // Digits show the arrival time.
+        // `suspect`, and the `heard` styles, for which digits show the arrival time.
         default: .reverse
         }
     }
@@ -119,7 +124,8 @@ package struct Appearance: Hashable {
     package private(set) var background: ArrivalColor?
 
     package init(_ color: Color?, _ attributes: Attributes = []) {
-        (self.color, self.attributes) = (color, attributes)
+        self.color = color
+        self.attributes = attributes
     }
 
     init(background: ArrivalColor) {

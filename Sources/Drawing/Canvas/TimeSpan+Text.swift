@@ -1,13 +1,15 @@
 package import Engine
 import Text
 
+/// Durations as the dashboard prints them.
 extension TimeSpan {
-    /// Rounded to whole milliseconds, without a unit: `476`.
+    /// The time rounded to whole milliseconds, without a unit: `476`.
     package var wholeMilliseconds: String { Int((microseconds + 500) / 1_000).grouped }
 
     /// The time in two or three digits: `340 ms`, `5.4 s`.
     var brief: String {
         if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
+
         let tenths = (microseconds + 50_000) / 100_000
         return tenths < 1_000 ? "\((Double(tenths) / 10).fixed(1)) s" : "\(tenths / 10) s"
     }
@@ -21,6 +23,7 @@ extension TimeSpan {
     package var readingText: String { "\(reading.number) \(reading.unit)" }
 }
 
+/// Times of a run as the dashboard's clock shows them.
 extension Instant {
     /// Minutes and seconds since the start: `0:12`.
     package var clock: String {

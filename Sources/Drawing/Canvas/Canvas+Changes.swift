@@ -1,0 +1,75 @@
+/// The difference between two frames, so that only the cells that have changed are redrawn. The
+/// dashboard's terminal uses `changes(since:)`, and a recording (asciicast) `output(since:in:)`.
+extension Canvas {
+    /// A run of adjacent changed cells in one row.
+    package struct Change: Hashable {
+        package let row: Int
+        /// The column of the first cell.
+        package let column: Int
+        package let cells: ArraySlice<Cell>
+    }
+
+    /// Returns the changes that turn `previous` into this picture, row by row. Both have the same
+    /// size; nil is a blank screen.
+    package func changes(since previous: Canvas?) -> [Change] {
+        let previous = previous ?? Canvas(columns: columns, rows: rows)
+        precondition(previous.columns == columns && previous.rows == rows, "different sizes")
+        var changes: [Change] = []
+        for row in 0..<rows {
+            let end = (row + 1) * columns
+            var index = row * columns
+            while index < end {
+                // Find the run of changed cells that starts here; it may be empty.
+                var start = index
+                while index < end && cells[index] != previous.cells[index] { index += 1 }
+                if index > start {
+                    // A wide glyph is drawn as a whole.
+                    if cells[start].glyph == Cell.covered { start -= 1 }
+                    changes.append(
+                        Change(row: row, column: start % columns, cells: cells[start..<index]))
+                }
+                index += 1
+            }
+        }
+        return changes
+    }
+
+    /// Returns the text and escape sequences that turn `previous` into this picture on a terminal.
+    /// Both have the same size; nil is a blank screen.
+    package func output(since previous: Canvas?, in theme: Theme) -> String {
+        var output = ""
+        var style: Style?
+        // The escape sequence of each style that has occurred.
+        var sequences: [Style: String] = [:]
+        for change in changes(since: previous) {
+            // Move the cursor. The terminal counts rows and columns from 1.
+            output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
+            for cell in change.cells where cell.glyph != Cell.covered {
+                if cell.style != style {
+                    let sequence = sequences[cell.style] ?? theme.look(of: cell.style).sequence
+                    sequences[cell.style] = sequence
+                    output += sequence
+                    style = cell.style
+                }
+                output.unicodeScalars.append(cell.glyph)
+            }
+        }
+        return output
+    }
+}
+
+extension Appearance {
+    /// The ANSI escape sequence (SGR) for this appearance.
+    fileprivate var sequence: String {
+        // 0 resets everything. 38;5 and 48;5 choose the text and the background among 256 colours.
+        if let background { return "\u{1b}[0;38;5;\(background.ink);48;5;\(background.number)m" }
+
+        var codes = [0]
+        if attributes.contains(.bold) { codes.append(1) }
+        if attributes.contains(.dim) { codes.append(2) }
+        if attributes.contains(.underline) { codes.append(4) }
+        if attributes.contains(.reverse) { codes.append(7) }
+        if let color { codes.append(30 + Int(color.rawValue)) }
+        return "\u{1b}[" + codes.map { "\($0)" }.joined(separator: ";") + "m"
+    }
+}
