@@ -1,6 +1,9 @@
 import Platform
 
 /// An axis of a chart: the mapping from values to positions, and the ticks.
+///
+/// A position runs from 0 to 1, so that charts in pixels and in cells can both use it. On a
+/// logarithmic axis for 10...1,000, the value 100 is at position 0.5.
 package struct AxisScale {
     package enum Kind {
         case linear
@@ -24,6 +27,7 @@ package struct AxisScale {
         let finite = values.filter(\.isFinite)
         let positive = finite.filter { $0 > 0 }
         if kind == .logarithmic, let least = positive.min(), let greatest = positive.max() {
+            // The margin is 6 %, and another 10 % for each decade that the values span.
             let factor = 1.06 + 0.1 * (log10(greatest) - log10(least))
             self.init(kind, range: (least / factor)...(greatest * factor))
         } else {
@@ -53,7 +57,8 @@ package struct AxisScale {
 
     /// Returns the value at `position`, from 0 at the lower end to 1 at the upper end.
     package func value(at position: Double) -> Double {
-        let (lower, upper) = (range.lowerBound, range.upperBound)
+        let lower = range.lowerBound
+        let upper = range.upperBound
         return switch kind {
         case .linear: lower + position * (upper - lower)
         case .logarithmic: lower * pow(upper / lower, position)
@@ -65,11 +70,15 @@ package struct AxisScale {
     /// there would be too few.
     package func ticks(atMost count: Int = 10) -> [Double] {
         guard kind == .logarithmic else { return multiples(atMost: count) }
+
+        // Prefer 1, 2, 5, 10, 20 …, then 1, 10, 100 …, if that gives from 3 to `count` ticks.
         for factors in [[1, 2, 5], [1]] {
             let ticks = powers(times: factors)
             if ticks.count < 3 { break }
             if ticks.count <= count { return ticks }
         }
+
+        // A short range gets evenly spaced values instead, and a long range skips powers of ten.
         let powers = powers(times: [1])
         guard powers.count > count else { return multiples(atMost: min(count, 5)) }
         let step = (powers.count + count - 1) / max(1, count)
@@ -86,13 +95,14 @@ package struct AxisScale {
         .filter(range.contains)
     }
 
-    /// Returns the multiples in `range` of the smallest 1-2-5 step that has at most `count` of
-    /// them.
+    /// Returns the multiples in `range` of the smallest step that has at most `count` of them. A
+    /// step is 1, 2 or 5 times a power of ten.
     private func multiples(atMost count: Int) -> [Double] {
         let span = range.upperBound - range.lowerBound
         guard span > 0, count > 0 else { return [] }
-        let least = Int(log10(span / Double(count)).rounded(.down))
-        for power in least...(least + 2) {
+
+        let leastPower = Int(log10(span / Double(count)).rounded(.down))
+        for power in leastPower...(leastPower + 2) {
             for factor in [1.0, 2, 5] {
                 let step = Self.scaled(factor, byPowerOfTen: power)
                 let first = (range.lowerBound / step).rounded(.up)

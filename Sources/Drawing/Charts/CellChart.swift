@@ -1,6 +1,9 @@
 package import Engine
 
-/// A trade-off chart on a grid of cells, for text reports and terminals.
+/// A `TradeOffChart` drawn with characters, for the text report of a sweep and for the dashboard.
+///
+/// `ChartLayout` decides where everything goes. The initializer then draws the whole chart into
+/// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
 /// ```
 ///   50│         a
@@ -15,6 +18,7 @@ package struct CellChart {
     package enum Part: Hashable {
         case frame
         case tickLabel
+        /// The `ReferenceCurve`: the cost of an efficient hub.
         case reference
         /// The border of the area that a challenge allows, and its name.
         case limit(ChallengeLimits)
@@ -46,38 +50,48 @@ package struct CellChart {
             x: Double(Self.margin), y: 0, width: Double(max(4, columns - Self.margin)),
             height: Double(max(2, rows - 2)))
         layout = ChartLayout(chart, in: plot, unit: .cell)
-        let row = [Cell?](repeating: nil, count: Self.margin + Int(plot.width))
-        self.rows = Array(repeating: row, count: Int(plot.height) + 2)
+        let emptyRow = [Cell?](repeating: nil, count: Self.margin + Int(plot.width))
+        self.rows = Array(repeating: emptyRow, count: Int(plot.height) + 2)
+
+        // From the back to the front: each step may cover the steps before it.
         drawAxes()
         for limits in chart.limits.reversed() { draw(limits) }
         for place in layout.reference { draw("·", at: place, .reference) }
         if chart.axes != nil { drawLines() }
-        for mark in layout.marks {
-            let sign = chart.series[mark.series].sign
-            let character: Character =
-                switch mark.point.rank {
-                case .front: sign.uppercased().first ?? sign
-                case .dominated: sign
-                case .incomparable: "x"
-                }
-            draw(character, at: mark.place, .series(mark.series))
-        }
+        for mark in layout.marks { draw(mark) }
         if layout.joinsLabels { joinLabels() }
         write(chart.caption, column: Self.margin + 1, row: 0, .tickLabel)
         for label in layout.labels {
             if chart.isSmall { clear(around: label) }
-            let limits =
-                label.series == nil ? chart.limits.first { chart.name(of: $0) == label.text } : nil
-            write(
-                label.text, column: Int(label.box.x), row: Int(label.box.y),
-                label.series.map(Part.series) ?? limits.map(Part.limit) ?? .frame)
+            write(label.text, column: Int(label.box.x), row: Int(label.box.y), part(of: label))
         }
+    }
+
+    /// Draws a point as the sign of its series, which is a capital on the Pareto front.
+    private mutating func draw(_ mark: ChartLayout.Mark) {
+        let sign = layout.chart.series[mark.series].sign
+        let character: Character =
+            switch mark.point.rank {
+            case .front: sign.uppercased().first ?? sign
+            case .dominated: sign
+            case .incomparable: "x"
+            }
+        draw(character, at: mark.place, .series(mark.series))
+    }
+
+    /// Returns the series or the challenge that `label` belongs to.
+    private func part(of label: ChartLayout.Label) -> Part {
+        if let series = label.series { return .series(series) }
+        let chart = layout.chart
+        let limits = chart.limits.first { chart.name(of: $0) == label.text }
+        return limits.map(Part.limit) ?? .frame
     }
 
     /// Connects the points of each series with dots.
     private mutating func drawLines() {
         for (start, end) in layout.lines.flatMap({ zip($0, $0.dropFirst()) }) {
-            let (width, height) = (end.x - start.x, end.y - start.y)
+            let width = end.x - start.x
+            let height = end.y - start.y
             let count = max(abs(width), abs(height))
             for step in stride(from: 1, to: count, by: 1) {
                 let place = ChartLayout.Point(
@@ -89,21 +103,25 @@ package struct CellChart {
 
     /// Writes the label of each visible point after its sign, unless it would cover another point.
     private mutating func joinLabels() {
+        // Of several marks in one place, the last is visible.
         var places: Set<ChartLayout.Point> = []
         for mark in layout.marks.reversed() where places.insert(mark.place).inserted {
-            let (row, start, label) = (Int(mark.place.y), Int(mark.place.x) + 1, mark.point.label)
+            let row = Int(mark.place.y)
+            let start = Int(mark.place.x) + 1
+            let label = mark.point.label
             let cells = rows[row].dropFirst(start).prefix(label.count)
-            guard cells.count == label.count, cells.allSatisfy({ $0 == nil || $0?.part == .frame })
-            else { continue }
+            let areCellsFree = cells.allSatisfy { $0 == nil || $0?.part == .frame }
+            guard cells.count == label.count, areCellsFree else { continue }
             write(label, column: start, row: row, .series(mark.series))
         }
     }
 
     /// Removes points in the background that would touch a label.
     private mutating func clear(around label: ChartLayout.Label) {
-        let (row, column) = (Int(label.box.y), Int(label.box.x))
-        for column in [column - 1, column + label.text.count]
-        where rows[row].indices.contains(column) {
+        let row = Int(label.box.y)
+        let start = Int(label.box.x)
+        let adjacentColumns = [start - 1, start + label.text.count]
+        for column in adjacentColumns where rows[row].indices.contains(column) {
             guard case .series(let index)? = rows[row][column]?.part,
                 layout.chart.series[index].isBackground
             else { continue }
@@ -126,30 +144,38 @@ package struct CellChart {
     }
 
     private mutating func drawAxes() {
-        let (axis, floor, end) = (Self.margin - 1, rows.count - 2, rows[0].count)
-        for row in 0..<floor { draw("│", column: axis, row: row, .frame) }
-        for column in axis..<end { draw("─", column: column, row: floor, .frame) }
-        draw("└", column: axis, row: floor, .frame)
+        let axisColumn = Self.margin - 1
+        let axisRow = rows.count - 2
+        let endColumn = rows[0].count
+        for row in 0..<axisRow { draw("│", column: axisColumn, row: row, .frame) }
+        for column in axisColumn..<endColumn { draw("─", column: column, row: axisRow, .frame) }
+        draw("└", column: axisColumn, row: axisRow, .frame)
+
         for (tick, y) in layout.yTicks {
-            let (label, row) = (layout.chart.label(ofTick: tick), Int(y))
-            draw("┤", column: axis, row: row, .frame)
-            write(label, column: max(0, axis - label.count), row: row, .tickLabel)
+            let label = layout.chart.label(ofTick: tick)
+            draw("┤", column: axisColumn, row: Int(y), .frame)
+            write(label, column: max(0, axisColumn - label.count), row: Int(y), .tickLabel)
         }
-        write(layout.chart.xUnit, column: end - 2, row: floor + 1, .tickLabel)
-        var free = 0
+
+        // A label below the axis is left out if it would touch the previous label or the unit.
+        let unitColumn = endColumn - 2
+        write(layout.chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
+        var firstFreeColumn = 0
         for (tick, x) in layout.xTicks {
-            let (label, column) = (layout.chart.label(ofTick: tick), Int(x))
-            let start = column - (label.count - 1) / 2
-            draw("┬", column: column, row: floor, .frame)
-            guard start >= free, start + label.count < end - 2 else { continue }
-            write(label, column: start, row: floor + 1, .tickLabel)
-            free = start + label.count + 1
+            let label = layout.chart.label(ofTick: tick)
+            let start = Int(x) - (label.count - 1) / 2
+            draw("┬", column: Int(x), row: axisRow, .frame)
+            guard start >= firstFreeColumn, start + label.count < unitColumn else { continue }
+            write(label, column: start, row: axisRow + 1, .tickLabel)
+            firstFreeColumn = start + label.count + 1
         }
     }
 
+    /// Draws the upper and the right border of the area that a challenge allows.
     private mutating func draw(_ limits: ChallengeLimits) {
         let corner = layout.corner(of: limits)
-        let (column, row) = (Int(corner.x), Int(corner.y))
+        let column = Int(corner.x)
+        let row = Int(corner.y)
         for column in Self.margin..<column { draw("╌", column: column, row: row, .limit(limits)) }
         for row in row..<rows.count - 2 { draw("┊", column: column, row: row, .limit(limits)) }
         draw("┐", column: column, row: row, .limit(limits))

@@ -1,13 +1,19 @@
 import Engine
 
-/// The positions of all parts of a trade-off chart, in pixels or cells; y grows downwards.
+/// The positions of all parts of a `TradeOffChart`, in pixels for its SVG picture or in cells for
+/// `CellChart`; y grows downwards.
+///
+/// The initializer does the work. It places the points (`marks`) and the reference curve by their
+/// values. Then it places the labels greedily, the most important first: each label has a list of
+/// candidate boxes, and takes the first box that covers nothing in `taken`.
 struct ChartLayout {
     enum Unit {
         case pixel
         case cell
 
-        /// The distance between adjacent positions.
+        /// The resolution of the layout: a point is placed in the middle of a square of this size.
         var step: Double { self == .cell ? 1 : 0.5 }
+        /// The size of a character of a label.
         var letter: (width: Double, height: Double) { self == .cell ? (1, 1) : (7, 13) }
         /// The free space around a point.
         var gap: (x: Double, y: Double) { self == .cell ? (1.5, 0.5) : (8, 7) }
@@ -39,6 +45,7 @@ struct ChartLayout {
     /// A plotted point. If marks coincide, the last mark covers the others.
     struct Mark {
         let place: Point
+        /// The index of the point's series in the chart.
         let series: Int
         let point: TradeOffChart.Point
     }
@@ -52,12 +59,15 @@ struct ChartLayout {
     }
 
     let chart: TradeOffChart
+    /// The area inside the axes.
     let plot: Box
     let unit: Unit
-    /// True if each label is a part of its mark, and not among the `labels`.
+    /// True if `CellChart` writes the label of each point right after its sign. These labels are
+    /// then not among the `labels`.
     let joinsLabels: Bool
-    /// The marks in the order to draw them, the front last.
+    /// The marks in the order to draw them: those on the Pareto front are last.
     private(set) var marks: [Mark] = []
+    /// The visible points of the reference curve, about one character apart.
     private(set) var reference: [Point] = []
     private(set) var labels: [Label] = []
     /// The boxes that labels must not cover.
@@ -69,30 +79,24 @@ struct ChartLayout {
         self.plot = plot
         self.unit = unit
         joinsLabels = unit == .cell && chart.joinsLabels
+
         let all = chart.series.enumerated().flatMap { index, series in
             series.points.map { Mark(place: place(of: $0.place), series: index, point: $0) }
         }
         marks = all.filter { $0.point.rank != .front } + all.filter { $0.point.rank == .front }
+
         let columns = Int((plot.width - unit.step) / unit.letter.width)
         reference = (0...columns).compactMap { column in
             chart.reference(at: Double(column) / Double(max(1, columns))).map(place)
         }
-        for mark in marks where !chart.series[mark.series].isBackground {
-            // A bit less than the distance of its label.
-            let (x, y) = (gap(around: mark).x - 0.1, gap(around: mark).y - 0.1)
-            taken.append(
-                Box(x: mark.place.x - x, y: mark.place.y - y, width: 2 * x, height: 2 * y))
-        }
-        if !chart.caption.isEmpty {
-            taken.append(
-                Box(
-                    x: plot.x, y: plot.y,
-                    width: Double(chart.caption.count + 3) * unit.letter.width,
-                    height: unit.letter.height))
-        }
+
+        reserveMarks()
+        reserveCaption()
+        // The names of the challenges come before the lines are reserved, because in cells a name
+        // lies on the border of its area.
         for limits in chart.limits { label(limits) }
         reserveLines()
-        // Joined labels leave no room for the names of the series, which the key has too.
+        // Joined labels leave no room for the names of the series, which the legend shows too.
         if !joinsLabels { labelMarks() }
     }
 
@@ -126,6 +130,7 @@ struct ChartLayout {
     func place(of point: TradeOff) -> Point {
         let across = chart.xScale.position(of: point.x) * (plot.width / unit.step - 1)
         let down = (1 - chart.yScale.position(of: point.y)) * (plot.height / unit.step - 1)
+        // Adding half a step gives the middle of a cell.
         return Point(
             x: plot.x + (across.rounded() + 0.5) * unit.step,
             y: plot.y + (down.rounded() + 0.5) * unit.step)
@@ -138,30 +143,35 @@ struct ChartLayout {
         let corner = corner(of: limits)
         let name = chart.name(of: limits)
         let width = Double(name.count) * unit.letter.width
-        // In SVG, the name goes below the border or, failing that, above it.
-        let rows = unit == .cell ? [-0.5] : [4, -4 - unit.letter.height]
+
+        // In cells, the name goes on the border. In SVG, it goes below or, failing that, above it.
+        // Each further candidate is one width of the name further left.
+        let yOffsets = unit == .cell ? [-0.5] : [4, -4 - unit.letter.height]
         let right = corner.x - unit.letter.width / 2
-        let boxes = rows.flatMap { row in
+        let boxes = yOffsets.flatMap { yOffset in
             (1...5).map { count in
                 let left = right - Double(count) * width
-                return Box(x: left, y: corner.y + row, width: width, height: unit.letter.height)
+                return Box(x: left, y: corner.y + yOffset, width: width, height: unit.letter.height)
             }
         }
         write(name, in: boxes, series: nil, isBold: true)
     }
 
+    /// Places the labels of lines and points. Earlier labels take the room of later ones.
     private mutating func labelMarks() {
-        var covers: [Point: Int] = [:]
-        for (index, mark) in marks.enumerated() { covers[mark.place] = index }
-        let shown = marks.indices.filter { covers[marks[$0].place] == $0 }.map { marks[$0] }
+        let visible = visibleMarks
+
+        // 1. The name of each line, at its last point or else at its first.
         for (index, line) in lines.enumerated() {
             let name = chart.series[index].name
             let ends = [line.last, line.first].compactMap { end in
-                shown.first { $0.series == index && $0.place == end }
+                visible.first { $0.series == index && $0.place == end }
             }
             let boxes = ends.flatMap { self.boxes(for: name, beside: $0) }
             write(name, in: boxes, series: index, isBold: true)
         }
+
+        // 2. The points whose labels have priority, even if another mark covers the point.
         for claim in [TradeOffChart.Point.Claim.absolute, .high] {
             for mark in marks where mark.point.claim == claim {
                 write(
@@ -169,15 +179,25 @@ struct ChartLayout {
                     series: mark.series, isBold: true, force: claim == .absolute)
             }
         }
-        let front = shown.filter { $0.point.rank == .front && $0.point.claim == .usual }
-        let others = shown.filter { $0.point.rank != .front }
-        // Cells have no room for the labels of all points, and the front matters most.
-        for mark in front + (unit == .pixel || chart.labelName != nil ? others : []) {
+
+        // 3. The Pareto front, and then the other points. Cells have no room for the labels of all
+        // points, so there the others get labels only if these are the values of an option.
+        let front = visible.filter { $0.point.rank == .front && $0.point.claim == .usual }
+        let labelsOthers = unit == .pixel || chart.labelName != nil
+        let others = labelsOthers ? visible.filter { $0.point.rank != .front } : []
+        for mark in front + others {
             let boxes = boxes(for: mark.point.label, beside: mark)
             write(
                 mark.point.label, in: boxes.filter { !isMisleading($0, for: mark) },
                 series: mark.series, isBold: !mark.point.bestFor.isEmpty)
         }
+    }
+
+    /// The marks that no later mark covers.
+    private var visibleMarks: [Mark] {
+        var topmostIndices: [Point: Int] = [:]
+        for (index, mark) in marks.enumerated() { topmostIndices[mark.place] = index }
+        return marks.indices.filter { topmostIndices[marks[$0].place] == $0 }.map { marks[$0] }
     }
 
     /// True if the label could be mistaken for another point's: it is above or below `mark`, and in
@@ -202,31 +222,43 @@ struct ChartLayout {
         let choices = boxes.filter(plot.contains).map { box in
             (box: box, coveredCount: taken.count { $0.overlaps(box) })
         }
-        guard let (free, coveredCount) = choices.min(by: { $0.coveredCount < $1.coveredCount }),
+        guard let (box, coveredCount) = choices.min(by: { $0.coveredCount < $1.coveredCount }),
             coveredCount == 0 || force, !text.isEmpty
         else { return }
-        labels.append(Label(text: text, box: free, series: series, isBold: isBold))
+        labels.append(Label(text: text, box: box, series: series, isBold: isBold))
+
         // In a small picture, labels with a single blank between them would read as one.
         let margin = (chart.isSmall ? 3 : 1) * unit.letter.width
         taken.append(
-            Box(x: free.x - margin, y: free.y, width: free.width + 2 * margin, height: free.height))
+            Box(x: box.x - margin, y: box.y, width: box.width + 2 * margin, height: box.height))
     }
 
     /// Returns boxes for `text` beside `mark`, the best first.
     private func boxes(for text: String, beside mark: Mark) -> [Box] {
-        let (width, height) = (Double(text.count) * unit.letter.width, unit.letter.height)
-        let (place, gap) = (mark.place, gap(around: mark))
-        let (left, right) = (place.x - gap.x - width, place.x + gap.x)
-        let (above, below) = (place.y - gap.y - height, place.y + gap.y)
-        let (middleX, middleY) = (place.x - width / 2, place.y - height / 2)
+        let width = Double(text.count) * unit.letter.width
+        let height = unit.letter.height
+        let place = mark.place
+        let gap = gap(around: mark)
+
+        // The coordinates of the box's top left corner, for each side of the point.
+        let left = place.x - gap.x - width
+        let right = place.x + gap.x
+        let above = place.y - gap.y - height
+        let below = place.y + gap.y
+        let middleX = place.x - width / 2
+        let middleY = place.y - height / 2
+
+        // Right of the point, above, left and below; then the four diagonals.
         let places = [
             (right, middleY), (middleX, above), (left, middleY), (middleX, below),
             (right, above + height / 3), (right, below - height / 3),
             (left, above + height / 3), (left, below - height / 3),
         ]
         // In a small picture, a long name may also start or end at its point.
-        let (start, end) = (place.x - 0.5, place.x + 0.5 - width)
+        let start = place.x - 0.5
+        let end = place.x + 0.5 - width
         let others = [(end, below), (start, above), (start, below), (end, above)]
+
         return (places + (chart.isSmall ? others : [])).map { x, y in
             Box(
                 x: unit == .cell ? x.rounded() : x, y: unit == .cell ? y.rounded() : y,
@@ -240,13 +272,34 @@ struct ChartLayout {
         return (unit.gap.x + ring, unit.gap.y + ring)
     }
 
-    /// Keeps labels off the lines.
+    // MARK: Room that labels must not cover
+
+    /// Keeps labels off the points, except those in the background.
+    private mutating func reserveMarks() {
+        for mark in marks where !chart.series[mark.series].isBackground {
+            // A bit less than the distance of the mark's own label.
+            let x = gap(around: mark).x - 0.1
+            let y = gap(around: mark).y - 0.1
+            taken.append(
+                Box(x: mark.place.x - x, y: mark.place.y - y, width: 2 * x, height: 2 * y))
+        }
+    }
+
+    private mutating func reserveCaption() {
+        guard !chart.caption.isEmpty else { return }
+        let width = Double(chart.caption.count + 3) * unit.letter.width
+        taken.append(Box(x: plot.x, y: plot.y, width: width, height: unit.letter.height))
+    }
+
+    /// Keeps labels off the borders of the challenges. In SVG, it also keeps them off the reference
+    /// curve, the lines of the series and, on the default axes, the horizontal error bars.
     private mutating func reserveLines() {
         for limits in chart.limits {
             let corner = corner(of: limits)
             reserveLine(from: Point(x: plot.x, y: corner.y), to: corner)
             reserveLine(from: corner, to: Point(x: corner.x, y: plot.y + plot.height))
         }
+
         guard unit == .pixel else { return }
         for place in reference { reserveLine(from: place, to: place) }
         for line in (chart.axes == nil ? chart.points.map(xBar) : []) + lines {
@@ -254,12 +307,15 @@ struct ChartLayout {
         }
     }
 
+    /// Reserves tiny boxes along a line, at most one character's width apart in x and in y.
     private mutating func reserveLine(from start: Point, to end: Point) {
-        let (width, height) = (end.x - start.x, end.y - start.y)
+        let width = end.x - start.x
+        let height = end.y - start.y
         let count = max(
             1, (max(width.magnitude, height.magnitude) / unit.letter.width).rounded(.up))
         for part in stride(from: 0, through: count, by: 1) {
-            let (x, y) = (start.x + part / count * width, start.y + part / count * height)
+            let x = start.x + part / count * width
+            let y = start.y + part / count * height
             taken.append(Box(x: x - 0.1, y: y - 0.1, width: 0.2, height: 0.2))
         }
     }

@@ -1,7 +1,10 @@
 package import Engine
 import Text
 
-/// The ends and the words of a message's arrow.
+/// A message as an arrow in a `SequenceDiagram`: the lifelines at its two ends, and its label.
+///
+/// A label consists of the message's *type*, such as `graft`, and its *payload*, the values that it
+/// carries or names, such as `{17}`. Either may be missing.
 extension MessageRecord {
     package var sender: SequenceDiagram.Participant {
         if case .request = kind { .clients } else { .node(source) }
@@ -36,19 +39,30 @@ extension MessageRecord {
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
-        if let words = body?.words {
-            let whole = words.hasPrefix(type) ? words : words == "ok" ? type : "\(type) \(words)"
-            guard whole.columns > columns else { return whole }
-            let start = whole.wrapped(to: columns - 2).first ?? type
-            return start.columns + 2 <= columns ? "\(start) …" : type
-        }
+        if let words = body?.words { return Self.label(type: type, words: words, within: columns) }
+
+        // Replies, computations and messages without values show only their type.
         if case .reply = kind { return type }
         if content.purpose() == .computation { return type }
         guard content.valueCount > 0 || content.controlMessage?.named.isEmpty == false else {
             return type
         }
+
         let both = "\(type) \(payload(within: columns - type.columns - 1))"
         return both.columns <= columns ? both : type
+    }
+
+    /// Returns the label of a real node's message from the `words` that summarize its body. A label
+    /// that is too long is cut, and ends in an ellipsis.
+    private static func label(type: String, words: String, within columns: Int) -> String {
+        let whole =
+            if words.hasPrefix(type) { words } else if words == "ok" { type } else {
+                "\(type) \(words)"
+            }
+        guard whole.columns > columns else { return whole }
+
+        let start = whole.wrapped(to: columns - 2).first ?? type
+        return start.columns + 2 <= columns ? "\(start) …" : type
     }
 
     /// The type of the message; nil for the plain gossip of simulated nodes.
@@ -56,8 +70,9 @@ extension MessageRecord {
         if let type = body?.type { return type }
         switch kind {
         case .message:
-            let control = content.controlMessage
-            return control?.words?.label.flatMap { $0.isEmpty ? nil : $0 } ?? control?.verb
+            guard let control = content.controlMessage else { return nil }
+            if let label = control.words?.label, !label.isEmpty { return label }
+            return control.verb
         case .request(let operation): return operation.action.type
         case .reply where fate == .timedOut: return "no reply"
         case .reply(let operation, let failure):
@@ -65,6 +80,7 @@ extension MessageRecord {
         }
     }
 
+    /// Returns the values that a control message names, or else those that the message carries.
     private func payload(within columns: Int) -> String {
         if let named = content.controlMessage?.named, !named.isEmpty {
             return named.setNotation(within: columns)

@@ -1,14 +1,20 @@
 import Text
 
-/// The parts common to all SVG charts: a heading, axes, lines, markers and text.
+/// An SVG document under construction, with the parts that `TradeOffChart` and `GrowthChart` share:
+/// a heading, axes, lines, markers and text.
+///
+/// Each `draw` or `write` appends to `elements`, and `text(height:)` returns the finished document.
+/// Lengths are in pixels. A `style` is a list of the CSS classes that `text(height:)` defines.
 ///
 /// The document has no background and uses mid-tones, so that it is readable on light and dark
 /// pages.
 struct SVGDocument {
     typealias Point = ChartLayout.Point
 
-    /// The width of the document, and the edges of plots in it.
-    static let (width, left, right) = (960.0, 76.0, 936.0)
+    static let width = 960.0
+    /// The left and the right edge of every plot.
+    static let left = 76.0
+    static let right = 936.0
 
     /// The colour of text and axes.
     ///
@@ -25,13 +31,15 @@ struct SVGDocument {
         "M0 -1.3L1.3 0L0 1.3L-1.3 0Z", "M0 -1.2L1.2 1H-1.2Z",
     ]
 
+    /// The XML of the elements, from the back to the front.
     var elements: [String] = []
     private let title: String
     /// The default `fill` of text elements; nil to inherit the document's colour.
     private let textColor: String?
 
     init(title: String, subtitle: String, textColor: String? = nil) {
-        (self.title, self.textColor) = (title, textColor)
+        self.title = title
+        self.textColor = textColor
         write(title, at: Point(x: Self.left, y: 30), as: "title strong")
         write(subtitle, at: Point(x: Self.left, y: 50))
     }
@@ -55,7 +63,7 @@ struct SVGDocument {
         """
     }
 
-    /// Draws the axes of a plot, with a grid line at each tick.
+    /// Draws the axes of a plot, with a grid line at each tick. `floor` is the plot's lower edge.
     mutating func drawAxes(
         top: Double, floor: Double, rows: [(tick: Double, y: Double)],
         columns: [(tick: Double, x: Double)], label: (Double) -> String = \.grouped
@@ -82,6 +90,7 @@ struct SVGDocument {
         elements.append(#"<g fill="\#(Self.color(ofSeries: index))">\#(markers.joined())</g>"#)
     }
 
+    /// Draws `path`, which is in the syntax of SVG's `d` attribute.
     mutating func draw(_ path: String, as style: String, color: String = ink) {
         elements.append(#"<path class="\#(style)" d="\#(path)" stroke="\#(color)"/>"#)
     }
@@ -98,6 +107,7 @@ struct SVGDocument {
 
     /// Returns a shape that, with the colour, distinguishes a series from the others.
     static func marker(ofSeries index: Int, at center: Point, radius: Double) -> String {
+        // Each time the colours start again, the shapes shift by one.
         let shape = shapes[(index + index / colors.count) % shapes.count]
         let place = "translate(\(center.x) \(center.y)) scale(\(radius))"
         return #"<path d="\#(shape)" transform="\#(place)" stroke="none"/>"#

@@ -1,6 +1,15 @@
 import Engine
 import Text
 
+/// The diagram as text for Mermaid, a tool that draws diagrams in Markdown:
+///
+/// ```
+/// sequenceDiagram
+///     title Messages
+///     participant p0 as n0
+///     participant p1 as n1
+///     p0->>p1: 0.100 s {3}
+/// ```
 extension SequenceDiagram {
     /// The length of the longest text that Mermaid draws by default, in UTF-16 code units.
     package static let maxMermaidLength = 50_000
@@ -16,14 +25,17 @@ extension SequenceDiagram {
             let span = participants.count > 1 ? "p0,p\(participants.count - 1)" : "p0"
             lines.append("Note over \(span): \(omission.escapedForMermaid)")
         }
+
         for record in records {
+            // `--` is a dotted line. The heads are `)` open, `x` a cross, and `>>` filled.
             let arrow =
                 switch record.fate {
                 case .inFlight: "--)"
                 case .dropped, .timedOut: "-x"
                 case .delivered: record.outcome == .redundant ? "-->>" : "->>"
                 }
-            let (from, to) = (columns[record.sender] ?? 0, columns[record.receiver] ?? 0)
+            let from = columns[record.sender] ?? 0
+            let to = columns[record.receiver] ?? 0
             let text = "\(record.sentAt.timestamp) s \(record.caption(within: 40))"
             lines.append("p\(from)\(arrow)p\(to): \(text.escapedForMermaid)")
         }
@@ -33,11 +45,12 @@ extension SequenceDiagram {
     /// Returns the diagram with as many of its oldest or newest messages as Mermaid draws, and
     /// with a sentence about the others.
     package func fittingMermaid(keepsNewest: Bool) -> SequenceDiagram {
-        // A file ends in a line break.
+        // The length must be below the limit, to leave room for the line break that ends a file.
         let fits = { (diagram: SequenceDiagram) in
             diagram.mermaid.utf16.count < Self.maxMermaidLength
         }
         guard !fits(self) else { return self }
+
         let part = { (count: Int) in
             let kept = keepsNewest ? records.suffix(count) : records.prefix(count)
             var part = SequenceDiagram(title: title, Array(kept), names: names)
@@ -46,7 +59,10 @@ extension SequenceDiagram {
                 + "\(Self.maxMermaidLength.grouped) characters."
             return part
         }
-        var (fitting, tooMany) = (1, records.count)
+
+        // Binary search for the largest number of messages that fit.
+        var fitting = 1
+        var tooMany = records.count
         while tooMany - fitting > 1 {
             let middle = (fitting + tooMany) / 2
             if fits(part(middle)) { fitting = middle } else { tooMany = middle }

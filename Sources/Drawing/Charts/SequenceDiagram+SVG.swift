@@ -1,61 +1,50 @@
 import Engine
 import Text
 
-/// The diagram as a picture. Every sending and every arrival has a row of its own, in order of
-/// time, so that arrows slope downward, and cross where messages overtake each other. While a
-/// message is in flight, the space between two rows grows with the time between them.
+/// The diagram as an SVG picture: the title and the legend, the times in the left margin, a
+/// vertical lifeline for each participant, and a labelled arrow for each message.
+///
+/// This file decides the horizontal positions and writes the elements. `Timeline` decides the
+/// vertical positions. All lengths are in pixels.
 extension SequenceDiagram {
-    /// The start of `svg` in any version, with `%` for each number.
+    /// The start of `svg` in any version, with `%` for each number. By this start, a program
+    /// recognizes a file as a diagram of ours, which it may replace.
     package static let svgStart = """
         <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="%" height="%" \
         viewBox="0 0 % %" role="img" aria-label="
         """
 
-    private static let (top, rowHeight, margin) = (132.0, 15.0, 230.0)
-    /// The number of rows after which the names are repeated.
-    private static let sectionRows = 50
-    /// The most space that time adds between all rows, which keeps the picture below the 32,767
-    /// pixels that librsvg draws, and the most that the delay of a message in flight adds below.
-    private static let maxStretch = (rows: 12_000.0, delay: 300.0)
+    /// The x coordinate of the first lifeline.
+    private static let margin = 230.0
     /// The width of a character of a label, generously.
     private static let characterWidth = 6.8
 
     package var svg: String {
-        let longest = participants.map { name(of: $0).columns }.max() ?? 0
-        let roomy = min(220, 1_100 / Double(max(1, participants.count)))
-        let spacing = max(64, roomy, Double(min(longest, 24)) * 8.5 + 12).rounded()
+        let spacing = lifelineSpacing
         let lifelines = participants.indices.map { Self.margin + spacing * Double($0) }
-        let (rows, times) = self.rows
-        let (heights, ends) = heights(of: rows, at: times)
-        let bottom = max(ends.max() ?? 0, (heights.last ?? Self.top) + Self.rowHeight) + 6
-        let heading = 40 + Double(max(title.columns * 11, (omission?.columns ?? 0) * 7))
-        let width = max(860, heading, Self.margin + spacing * Double(lifelines.count - 1) + 290)
+        let timeline = Timeline(records)
+
         var elements = [Self.text(title, 20, 30, "title")] + Self.legend
         if let omission { elements.append(Self.text(omission, 20, 52, "note")) }
-        elements += lifelineElements(at: lifelines, heights: heights, bottom: bottom)
-        for (row, time) in times.enumerated()
-        where row == 0 || time.timestamp != times[row - 1].timestamp {
-            elements.append(Self.text("\(time.timestamp) s", 70, heights[row] + 4, "time"))
-        }
-        let columns = columns
+        elements += lifelineElements(at: lifelines, in: timeline)
+        elements += Self.timeLabels(of: timeline)
+
+        // The labels follow all arrows in the document, so that they are drawn on top.
         var labels: [String] = []
+        let columns = columns
         let latencies = MessageLatencies(records)
         for (index, record) in records.enumerated() {
-            let from = lifelines[columns[record.sender] ?? 0]
-            let to = lifelines[columns[record.receiver] ?? 0]
-            let start = heights[rows[index].start]
-            elements.append(arrow(record, from: (from, start), to: (to, ends[index])))
-            // A label is on the side that its arrow does not take, unless there is no room.
-            let latency = latencies.isSlow[index] ? latencies.values[index] : nil
-            let caption =
-                record.caption(within: 32)
-                + (latency.map { ", took \(($0.inSeconds * 1_000).fixed(0)) ms" } ?? "")
-            let isLeft = to > from && from - Double(caption.columns) * Self.characterWidth > 84
-            let y = start + (isLeft || to < from ? 4 : -3)
-            let style = "label \(Self.style(of: record))\(isLeft ? " end" : "")"
-            labels.append(Self.text(caption, from + (isLeft ? -6 : 6), y, style))
+            let from = (x: lifelines[columns[record.sender] ?? 0], y: timeline.startYs[index])
+            let to = (x: lifelines[columns[record.receiver] ?? 0], y: timeline.endYs[index])
+            elements.append(arrow(record, from: from, to: to))
+            let slowLatency = latencies.isSlow[index] ? latencies.values[index] : nil
+            labels.append(Self.label(of: record, slowLatency: slowLatency, from: from, toX: to.x))
         }
-        let height = bottom + 34
+
+        let headingWidth = 40 + Double(max(title.columns * 11, (omission?.columns ?? 0) * 7))
+        let lastLifeline = Self.margin + spacing * Double(lifelines.count - 1)
+        let width = max(860, headingWidth, lastLifeline + 290)
+        let height = timeline.bottom + 34
         return """
             <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="\(width)" \
             height="\(height)" viewBox="0 0 \(width) \(height)" role="img" \
@@ -67,77 +56,64 @@ extension SequenceDiagram {
             """
     }
 
-    /// Returns the vertical positions of the rows at `times`, and of the end of each message.
-    private func heights(of rows: [(start: Int, end: Int?)], at times: [Instant])
-        -> (rows: [Double], ends: [Double])
-    {
-        // Entry i is the time from row i - 1 to row i if a message is in flight in between.
-        var seconds = [Double](repeating: 0, count: times.count)
-        for (start, end) in rows {
-            for row in (start...(end ?? times.count - 1)).dropFirst() {
-                seconds[row] = (times[row] - times[row - 1]).inSeconds
-            }
-        }
-        let stretch = min(Self.maxStretch.rows, Self.rowHeight * Double(times.count + 8))
-        let scale = stretch / max(1e-6, seconds.reduce(0, +))
-        var elapsed = 0.0
-        let heights = seconds.enumerated().map { row, gap in
-            elapsed += gap
-            let rowCount = row + 2 * (row / Self.sectionRows)
-            return Self.top + Self.rowHeight * Double(rowCount) + (scale * elapsed).rounded()
-        }
-        let ends = zip(records, rows).map { record, rows -> Double in
-            if let end = rows.end { return heights[end] }
-            let delay = min(Self.maxStretch.delay, scale * record.delay.inSeconds).rounded()
-            return heights[heights.count - 1] + Self.rowHeight + delay
-        }
-        return (heights, ends)
+    /// The distance between two lifelines. A few lifelines spread out, and all have room for the
+    /// longest name.
+    private var lifelineSpacing: Double {
+        let longestName = participants.map { name(of: $0).columns }.max() ?? 0
+        let nameWidth = Double(min(longestName, 24)) * 8.5 + 12
+        let spreadOut = min(220, 1_100 / Double(max(1, participants.count)))
+        return max(64, spreadOut, nameWidth).rounded()
     }
 
-    /// The rows at which each message starts and ends, and the time of each row. A client's message
-    /// takes no time, and has one row.
-    private var rows: (ofRecords: [(start: Int, end: Int?)], times: [Instant]) {
-        // An arrival precedes the sendings of its instant, which it may have caused.
-        var steps: [(time: Instant, rank: Int, index: Int, isEnd: Bool)] = []
-        for (index, record) in records.enumerated() {
-            steps.append((record.sentAt, 2 * index, index, false))
-            guard record.number != nil, let end = record.endedAt else { continue }
-            steps.append((end, end > record.sentAt ? -1 : 2 * index + 1, index, true))
-        }
-        steps.sort { ($0.time, $0.rank, $0.index) < ($1.time, $1.rank, $1.index) }
-        var rows = [(start: Int, end: Int?)](repeating: (0, nil), count: records.count)
-        var times: [Instant] = []
-        var sharesRow = false
-        for step in steps {
-            // Arrivals have no labels, so those of one instant share a row.
-            let isArrival = step.rank < 0
-            if !(isArrival && sharesRow && times.last == step.time) { times.append(step.time) }
-            sharesRow = isArrival
-            if !step.isEnd { rows[step.index].start = times.count - 1 }
-            if step.isEnd || records[step.index].number == nil {
-                rows[step.index].end = times.count - 1
-            }
-        }
-        return (rows, times)
-    }
-
-    /// Returns the lifelines, with their names at both ends and at regular distances.
-    private func lifelineElements(at places: [Double], heights: [Double], bottom: Double)
-        -> [String]
-    {
-        zip(participants, places).flatMap { participant, x -> [String] in
+    /// Returns the lifelines, with their names at both ends and above each further section.
+    private func lifelineElements(at places: [Double], in timeline: Timeline) -> [String] {
+        let top = Timeline.top
+        let bottom = timeline.bottom
+        let sectionStarts = stride(
+            from: Timeline.sectionRows, to: timeline.rowYs.count, by: Timeline.sectionRows)
+        return zip(participants, places).flatMap { participant, x -> [String] in
             let name = name(of: participant).shortened(to: 24)
-            let between = stride(from: Self.sectionRows, to: heights.count, by: Self.sectionRows)
-                .map {
-                    Self.text(name, x, heights[$0] - 18, "name again")
-                }
-            return between + [
-                #"<path class="lifeline" d="M\#(x) \#(Self.top - 16)V\#(bottom)"/>"#,
-                Self.text(name, x, Self.top - 24, "name"), Self.text(name, x, bottom + 18, "name"),
+            let repeatedNames = sectionStarts.map { row in
+                Self.text(name, x, timeline.rowYs[row] - 18, "name again")
+            }
+            return repeatedNames + [
+                #"<path class="lifeline" d="M\#(x) \#(top - 16)V\#(bottom)"/>"#,
+                Self.text(name, x, top - 24, "name"), Self.text(name, x, bottom + 18, "name"),
             ]
         }
     }
 
+    /// Returns the time of each row for the left margin, unless it repeats that of the row above.
+    private static func timeLabels(of timeline: Timeline) -> [String] {
+        let times = timeline.rowTimes
+        var labels: [String] = []
+        for (row, time) in times.enumerated() {
+            if row > 0, time.timestamp == times[row - 1].timestamp { continue }
+            labels.append(text("\(time.timestamp) s", 70, timeline.rowYs[row] + 4, "time"))
+        }
+        return labels
+    }
+
+    /// Returns the label at the start of an arrow. `slowLatency` is nil unless the message was
+    /// slow.
+    private static func label(
+        of record: MessageRecord, slowLatency: TimeSpan?, from: (x: Double, y: Double), toX: Double
+    ) -> String {
+        var caption = record.caption(within: 32)
+        if let slowLatency { caption += ", took \((slowLatency.inSeconds * 1_000).fixed(0)) ms" }
+
+        // A label is on the side that its arrow does not take. If it would run into the times on
+        // the left, it goes above the arrow instead.
+        let hasRoomOnLeft = from.x - Double(caption.columns) * characterWidth > 84
+        let isLeft = toX > from.x && hasRoomOnLeft
+        let isOppositeArrow = isLeft || toX < from.x
+        let classes = "label \(style(of: record))\(isLeft ? " end" : "")"
+        return text(
+            caption, from.x + (isLeft ? -6 : 6), from.y + (isOppositeArrow ? 4 : -3), classes)
+    }
+
+    /// Returns the arrow of a message, with a tooltip. A message to the sender's own lifeline is a
+    /// loop.
     private func arrow(
         _ record: MessageRecord, from: (x: Double, y: Double), to: (x: Double, y: Double)
     ) -> String {
@@ -148,14 +124,17 @@ extension SequenceDiagram {
             from.x == to.x
             ? "C\(x + 36) \(from.y) \(x + 36) \(to.y) \(x + (share < 1 ? 12 : 0)) \(to.y)"
             : "L\(x.fixed(1)) \(to.y)"
+
         let route = "\(name(of: record.sender)) → \(name(of: record.receiver))"
         let content = record.body?.text.shortened(to: 300) ?? record.label(within: 300)
         let tip = (record.number.map { "message \($0), " } ?? "") + "\(route): \(content)"
+
         let style = Self.style(of: record)
         let head = record.duplicateCount > 0 && record.fate == .delivered ? "twice" : style
         return Self.arrow("M\(from.x) \(from.y)\(way)", style, head: head, tip: tip)
     }
 
+    /// Returns the name of the message's `Look`.
     private static func style(of record: MessageRecord) -> String {
         switch record.fate {
         case .inFlight: "flight"
@@ -170,6 +149,7 @@ extension SequenceDiagram {
         }
     }
 
+    /// Returns an arrow along `path`. `style` names a `Look`, and `head` a marker in `definitions`.
     private static func arrow(_ path: String, _ style: String, head: String, tip: String) -> String
     {
         let look = looks.first { $0.name == style } ?? looks[0]
@@ -183,27 +163,45 @@ extension SequenceDiagram {
 
     // MARK: Styles
 
-    private static let looks: [(name: String, words: String, color: String, stroke: String)] = [
-        ("useful", "new values", "#048b3f", #"stroke-width="2""#),
-        ("redundant", "redundant", "#8a8a8a", #"stroke-width="0.8" stroke-dasharray="6 3""#),
-        ("other", "no values", "#333333", #"stroke-width="1""#),
-        ("client", "client", "#1577e0", #"stroke-width="1""#),
-        ("flight", "in flight", "#ba5f02", #"stroke-width="1.2" stroke-dasharray="2 3""#),
-        ("lost", "lost or cut", "#dd3b33", #"stroke-width="1.2""#),
+    /// The appearance of one kind of arrow.
+    private struct Look {
+        /// The CSS class of the arrow's label, and the ID of its head.
+        let name: String
+        /// The text in the legend.
+        let words: String
+        let color: String
+        /// The SVG attributes of the line.
+        let stroke: String
+    }
+
+    private static let looks = [
+        Look(name: "useful", words: "new values", color: "#048b3f", stroke: #"stroke-width="2""#),
+        Look(
+            name: "redundant", words: "redundant", color: "#8a8a8a",
+            stroke: #"stroke-width="0.8" stroke-dasharray="6 3""#),
+        Look(name: "other", words: "no values", color: "#333333", stroke: #"stroke-width="1""#),
+        Look(name: "client", words: "client", color: "#1577e0", stroke: #"stroke-width="1""#),
+        Look(
+            name: "flight", words: "in flight", color: "#ba5f02",
+            stroke: #"stroke-width="1.2" stroke-dasharray="2 3""#),
+        Look(name: "lost", words: "lost or cut", color: "#dd3b33", stroke: #"stroke-width="1.2""#),
     ]
 
+    /// A short arrow for each look, and one with the double head of a duplicated message.
     private static var legend: [String] {
-        let entries =
-            looks.map { ($0.name, $0.name, $0.words) } + [("other", "twice", "duplicated")]
+        var entries = looks.map { (style: $0.name, head: $0.name, words: $0.words) }
+        entries.append((style: "other", head: "twice", words: "duplicated"))
         return entries.enumerated().flatMap { index, entry -> [String] in
             let x = 20 + 118 * Double(index)
             return [
-                arrow("M\(x) 74h30", entry.0, head: entry.1, tip: entry.2),
-                text(entry.2, x + 38, 78, "note"),
+                arrow("M\(x) 74h30", entry.style, head: entry.head, tip: entry.words),
+                text(entry.words, x + 38, 78, "note"),
             ]
         }
     }
 
+    /// The style sheet, and the heads of the arrows: a cross for a lost message, a hollow triangle
+    /// for a message in flight, two triangles for a duplicated message, and otherwise a triangle.
     private static var definitions: String {
         let heads = looks.map { ($0.name, $0.color) } + [("twice", "#8a5ce6")]
         let markers = heads.map { name, color -> String in

@@ -26,7 +26,9 @@ package struct SequenceDiagram: Sendable {
         title: String, _ records: [MessageRecord], names: NodeNames,
         including others: [Participant] = []
     ) {
-        (self.title, self.records, self.names) = (title, records, names)
+        self.title = title
+        self.records = records
+        self.names = names
         participants = Set(others + records.flatMap { [$0.sender, $0.receiver] }).sorted()
     }
 
@@ -34,15 +36,16 @@ package struct SequenceDiagram: Sendable {
         participant.name(in: names)
     }
 
-    /// The index of each participant.
+    /// The index of each participant's lifeline, from the left.
     package var columns: [Participant: Int] {
         Dictionary(uniqueKeysWithValues: zip(participants, participants.indices))
     }
 
     /// The number of messages and their times: `12 messages from 0.100 s to 0.800 s`.
     package var extent: String {
-        let times = [records.first, records.last].map { ($0?.sentAt ?? .zero).timestamp }
-        return "\(records.count.grouped("message")) from \(times[0]) s to \(times[1]) s"
+        let first = (records.first?.sentAt ?? .zero).timestamp
+        let last = (records.last?.sentAt ?? .zero).timestamp
+        return "\(records.count.grouped("message")) from \(first) s to \(last) s"
     }
 }
 

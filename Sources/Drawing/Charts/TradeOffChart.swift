@@ -6,7 +6,10 @@ package struct TradeOff: Hashable, Sendable {
     package var x: Double
     package var y: Double
 
-    package init(x: Double, y: Double) { (self.x, self.y) = (x, y) }
+    package init(x: Double, y: Double) {
+        self.x = x
+        self.y = y
+    }
 
     /// Creates the usual pair: the maximum latency in milliseconds, and messages per operation.
     package init(latency: Double, messages: Double) { self.init(x: latency, y: messages) }
@@ -18,15 +21,22 @@ package struct TradeOff: Hashable, Sendable {
     }
 }
 
-/// One metric against another, by default messages per operation against latency: points, the
-/// challenge's limits, and the reference curve.
+/// A scatter plot of one metric against another, by default messages per operation against latency.
+/// Lower is better on both axes.
 ///
-/// `svg` draws it as a picture, `CellChart` with characters.
+/// In the report of a sweep, which runs every combination of some options, a point is one
+/// combination. For runs of the challenges' workload, the chart also has the `ChallengeLimits` and
+/// the `ReferenceCurve`, the cost of an efficient hub.
+///
+/// This type holds the data and the scales. `ChartLayout` places them, `svg` draws them as a
+/// picture, and `CellChart` with characters.
 package struct TradeOffChart {
     package struct Point {
+        /// The standing of a point among the others.
         package enum Rank {
             /// On the Pareto front: no other point is lower on one axis, and as low on the other.
             case front
+            /// Not on the front.
             case dominated
             /// Some run lost values or could not be measured.
             case incomparable
@@ -40,13 +50,14 @@ package struct TradeOffChart {
             case absolute
         }
 
+        /// The values of the two metrics, in the units of the axes.
         package let place: TradeOff
         /// The bounds of the 95 % confidence intervals of the two means; empty for a single run.
         private(set) var xBounds: [Double] = []
         private(set) var yBounds: [Double] = []
         /// The text beside the point, such as `50ms`; may be empty.
         package let label: String
-        /// The difference from all other points, such as `tree4, 50ms`.
+        /// The options that tell the point from all others, such as `tree4, 50ms`.
         package let name: String
         package var rank = Rank.dominated
         /// The challenges, or `both`, for which this point needs the fewest messages among the
@@ -58,7 +69,8 @@ package struct TradeOffChart {
 
         package init(_ place: TradeOff, label: String = "") {
             self.place = place
-            (self.label, name) = (label, label)
+            self.label = label
+            name = label
         }
 
         /// Creates the point for a sweep's `combination`; nil if a measurement is missing.
@@ -66,13 +78,18 @@ package struct TradeOffChart {
             _ combination: SweepReport.Combination, on axes: SweepReport.Axes, label: String,
             name: String
         ) {
-            let (x, y) = (combination.mean(of: axes.x), combination.mean(of: axes.y))
+            let x = combination.mean(of: axes.x)
+            let y = combination.mean(of: axes.y)
             guard let xMean = x.mean, let yMean = y.mean else { return nil }
-            let (xScale, yScale) = (axes.x.metric.scale, axes.y.metric.scale)
+
+            // The factors that convert each metric to the unit of its axis.
+            let xScale = axes.x.metric.scale
+            let yScale = axes.y.metric.scale
             place = TradeOff(x: xMean * xScale, y: yMean * yScale)
             xBounds = x.interval.map { [$0.lowerBound * xScale, $0.upperBound * xScale] } ?? []
             yBounds = y.interval.map { [$0.lowerBound * yScale, $0.upperBound * yScale] } ?? []
-            (self.label, self.name) = (label, name)
+            self.label = label
+            self.name = name
             if !combination.isComparable(by: axes) { rank = .incomparable }
         }
     }
@@ -90,7 +107,9 @@ package struct TradeOffChart {
         package init(
             name: String = "", sign: Character, points: [Point], isBackground: Bool = false
         ) {
-            (self.name, self.sign, self.points) = (name, sign, points)
+            self.name = name
+            self.sign = sign
+            self.points = points
             self.isBackground = isBackground
         }
     }
@@ -107,13 +126,14 @@ package struct TradeOffChart {
     let caption: String
     let xScale: AxisScale
     private(set) var yScale: AxisScale
-    /// The quantities on the axes; nil for messages per operation against latency.
+    /// The quantities that the user chose for the axes; nil for the default, messages per operation
+    /// against latency.
     package let axes: SweepReport.Axes?
     /// The option whose values are the labels of the points; nil if they need no explanation.
     package var labelName: String?
 
-    /// Creates a chart that shows all comparable points, or all if there are no such points, and
-    /// the limits; other points are at its edges.
+    /// Creates a chart whose axes cover the limits and the comparable points, or all points if none
+    /// is comparable. A point beyond an axis is drawn at the edge.
     ///
     /// Without `axes`, both are logarithmic if possible, so that equal ratios have equal distances
     /// and a single slow run does not crowd the other points together.
@@ -121,16 +141,37 @@ package struct TradeOffChart {
         _ series: [Series], isChallenge: Bool, hasLines: Bool = false, subtitle: String = "",
         axes: SweepReport.Axes? = nil
     ) {
-        (self.series, self.axes) = (series, axes)
+        self.series = series
+        self.axes = axes
         self.hasLines = hasLines
         self.subtitle = subtitle
         limits = isChallenge ? ChallengeLimits.all : []
         let shown = Self.shownPlaces(in: series) + limits.map { TradeOff($0) }
         xScale = Self.scale(of: axes?.x, covering: shown.map(\.x))
         yScale = Self.scale(of: axes?.y, covering: shown.map(\.y))
-        (isSmall, caption) = (false, "")
+        isSmall = false
+        caption = ""
     }
 
+    /// Creates a small chart with logarithmic axes that do not depend on the points.
+    package init(
+        _ series: [Series], isChallenge: Bool, latencies: ClosedRange<Double>,
+        messages: ClosedRange<Double>, caption: String = ""
+    ) {
+        self.series = series
+        axes = nil
+        hasLines = false
+        subtitle = ""
+        isSmall = true
+        self.caption = caption
+        limits = isChallenge ? ChallengeLimits.all : []
+        xScale = AxisScale(.logarithmic, range: latencies)
+        yScale = AxisScale(.logarithmic, range: messages)
+    }
+
+    // MARK: Scales
+
+    /// Returns the places of the points that the axes must cover.
     private static func shownPlaces(in series: [Series]) -> [TradeOff] {
         let points = series.flatMap(\.points)
         let comparable = points.filter { $0.rank != .incomparable }
@@ -139,8 +180,10 @@ package struct TradeOffChart {
 
     /// The plots of the chart, one above the other. Each has its own vertical scale.
     package var panels: [(name: String, chart: TradeOffChart)] {
-        let names: [String] = points.map(\.panel).reduce([]) { $0.contains($1) ? $0 : $0 + [$1] }
+        var names: [String] = []
+        for point in points where !names.contains(point.panel) { names.append(point.panel) }
         guard names.count > 1 else { return [(names.first ?? "", self)] }
+
         return names.map { name in
             var chart = self
             for index in series.indices {
@@ -155,25 +198,17 @@ package struct TradeOffChart {
     /// Returns the scale of a quantity, which is linear unless its values are far apart.
     private static func scale(of quantity: Quantity?, covering values: [Double]) -> AxisScale {
         guard let quantity else { return AxisScale(.logarithmic, covering: values) }
-        let (least, greatest) = (values.min() ?? 0, values.max() ?? 0)
+        let least = values.min() ?? 0
+        let greatest = values.max() ?? 0
         let isWide = least > 0 && greatest / least >= (quantity.metric.isTime ? 4 : 20)
+
         // The margin leaves room for labels.
         let room = isWide ? 0 : (greatest - least) / 20
         let ends = [least < 0 ? least - room : max(0, least - room), greatest + room]
         return AxisScale(isWide ? .logarithmic : .linear, covering: ends)
     }
 
-    /// Creates a small chart with logarithmic axes that do not depend on the points.
-    package init(
-        _ series: [Series], isChallenge: Bool, latencies: ClosedRange<Double>,
-        messages: ClosedRange<Double>, caption: String = ""
-    ) {
-        (self.series, axes) = (series, nil)
-        (hasLines, subtitle, isSmall, self.caption) = (false, "", true, caption)
-        limits = isChallenge ? ChallengeLimits.all : []
-        xScale = AxisScale(.logarithmic, range: latencies)
-        yScale = AxisScale(.logarithmic, range: messages)
-    }
+    // MARK: Words
 
     /// The title of the horizontal axis. The challenges limit Maelstrom's stable latency.
     package var xTitle: String {
@@ -197,11 +232,13 @@ package struct TradeOffChart {
         labelName != nil && points.allSatisfy { $0.label.count <= 3 }
     }
 
-    /// Returns the label of a tick. On chosen axes, large numbers such as bytes get a prefix.
+    /// Returns the label of a tick. On chosen axes, large numbers such as bytes get a metric
+    /// prefix: `20k`.
     func label(ofTick tick: Double) -> String {
         guard axes != nil, abs(tick) >= 10_000 else { return tick.grouped }
-        let (size, prefix) = [(1e9, "G"), (1e6, "M")].first { abs(tick) >= $0.0 } ?? (1e3, "k")
-        return (tick / size).plain + prefix
+        if abs(tick) >= 1e9 { return (tick / 1e9).plain + "G" }
+        if abs(tick) >= 1e6 { return (tick / 1e6).plain + "M" }
+        return (tick / 1e3).plain + "k"
     }
 
     /// Returns the name of a challenge in the picture.
@@ -209,6 +246,9 @@ package struct TradeOffChart {
         isSmall ? limits.shortName : limits.name
     }
 
+    // MARK: Points
+
+    /// The points of all series.
     package var points: [Point] { series.flatMap(\.points) }
 
     /// Returns the point of the reference curve at a position, 0...1, on the latency axis; nil if
@@ -218,11 +258,13 @@ package struct TradeOffChart {
         guard !limits.isEmpty,
             let messages = ReferenceCurve.messagesPerOperation(
                 within: .microseconds(Int64(latency * 1_000))),
-            yScale.range.contains(messages),
-            !points.contains(where: {
-                $0.rank == .front && $0.place.x <= latency && $0.place.y <= messages
-            })
+            yScale.range.contains(messages)
         else { return nil }
+
+        let isDominated = points.contains {
+            $0.rank == .front && $0.place.x <= latency && $0.place.y <= messages
+        }
+        if isDominated { return nil }
         return TradeOff(latency: latency, messages: messages)
     }
 }
@@ -231,5 +273,8 @@ extension Quantity {
     /// The quantity in words, without its unit.
     fileprivate var title: String { instant == nil ? metric.title : text }
 
-    fileprivate var unitSymbol: String { metric.isTime ? "ms" : metric.unit == .share ? "%" : "" }
+    fileprivate var unitSymbol: String {
+        if metric.isTime { return "ms" }
+        return metric.unit == .share ? "%" : ""
+    }
 }

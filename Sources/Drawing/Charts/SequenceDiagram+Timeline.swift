@@ -1,0 +1,143 @@
+import Engine
+
+extension SequenceDiagram {
+    /// The vertical positions in the SVG picture of a sequence diagram, in pixels from the top.
+    ///
+    /// Sendings and arrivals get rows in order of time, so that arrows slope downward, and cross
+    /// where messages overtake each other. Two messages that are sent at 0.1 s and arrive at 0.2 s
+    /// take three rows:
+    ///
+    /// ```
+    /// row 0   0.100 s   the first message is sent
+    /// row 1   0.100 s   the second message is sent
+    ///                   (extra space for the 100 ms in flight)
+    /// row 2   0.200 s   both arrive
+    /// ```
+    ///
+    /// Time in which no message is in flight takes no extra space.
+    struct Timeline {
+        /// The y coordinate of the first row.
+        static let top = 132.0
+        /// The number of rows after which the names of the lifelines are repeated.
+        static let sectionRows = 50
+        private static let rowHeight = 15.0
+        /// The most space that time adds between all rows, which keeps the picture below the 32,767
+        /// pixels that librsvg draws.
+        private static let maxStretch = 12_000.0
+        /// The most space that the delay of a message in flight adds below the last row.
+        private static let maxDelayStretch = 300.0
+
+        /// Entry i is the time of row i.
+        let rowTimes: [Instant]
+        /// Entry i is the y coordinate of row i.
+        let rowYs: [Double]
+        /// Entry i is the y coordinate at which the arrow of message i starts, or ends.
+        let startYs: [Double]
+        let endYs: [Double]
+        /// The lower end of the lifelines.
+        let bottom: Double
+
+        /// The rows of one message.
+        private struct MessageRows {
+            var start = 0
+            /// The row in which the message arrives or is lost; nil while it is in flight.
+            var end: Int?
+        }
+
+        /// The sending of a message, or its end.
+        private struct Event {
+            let time: Instant
+            /// The order among the events of one instant.
+            let rank: Int
+            let recordIndex: Int
+            let isEnd: Bool
+
+            /// The rank of the end of a message from an earlier instant. An arrival precedes the
+            /// sendings of its instant, which it may have caused.
+            static let arrivalRank = -1
+        }
+
+        /// Lays out `records`, which are in the order of sending.
+        init(_ records: [MessageRecord]) {
+            let (messages, times) = Self.assignRows(to: records)
+
+            let gaps = Self.secondsInFlight(before: times, of: messages)
+            let stretch = min(Self.maxStretch, Self.rowHeight * Double(times.count + 8))
+            let pixelsPerSecond = stretch / max(1e-6, gaps.reduce(0, +))
+            var elapsed = 0.0
+            let rowYs = gaps.enumerated().map { row, gap -> Double in
+                elapsed += gap
+                // Each further section has two free rows above it, for the repeated names.
+                let rowCount = row + 2 * (row / Self.sectionRows)
+                return Self.top + Self.rowHeight * Double(rowCount)
+                    + (pixelsPerSecond * elapsed).rounded()
+            }
+
+            rowTimes = times
+            self.rowYs = rowYs
+            startYs = messages.map { rowYs[$0.start] }
+            endYs = zip(records, messages).map { record, rows -> Double in
+                if let end = rows.end { return rowYs[end] }
+                // A message in flight ends below the last row, and further below if it is delayed.
+                let delay = min(Self.maxDelayStretch, pixelsPerSecond * record.delay.inSeconds)
+                return rowYs[rowYs.count - 1] + Self.rowHeight + delay.rounded()
+            }
+            bottom = max(endYs.max() ?? 0, (rowYs.last ?? Self.top) + Self.rowHeight) + 6
+        }
+
+        /// Returns the rows of each message, and the time of each row.
+        private static func assignRows(
+            to records: [MessageRecord]
+        ) -> (messages: [MessageRows], times: [Instant]) {
+            var messages = [MessageRows](repeating: MessageRows(), count: records.count)
+            var times: [Instant] = []
+            var followsArrival = false
+            for event in events(of: records) {
+                // Arrivals have no labels, so those of one instant share a row.
+                let isArrival = event.rank == Event.arrivalRank
+                let sharesRow = isArrival && followsArrival && times.last == event.time
+                if !sharesRow { times.append(event.time) }
+                followsArrival = isArrival
+
+                // A client's message takes no time, and starts and ends in one row.
+                let row = times.count - 1
+                let isClientMessage = records[event.recordIndex].number == nil
+                if !event.isEnd { messages[event.recordIndex].start = row }
+                if event.isEnd || isClientMessage { messages[event.recordIndex].end = row }
+            }
+            return (messages, times)
+        }
+
+        /// Returns the events in the order of their rows. A client's message has only its sending.
+        private static func events(of records: [MessageRecord]) -> [Event] {
+            var events: [Event] = []
+            for (index, record) in records.enumerated() {
+                let rank = 2 * index
+                events.append(
+                    Event(time: record.sentAt, rank: rank, recordIndex: index, isEnd: false))
+
+                // A message that ends in the instant of its sending ends right after that sending.
+                guard record.number != nil, let end = record.endedAt else { continue }
+                let endRank = end > record.sentAt ? Event.arrivalRank : rank + 1
+                events.append(Event(time: end, rank: endRank, recordIndex: index, isEnd: true))
+            }
+            events.sort { ($0.time, $0.rank, $0.recordIndex) < ($1.time, $1.rank, $1.recordIndex) }
+            return events
+        }
+
+        /// Returns for each row the seconds since the row above, or 0 if no message is in flight
+        /// between the two.
+        private static func secondsInFlight(
+            before times: [Instant], of messages: [MessageRows]
+        ) -> [Double] {
+            var seconds = [Double](repeating: 0, count: times.count)
+            for message in messages {
+                let lastRow = message.end ?? times.count - 1
+                for row in (message.start...lastRow).dropFirst() {
+                    seconds[row] = (times[row] - times[row - 1]).inSeconds
+                }
+            }
+            return seconds
+        }
+    }
+}
