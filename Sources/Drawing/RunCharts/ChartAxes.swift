@@ -1,6 +1,7 @@
 import Text
 
-/// The axes of a chart, with ticks and labels.
+/// The axes of a chart on a canvas, with ticks and labels. The charts of a run, such as
+/// `LatencyChart`, draw their data in `plot`, and let this type draw the axes around it.
 ///
 /// ```
 ///  80┤
@@ -20,33 +21,39 @@ struct ChartAxes {
         vertical: [(row: Int, label: String)], horizontal: [(column: Int, label: String)],
         unit: String, on canvas: inout Canvas
     ) {
-        let (line, bottom) = (plot.column - 1, plot.endRow - (hasBaseLine ? 0 : 1))
-        for row in plot.rowRange { canvas[line, row] = Cell(glyph: "│", style: .frame) }
+        let axisColumn = plot.column - 1
+        for row in plot.rowRange { canvas[axisColumn, row] = Cell(glyph: "│", style: .frame) }
         if hasBaseLine { canvas.fill(plot.line(plot.rows), with: Cell(glyph: "▔", style: .frame)) }
+
         for (row, label) in vertical {
-            if row < plot.rows { canvas[line, plot.row + row] = Cell(glyph: "┤", style: .frame) }
-            canvas.write(label, column: line - label.columns, row: plot.row + row, style: .label)
+            if row < plot.rows {
+                canvas[axisColumn, plot.row + row] = Cell(glyph: "┤", style: .frame)
+            }
+            canvas.write(
+                label, column: axisColumn - label.columns, row: plot.row + row, style: .label)
         }
-        Self.drawLabels(
-            horizontal, ending: .label(unit), on: &canvas, in: plot.line(bottom + 1 - plot.row))
+
+        let labelLine = plot.line(hasBaseLine ? plot.rows + 1 : plot.rows)
+        Self.drawLabels(horizontal, ending: .label(unit), on: &canvas, in: labelLine)
     }
 
-    /// Draws the labels of a horizontal axis in `line`, and `ending` at its right end.
+    /// Draws the labels of a horizontal axis in `line`, each centred on its column, and `ending`,
+    /// such as the unit, at the right end. The columns are relative to `line`, and ascending.
     static func drawLabels(
         _ labels: [(column: Int, label: String)], ending: StyledText, on canvas: inout Canvas,
         in line: Rect
     ) {
-        let end = line.endColumn - ending.columns - 1
-        canvas.write(ending, column: end + 1, row: line.row, width: ending.columns)
+        let labelsEnd = line.endColumn - ending.columns - 1
+        canvas.write(ending, column: labelsEnd + 1, row: line.row, width: ending.columns)
 
-        var free = line.column - 1
+        var firstFreeColumn = line.column - 1
         for (column, label) in labels {
-            // The last label may give way to the ending, as long as it stays below its tick.
+            // A label moves left to make room for the ending, as long as it stays below its tick.
             let tick = line.column + column
-            let start = min(tick - (label.columns - 1) / 2, end - label.columns)
-            guard start >= free, tick < end else { continue }
+            let start = min(tick - (label.columns - 1) / 2, labelsEnd - label.columns)
+            guard start >= firstFreeColumn, tick < labelsEnd else { continue }
             canvas.write(label, column: start, row: line.row, style: .label)
-            free = start + label.columns + 1
+            firstFreeColumn = start + label.columns + 1
         }
     }
 }

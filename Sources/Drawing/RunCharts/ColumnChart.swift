@@ -1,17 +1,23 @@
-/// Vertical bars, in eighths of a cell.
+/// Vertical bars without axes, drawn to an eighth of a cell. The histograms and `CoverageChart`
+/// draw their bars with it. In one row, the heights 1, 4 and 8 with a `peak` of 8 are `▁▄█`.
 package struct ColumnChart {
     /// One entry per bar, left to right.
     let heights: [Int]
     /// The height that fills the area.
     let peak: Int
+    /// The width of a bar, including its `gap`.
     let barColumns: Int
     /// The number of free columns to the right of each bar; less than `barColumns`.
     let gap: Int
 
     package init(heights: [Int], peak: Int, barColumns: Int = 1, gap: Int = 0) {
-        (self.heights, self.peak, self.barColumns, self.gap) = (heights, peak, barColumns, gap)
+        self.heights = heights
+        self.peak = peak
+        self.barColumns = barColumns
+        self.gap = gap
     }
 
+    /// Entry i is the character that fills the lowest i eighths of a cell.
     private static let eighths: [Unicode.Scalar] = [" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
 
     /// Draws the bars from the left of `area`; any height above 0 is visible. With `glyph`, bars
@@ -21,10 +27,13 @@ package struct ColumnChart {
     ) {
         guard area.rows > 0 else { return }
         for (bar, height) in heights.enumerated() where height > 0 {
-            let level = max(1, min(height, peak) * area.rows * 8 / max(1, peak))
+            let barEighths = max(1, min(height, peak) * area.rows * 8 / max(1, peak))
             let barArea = area.droppingColumns(bar * barColumns).leftmost(barColumns - gap)
-            for row in 0..<area.rows where level > row * 8 {
-                let cell = Cell(glyph: glyph ?? Self.eighths[min(8, level - row * 8)], style: style)
+
+            // Rows count from the bottom here.
+            for row in 0..<area.rows where barEighths > row * 8 {
+                let cellEighths = min(8, barEighths - row * 8)
+                let cell = Cell(glyph: glyph ?? Self.eighths[cellEighths], style: style)
                 canvas.fill(barArea.line(area.rows - 1 - row), with: cell)
             }
         }

@@ -2,44 +2,53 @@ import Charts
 package import Engine
 import Text
 
-/// The share of live nodes that know a value over time.
+/// The share of the live nodes that know one value, against the time since the cluster accepted the
+/// value from a client. The dashboard's value pane draws it.
 ///
 /// ```
-///  100┤            ▂▅████████
+/// 100%┤            ▂▅████████
 ///     │       ▄▆███
-///   %0┼▂▃▄▆█
-///     0      200      400   ms
+///     │▂▃▄▆███
+///      ▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔
+///      0      200      400 ms
 /// ```
 package struct CoverageChart {
     let arrivals: ValueArrivals
     let snapshot: ClusterSnapshot
-    /// The value's path in the run before the user changed it; nil if there is none.
+    /// The value's arrivals in the run as it was before the user changed it; nil if there are none.
     let comparison: ValueArrivals?
 
     package init(arrivals: ValueArrivals, snapshot: ClusterSnapshot, comparison: ValueArrivals?) {
-        (self.arrivals, self.snapshot, self.comparison) = (arrivals, snapshot, comparison)
+        self.arrivals = arrivals
+        self.snapshot = snapshot
+        self.comparison = comparison
     }
 
     /// The smallest size of a readable chart.
     package static let smallest = (columns: 24, rows: 5)
 
+    /// The columns left of the plot, for the vertical axis and its label.
     private static let margin = 5
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
         let plot = area.droppingColumns(Self.margin).highest(area.rows - 2)
-        let end = end
+        let end = axisEnd
         let times = (0..<Int64(plot.columns)).map { column in
             TimeSpan.microseconds(end.microseconds * column / Int64(max(1, plot.columns - 1)))
         }
-        // The rest of the axis is in the future.
-        ColumnChart(heights: shares(of: arrivals, after: times.filter { $0 <= age }), peak: 1_000)
+
+        // The bars stop at the present. The rest of the axis is in the future.
+        let pastTimes = times.filter { $0 <= age }
+        ColumnChart(heights: shares(of: arrivals, after: pastTimes), peak: 1_000)
             .draw(on: &canvas, in: plot, style: .bar)
+
         // The earlier run is a line behind the bars.
         let earlier = comparison.map { shares(of: $0, after: times) } ?? []
         for (column, share) in zip(plot.columnRange, earlier) {
             let row = plot.endRow - 1 - min(plot.rows - 1, share * plot.rows / 1_000)
             if canvas[column, row] == .blank { canvas[column, row] = .comparison }
         }
+
         let axis = AxisScale(.linear, range: 0...end.inMilliseconds)
         let ticks = axis.ticks(atMost: max(2, plot.columns / 8)).map { tick in
             (Int(axis.position(of: tick) * Double(plot.columns - 1)), tick.grouped)
@@ -48,10 +57,12 @@ package struct CoverageChart {
             vertical: [(0, "100%")], horizontal: ticks, unit: "ms", on: &canvas)
     }
 
+    /// The time since the value was accepted.
     private var age: TimeSpan { snapshot.now - arrivals.acceptedAt }
 
-    /// The end of the time axis.
-    private var end: TimeSpan {
+    /// The end of the time axis: a tenth more than the time that the value took to spread, in the
+    /// slower of the two runs.
+    private var axisEnd: TimeSpan {
         let span = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
         // If no other node has learned the value yet, its age counts.
         let longest = max(span == .zero ? age : span, .milliseconds(1))
@@ -61,17 +72,18 @@ package struct CoverageChart {
     /// Returns the share of live nodes, in thousandths, that knew the value after each of `times`,
     /// which are ascending. O(nodes + times).
     private func shares(of arrivals: ValueArrivals, after times: [TimeSpan]) -> [Int] {
-        let live = max(1, snapshot.liveCount)
-        var isKnown = snapshot.nodeStates.map { $0 == .down }
+        let liveCount = max(1, snapshot.liveCount)
+        // Entry i is true if node i is down or has been counted already.
+        var isSkipped = snapshot.nodeStates.map { $0 == .down }
         var knownCount = 0
         var rest = arrivals.arrivals[...]
         return times.map { time in
             while let arrival = rest.first, arrival.at <= arrivals.acceptedAt + time {
                 rest.removeFirst()
-                if !isKnown[arrival.node.index] { knownCount += 1 }
-                isKnown[arrival.node.index] = true
+                if !isSkipped[arrival.node.index] { knownCount += 1 }
+                isSkipped[arrival.node.index] = true
             }
-            return 1_000 * knownCount / live
+            return 1_000 * knownCount / liveCount
         }
     }
 }

@@ -2,12 +2,13 @@ import Charts
 import Platform
 import Text
 
-/// The course of a value in up to four clusters: the share of the nodes that it has reached, or
-/// the number of nodes that it still misses.
+/// The spread of a value over time in up to four clusters that race each other: the share of the
+/// nodes that it has reached, or the number of nodes that still lack it.
 ///
 /// Each curve is a thin line with marks of its own shape. The marks take turns from column to
-/// column, so that no curve hides another. A curve enters the row of its goal only when it is
-/// complete, and has its name and its end there.
+/// column, so that no curve hides another. The plot has two parts: the *goal* row, for 100 %
+/// reached (at the top) or 0 missing (at the bottom), and the *body*, in which the lines run. Only
+/// a complete curve gets a mark in the goal row, with its name and its finishing time.
 ///
 /// ```
 /// 100%┤       pull 12 ○    ● push 16
@@ -17,11 +18,15 @@ import Text
 /// ```
 package struct CurveChart {
     package struct Point: Hashable {
+        /// The time, in the unit of the horizontal axis.
         package let x: Double
         /// The share of the nodes reached, 0...1.
         package let share: Double
 
-        package init(x: Double, share: Double) { (self.x, self.share) = (x, share) }
+        package init(x: Double, share: Double) {
+            self.x = x
+            self.share = share
+        }
     }
 
     package struct Curve: Hashable {
@@ -32,7 +37,9 @@ package struct CurveChart {
         package let nodeCount: Int
 
         package init(name: String, points: [Point], nodeCount: Int) {
-            (self.name, self.points, self.nodeCount) = (name, points, nodeCount)
+            self.name = name
+            self.points = points
+            self.nodeCount = nodeCount
         }
     }
 
@@ -54,6 +61,7 @@ package struct CurveChart {
     private let unit: String
     /// The end of the horizontal axis.
     private let end: Double
+    /// Entry i is the symbol and the style of curve i.
     private let marks: [Cell]
     private let glyphs: GlyphSet
 
@@ -62,13 +70,17 @@ package struct CurveChart {
         curves: [Curve], measure: Measure, reaching least: (end: Double, unit: String),
         glyphs: GlyphSet
     ) {
-        (self.curves, self.measure) = (Array(curves.prefix(4)), measure)
-        (unit, self.glyphs) = (least.unit, glyphs)
+        self.curves = Array(curves.prefix(4))
+        self.measure = measure
+        unit = least.unit
+        self.glyphs = glyphs
+
         let last = curves.compactMap { $0.points.last?.x }.reduce(1, max)
         // The axis grows in steps, so that it does not move in every frame.
         var end = max(4, least.end)
         while end < last { end = (end * 1.5).rounded(.up) }
         self.end = end
+
         let symbols: [Unicode.Scalar] =
             glyphs == .ascii ? ["#", "o", "+", "x"] : ["●", "○", "+", "x"]
         let styles: [Style] = [.bar, .lagging, .metric, .repair]
@@ -83,6 +95,7 @@ package struct CurveChart {
         return .joining(entries, by: gap)
     }
 
+    /// The size of the largest cluster, at least 2. It is the top of the logarithmic axis.
     private var nodeCount: Int { curves.map(\.nodeCount).reduce(2, max) }
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
@@ -90,30 +103,24 @@ package struct CurveChart {
         let plot = area.droppingColumns(margin).highest(area.rows - 2)
         guard plot.columns >= 8, plot.rows >= 2 else { return }
         let body = measure == .reached ? plot.droppingRows(1) : plot.highest(plot.rows - 1)
+        let goal = plot.line(measure == .reached ? 0 : plot.rows - 1)
+
+        // All lines come before all marks, so that no line covers a mark.
         let lines = curves.map(corners)
         for (line, mark) in zip(lines, marks) {
             drawLine(line, style: mark.style, on: &canvas, in: body)
         }
-        let spacing = curves.count == 1 ? 3 : curves.count == 3 ? 6 : 4
-        for (index, line) in lines.enumerated() {
-            for offset in stride(
-                from: index * spacing / curves.count, to: body.columns, by: spacing)
-            {
-                guard let height = Self.height(of: line, at: x(of: Double(offset), in: body)) else {
-                    continue
-                }
-                canvas[body.column + offset, row(of: height, in: body)] = marks[index]
-            }
-        }
-        let goal = plot.line(measure == .reached ? 0 : plot.rows - 1)
-        drawEnds(on: &canvas, in: goal)
+        drawMarks(along: lines, on: &canvas, in: body)
+        drawFinishes(on: &canvas, in: goal)
+
+        let bodyLabels = labels(of: body).map { (row: $0.row - plot.row, label: $0.text) }
+        let goalLabel = (row: goal.row - plot.row, label: measure == .reached ? "100%" : "0")
         let ticks = AxisScale(.linear, range: 0...end).ticks(atMost: max(2, plot.columns / 8))
+        let wholeTicks = ticks.filter { $0 == $0.rounded() }
         ChartAxes(plot: plot).draw(
-            vertical: labels(of: body).map { ($0.row - plot.row, $0.text) }
-                + [(goal.row - plot.row, measure == .reached ? "100%" : "0")],
-            horizontal: ticks.filter { $0 == $0.rounded() }.map {
-                (offset(of: $0, in: plot), $0.grouped)
-            }, unit: unit, on: &canvas)
+            vertical: bodyLabels + [goalLabel],
+            horizontal: wholeTicks.map { (offset(of: $0, in: plot), $0.grouped) }, unit: unit,
+            on: &canvas)
     }
 
     // MARK: Positions
@@ -128,40 +135,49 @@ package struct CurveChart {
         }
     }
 
+    /// Returns the height of a number of missing nodes on the logarithmic axis.
     private func height(ofCount count: Double) -> Double {
         log10(max(1, count)) / log10(Double(nodeCount))
     }
 
-    /// Returns the height of a line at `x`; nil beyond its ends.
+    /// Returns the height of a line at `x`, interpolated between its corners; nil after its end.
     private static func height(of line: [Corner], at x: Double) -> Double? {
         guard let last = line.last, x <= last.x + 1e-9 else { return nil }
-        // A million nodes may give as many corners.
-        var (low, high) = (0, line.count)
+
+        // Find the first corner after `x` by binary search: a million nodes may give as many
+        // corners.
+        var low = 0
+        var high = line.count
         while low < high {
             let middle = (low + high) / 2
             if line[middle].x > x { high = middle } else { low = middle + 1 }
         }
+
         guard low > 0 else { return line[0].height }
         guard low < line.count else { return last.height }
-        let (left, right) = (line[low - 1], line[low])
+        let left = line[low - 1]
+        let right = line[low]
         return left.height + (right.height - left.height) * (x - left.x) / (right.x - left.x)
     }
 
+    /// Returns the time at a column, counted from the left of `plot`.
     private func x(of offset: Double, in plot: Rect) -> Double {
         max(0, offset) * end / Double(plot.columns - 1)
     }
 
+    /// Returns the column of a time, counted from the left of `plot`.
     private func offset(of x: Double, in plot: Rect) -> Int {
         Int((x / end * Double(plot.columns - 1)).rounded())
     }
 
-    /// Returns the quarter of a row at `height`, counted from the top of `body`.
-    private func dot(of height: Double, in body: Rect) -> Int {
+    /// Returns the row of braille dots at `height`, counted from the top of `body`. A cell has
+    /// four.
+    private func dotRow(of height: Double, in body: Rect) -> Int {
         Int(((1 - min(1, max(0, height))) * Double(4 * body.rows - 1)).rounded())
     }
 
     private func row(of height: Double, in body: Rect) -> Int {
-        body.row + dot(of: height, in: body) / 4
+        body.row + dotRow(of: height, in: body) / 4
     }
 
     /// Returns the labels of the vertical axis, without that of the goal.
@@ -170,6 +186,8 @@ package struct CurveChart {
             let half = body.rows >= 5 ? [(row(of: 0.5, in: body), "50%")] : []
             return half + [(body.endRow - 1, "0%")]
         }
+
+        // The size of the cluster, and the powers of ten below it whose rows are still free.
         var labels = [(row: body.row, text: nodeCount.grouped)]
         for count in sequence(first: 1, next: { 10 * $0 }).prefix(while: { $0 < nodeCount }) {
             let row = row(of: height(ofCount: Double(count)), in: body)
@@ -180,56 +198,107 @@ package struct CurveChart {
 
     // MARK: Lines
 
-    /// The bits of a braille character, by column and row.
+    /// The braille character without dots. The low byte of a character has a bit for each dot.
+    private static let emptyBraille: UInt32 = 0x2800
+    /// The bits of the 2 × 4 dots of a braille character, by column and row.
     private static let brailleBits: [[UInt32]] = [[0x1, 0x2, 0x4, 0x40], [0x8, 0x10, 0x20, 0x80]]
 
+    /// Draws a line in braille dots or, if the terminal has none, in full stops.
     private func drawLine(_ line: [Corner], style: Style, on canvas: inout Canvas, in body: Rect) {
-        var previous: Int?
-        for step in 0..<2 * body.columns {
-            let x = x(of: Double(step) / 2 - 0.25, in: body)
+        var previousRow: Int?
+        for dotColumn in 0..<2 * body.columns {
+            // The two columns of dots are a quarter of a cell left and right of its middle.
+            let x = x(of: Double(dotColumn) / 2 - 0.25, in: body)
             guard let height = Self.height(of: line, at: x) else { return }
-            let dot = dot(of: height, in: body)
-            // A steep line continues from the previous dot.
-            let start = previous.map { $0 + (dot - $0).signum() } ?? dot
-            for down in min(start, dot)...max(start, dot) {
-                let (column, row) = (body.column + step / 2, body.row + down / 4)
-                let dots = 0x2800 | canvas[column, row].glyph.value & 0xFF
-                let bits = canvas[column, row] == .blank ? 0x2800 : dots
-                let glyph = Unicode.Scalar(bits | Self.brailleBits[step % 2][down % 4])
-                canvas[column, row] = Cell(
-                    glyph: glyphs == .braille ? glyph ?? "." : ".", style: style)
+
+            // A steep line continues from the row next to the previous dot.
+            let endRow = dotRow(of: height, in: body)
+            let startRow = previousRow.map { $0 + (endRow - $0).signum() } ?? endRow
+            for dotRow in min(startRow, endRow)...max(startRow, endRow) {
+                let column = body.column + dotColumn / 2
+                let row = body.row + dotRow / 4
+                let oldDots =
+                    canvas[column, row] == .blank ? 0 : canvas[column, row].glyph.value & 0xFF
+                let newDot = Self.brailleBits[dotColumn % 2][dotRow % 4]
+                let braille = Unicode.Scalar(Self.emptyBraille | oldDots | newDot) ?? "."
+                canvas[column, row] = Cell(glyph: glyphs == .braille ? braille : ".", style: style)
             }
-            previous = dot
+            previousRow = endRow
         }
     }
 
-    /// Draws the marks of the complete curves in the row of the goal, with as much of their names
-    /// and ends as fits beside them.
-    private func drawEnds(on canvas: inout Canvas, in goal: Rect) {
-        var ends: [(index: Int, x: Double, column: Int)] = []
+    /// Draws marks along each line at regular distances. The marks of each line start in a
+    /// different column.
+    private func drawMarks(along lines: [[Corner]], on canvas: inout Canvas, in body: Rect) {
+        // The spacing is a multiple of the number of curves, so that they take turns evenly.
+        let spacing =
+            switch curves.count {
+            case 1: 3
+            case 3: 6
+            default: 4
+            }
+        for (index, line) in lines.enumerated() {
+            let firstOffset = index * spacing / curves.count
+            for offset in stride(from: firstOffset, to: body.columns, by: spacing) {
+                let x = x(of: Double(offset), in: body)
+                guard let height = Self.height(of: line, at: x) else { continue }
+                canvas[body.column + offset, row(of: height, in: body)] = marks[index]
+            }
+        }
+    }
+
+    // MARK: The goal row
+
+    /// The mark of a complete curve in the goal row.
+    private struct Finish {
+        let curveIndex: Int
+        let time: Double
+        let column: Int
+    }
+
+    /// Draws the marks of the complete curves, and then labels them in the room that is left.
+    private func drawFinishes(on canvas: inout Canvas, in goal: Rect) {
+        var finishes: [Finish] = []
         for (index, curve) in curves.enumerated() {
             guard let last = curve.points.last, last.share >= 1 else { continue }
+
+            // If another mark has taken its column, a mark moves to the nearest free column.
             let wanted = goal.column + offset(of: last.x, in: goal)
             let column = [0, 1, -1, 2, -2, 3, -3].map { wanted + $0 }.first {
                 goal.columnRange.contains($0) && canvas[$0, goal.row] == .blank
             }
             guard let column else { continue }
             canvas[column, goal.row] = marks[index]
-            ends.append((index, last.x, column))
+            finishes.append(Finish(curveIndex: index, time: last.x, column: column))
         }
-        for (index, x, column) in ends.sorted(by: { $0.column < $1.column }) {
-            let number = x.whole
-            let texts = curves.count == 1 ? [number] : ["\(curves[index].name) \(number)", number]
-            let places = texts.flatMap { [($0, column - 1 - $0.columns), ($0, column + 2)] }
-            let free = places.first { text, start in
-                start >= goal.column && start + text.columns <= goal.endColumn
-                    && (start - 2...start + text.columns + 1).allSatisfy {
-                        $0 == column || !goal.columnRange.contains($0)
-                            || canvas[$0, goal.row] == .blank
-                    }
+
+        for finish in finishes.sorted(by: { $0.column < $1.column }) {
+            drawLabel(of: finish, on: &canvas, in: goal)
+        }
+    }
+
+    /// Writes the curve's name and time, or else only the time, left of its mark or else right.
+    private func drawLabel(of finish: Finish, on canvas: inout Canvas, in goal: Rect) {
+        /// Returns true if `text` stays in the row, two cells away from all but its own mark.
+        func fits(_ text: String, at start: Int) -> Bool {
+            let end = start + text.columns
+            guard start >= goal.column, end <= goal.endColumn else { return false }
+            return (start - 2..<end + 2).allSatisfy { column in
+                column == finish.column || !goal.columnRange.contains(column)
+                    || canvas[column, goal.row] == .blank
             }
-            guard let (text, start) = free else { continue }
-            canvas.write(text, column: start, row: goal.row, style: marks[index].style)
+        }
+
+        let time = finish.time.whole
+        let name = curves[finish.curveIndex].name
+        let style = marks[finish.curveIndex].style
+        let texts = curves.count == 1 ? [time] : ["\(name) \(time)", time]
+        for text in texts {
+            let left = finish.column - 1 - text.columns
+            let right = finish.column + 2
+            for start in [left, right] where fits(text, at: start) {
+                return canvas.write(text, column: start, row: goal.row, style: style)
+            }
         }
     }
 }

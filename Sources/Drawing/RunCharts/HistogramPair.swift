@@ -12,8 +12,10 @@ import Text
 /// ```
 ///
 /// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
-/// What a fault has held up has a column of its own, so that the axis stays.
+/// Samples that a fault has held up get a separate bar at the right end, so that they do not
+/// stretch the axis.
 package struct HistogramPair {
+    /// The samples of one side of the comparison.
     package struct Histogram {
         let heading: StyledText
         let latencies: LatencyHistogram
@@ -37,6 +39,7 @@ package struct HistogramPair {
         fileprivate func share(of count: Int) -> Int { (count * 1_000_000 + total - 1) / total }
     }
 
+    /// The smallest size of a readable chart.
     package static let smallest = (columns: 20, rows: 5)
 
     private let histograms: Pair<Histogram>
@@ -62,6 +65,7 @@ package struct HistogramPair {
         let peak: Int
     }
 
+    /// The width of the bar for the samples that are held up.
     private static let heldUpColumns = 3
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
@@ -72,12 +76,14 @@ package struct HistogramPair {
         }
         let scales = Scales(axis: axis, peak: max(1, peaks.baseline, peaks.changed))
 
+        // The last row is for the labels of the axis; the histograms share the others.
         let rows = (area.rows - 1) / 2
         draw(.baseline, on: &canvas, in: area.highest(rows), scales)
         draw(.changed, on: &canvas, in: area.lowest(rows + 1).highest(rows), scales)
         drawLabels(of: axis, on: &canvas, in: area.lowest(1))
     }
 
+    /// Draws the heading and the bars of one side.
     private func draw(
         _ side: ComparisonSide, on canvas: inout Canvas, in area: Rect, _ scales: Scales
     ) {
@@ -91,18 +97,21 @@ package struct HistogramPair {
 
         canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
-        // The bars of a single value count nodes. Other counts would not match the heights of
-        // shares.
+        // Bars show their counts only if the histogram is of a single value, so that they count
+        // nodes. Other counts would not match the heights, which are shares.
         let step = scales.axis.barColumns
+        let isOfSingleValue = histogram.total == changed.growth?.samplesPerValue
         let hasCounts =
-            isTall && !hasLimits && histogram.total == changed.growth?.samplesPerValue
+            isTall && !hasLimits && isOfSingleValue
             && "\(histogram.total)".count < min(step, Self.heldUpColumns + 1)
+
         func drawBar(_ count: Int, in place: Rect, style: Style) {
             guard count > 0 else { return }
             ColumnChart(
                 heights: [histogram.share(of: count)], peak: scales.peak, barColumns: place.columns
             )
             .draw(on: &canvas, in: place, style: style)
+
             guard hasCounts,
                 let top = place.rowRange.first(where: { canvas[place.column, $0] != .blank })
             else { return }
@@ -117,7 +126,7 @@ package struct HistogramPair {
             histogram.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
             style: .lagging)
 
-        // The labels need the free row above the bars.
+        // The labels of the limits need the free row above the bars.
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
             LimitLines(latencies: histogram.latencies, axis: scales.axis, plot: plot).draw(
                 on: &canvas)
@@ -126,13 +135,9 @@ package struct HistogramPair {
 
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
         let isHeldUp = histograms.both.contains { $0.heldUpCount > 0 }
-        let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
-        }
+        let heldUp = StyledText(isHeldUp ? heldUpLabel : "", .lagging)
         ChartAxes.drawLabels(
-            ticks,
-            ending: .joining([
-                .label(axis.unit), StyledText(isHeldUp ? heldUpLabel : "", .lagging),
-            ]),
+            axis.tickLabels, ending: .joining([.label(axis.unit), heldUp]),
             on: &canvas, in: line)
     }
 }

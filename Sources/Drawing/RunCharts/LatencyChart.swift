@@ -7,9 +7,12 @@ import Text
 ///  values           ┊3d median limit
 ///  80┤      ▂▅█▇▅▂  ┊      ┊3d max limit
 ///    │  ▁▄████████▃▁┊      ┊
-///   0┼──────┬──────┬──────┬─────
-///    0     200    400    600 ms
+///   0 ▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔▔
+///     0     200    400    600 ms
 /// ```
+///
+/// A chart with a `growth` is *live*: its samples are still coming in, so its axes are chosen to
+/// stay steady. `LatencyAxis` divides the latencies into bars, and `LimitLines` draws the limits.
 package struct LatencyChart {
     let latencies: LatencyHistogram
     /// True to mark the challenge's limits.
@@ -22,7 +25,7 @@ package struct LatencyChart {
 
     /// The final size of a histogram that is still growing; nil to fit the axes to the latencies.
     package var growth: Growth?
-    /// The name of the samples.
+    /// The name of the samples, which is the heading of the vertical axis.
     package var noun = "values"
 
     /// The expectations that keep the axes of a live histogram steady.
@@ -45,7 +48,8 @@ package struct LatencyChart {
             // So far beyond the estimate, as after a partition, only the data say what fits.
             guard maximum <= expectedLatency * 4 else { return maximum }
 
-            var (end, isPowerOfTwo) = (expectedLatency.microseconds, true)
+            var end = expectedLatency.microseconds
+            var isPowerOfTwo = true
             while end + end / 60 < maximum.microseconds {
                 end = isPowerOfTwo ? end * 3 / 2 : end * 4 / 3
                 isPowerOfTwo.toggle()
@@ -53,7 +57,8 @@ package struct LatencyChart {
             return .microseconds(end)
         }
 
-        /// Returns the number of samples once the values that are spreading have arrived.
+        /// Returns the number of samples once the values that are spreading have arrived: `count`
+        /// rounded up to a multiple of `samplesPerValue`.
         func total(after count: Int) -> Int {
             max(1, (count + samplesPerValue - 1) / samplesPerValue) * samplesPerValue
         }
@@ -63,8 +68,11 @@ package struct LatencyChart {
         latencies: LatencyHistogram, hasLimits: Bool = false, scale: LatencyScale = .linear,
         comparison: LatencyHistogram? = nil, drawsComparison: Bool = true
     ) {
-        (self.latencies, self.hasLimits, self.scale) = (latencies, hasLimits, scale)
-        (self.comparison, self.drawsComparison) = (comparison, drawsComparison)
+        self.latencies = latencies
+        self.hasLimits = hasLimits
+        self.scale = scale
+        self.comparison = comparison
+        self.drawsComparison = drawsComparison
     }
 
     /// The smallest size of a readable chart.
@@ -73,49 +81,77 @@ package struct LatencyChart {
     /// The smallest size of a live chart, which omits its heading and its base line if necessary.
     package static let smallestLive = (columns: 20, rows: 3)
 
+    /// The division of the chart's area.
+    private struct Layout {
+        /// True for a low live chart, which has no base line and no `noun`.
+        let isCompact: Bool
+        /// True if there is a row above the plot, for the `noun` and the labels of the limits.
+        let hasTopRow: Bool
+        let hasVerticalAxis: Bool
+        /// The area of the bars.
+        let plot: Rect
+    }
+
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let isCompact = growth != nil && area.rows < 8
-        let top = !isCompact || hasLimits && area.rows >= 5 ? 1 : 0
-        let rough = axis(columns: max(1, area.columns - 3))
-        let countColumns =
-            growth == nil ? max(2, (rough.bars(of: latencies).max() ?? 0).grouped.columns) : 3
-        // In a small chart, gaps between the bars matter more than a vertical axis.
-        let margin = isCompact && area.columns < 34 ? 0 : countColumns + 1
-        let plot = Rect(
-            column: area.column + margin, row: area.row + top,
-            columns: max(1, area.columns - margin),
-            rows: max(0, area.rows - top - (isCompact ? 1 : 2)))
+        let layout = layout(in: area)
+        let plot = layout.plot
         let axis = axis(columns: plot.columns)
         let bars = axis.bars(of: latencies)
         let comparisonBars = comparisonBars(on: axis)
-        let peak = max(
-            bars.max() ?? 0, Int((comparisonBars.max() ?? 0).rounded(.up)),
-            ((growth?.samplesPerValue ?? 0) + 2) / 3)
 
-        let ticks = axis.ticks.compactMap { tick in
-            axis.column(at: tick).map { ($0, tick.grouped) }
-        }
-        let peakLabel = growth == nil ? peak.grouped : Self.abbreviated(peak)
-        if margin == 0 {
-            ChartAxes.drawLabels(ticks, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
+        // The vertical axis of a live chart covers at least a third of the samples of one value.
+        let leastPeak = ((growth?.samplesPerValue ?? 0) + 2) / 3
+        let peak = max(bars.max() ?? 0, Int((comparisonBars.max() ?? 0).rounded(.up)), leastPeak)
+
+        if layout.hasVerticalAxis {
+            let peakLabel = isLive ? Self.abbreviated(peak) : peak.grouped
+            ChartAxes(plot: plot, hasBaseLine: !layout.isCompact).draw(
+                vertical: [(0, peakLabel)] + (layout.isCompact ? [] : [(plot.rows, "0")]),
+                horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
         } else {
-            ChartAxes(plot: plot, hasBaseLine: !isCompact).draw(
-                vertical: [(0, peakLabel)] + (isCompact ? [] : [(plot.rows, "0")]),
-                horizontal: ticks,
-                unit: axis.unit, on: &canvas)
+            ChartAxes.drawLabels(
+                axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
         }
+
+        // The outline is drawn first, and shows in the gaps between the bars.
         if drawsComparison {
             StepOutline(heights: comparisonBars, peak: peak, barColumns: axis.barColumns)
                 .draw(on: &canvas, in: plot)
         }
-        // The outline shows in the gaps between the bars.
-        let gap = growth != nil && axis.barColumns > (comparison == nil ? 2 : 1) ? 1 : 0
-        ColumnChart(heights: bars, peak: peak, barColumns: axis.barColumns, gap: gap)
+        let leastColumnsForGap = comparison == nil ? 3 : 2
+        let hasGaps = isLive && axis.barColumns >= leastColumnsForGap
+        ColumnChart(heights: bars, peak: peak, barColumns: axis.barColumns, gap: hasGaps ? 1 : 0)
             .draw(on: &canvas, in: plot, style: .bar)
-        guard top > 0 else { return }
-        let heading = isCompact ? "" : noun
+
+        guard layout.hasTopRow else { return }
+        let heading = layout.isCompact ? "" : noun
         canvas.write(heading, column: area.column, row: area.row, style: .label)
         if hasLimits { LimitLines(latencies: latencies, axis: axis, plot: plot).draw(on: &canvas) }
+    }
+
+    private var isLive: Bool { growth != nil }
+
+    private func layout(in area: Rect) -> Layout {
+        let isCompact = isLive && area.rows < 8
+        let hasTopRow = !isCompact || (hasLimits && area.rows >= 5)
+        let rowsAbove = hasTopRow ? 1 : 0
+        let rowsBelow = isCompact ? 1 : 2
+
+        // The width of the highest count depends on the axis, whose width depends on that of the
+        // count. So the count is estimated with a provisional axis.
+        let provisionalAxis = axis(columns: max(1, area.columns - 3))
+        let countColumns =
+            isLive ? 3 : max(2, (provisionalAxis.bars(of: latencies).max() ?? 0).grouped.columns)
+        // In a small chart, gaps between the bars matter more than a vertical axis.
+        let hasVerticalAxis = !isCompact || area.columns >= 34
+        let margin = hasVerticalAxis ? countColumns + 1 : 0
+
+        let plot = Rect(
+            column: area.column + margin, row: area.row + rowsAbove,
+            columns: max(1, area.columns - margin), rows: max(0, area.rows - rowsAbove - rowsBelow))
+        return Layout(
+            isCompact: isCompact, hasTopRow: hasTopRow, hasVerticalAxis: hasVerticalAxis, plot: plot
+        )
     }
 
     /// Returns a count in three cells: `840`, `12k`, `.4M`.

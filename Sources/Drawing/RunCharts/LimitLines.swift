@@ -9,8 +9,10 @@ import Text
 ///  ▂▂██▄▄┊
 /// ```
 ///
-/// A line without a label would be a riddle, so it is left out. The axis fits the latencies, and
-/// the first limit beyond it is named at its end.
+/// Each of the two challenges, 3d and 3e (`ChallengeLimits`), limits the median and the maximum.
+/// The lines are drawn after the bars, and the labels go into the cells that are still blank. A
+/// line for whose label there is no room is left out, because nobody could tell what it means. The
+/// axis may end before some limits; the first of these is named at the right end, with `▶`.
 struct LimitLines {
     /// The latencies that are judged.
     let latencies: LatencyHistogram
@@ -19,13 +21,14 @@ struct LimitLines {
     let plot: Rect
 
     private struct Limit {
-        /// The labels, longest first. Without "limit", one would read as the measured figure.
+        /// The labels, longest first. Without the word "limit", a label would read as a
+        /// measurement.
         var names: [String]
         let milliseconds: Int
         let style: Style
     }
 
-    /// The styles that a limit can have.
+    /// The styles that a limit can have: met, exceeded, and not measured yet.
     private static let styles: [Style] = [.pass, .fail, .label]
 
     /// The limits, ascending.
@@ -40,9 +43,14 @@ struct LimitLines {
                 return Limit(
                     names: ["\(challenge.shortName) \(name) limit"] + short,
                     milliseconds: Int(limit.inMilliseconds),
-                    style: measured.map { $0 < limit ? .pass : .fail } ?? .label)
+                    style: Self.style(of: limit, measured: measured))
             }
         }
+    }
+
+    private static func style(of limit: TimeSpan, measured: TimeSpan?) -> Style {
+        guard let measured else { return .label }
+        return measured < limit ? .pass : .fail
     }
 
     /// The row above the bars.
@@ -53,21 +61,26 @@ struct LimitLines {
     /// Draws the limits into the cells that the bars have left free.
     func draw(on canvas: inout Canvas) {
         let limits = limits
+        // The limits ascend, so those on the axis come first, and entry i belongs to limit i.
         let columns = limits.compactMap { axis.column(at: $0.milliseconds) }.map {
             plot.column + $0
         }
 
         for (index, column) in columns.enumerated() {
-            // A label that ends before the next line leaves room for the label of that line.
-            let next = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
-            // The top row is kept for a limit under the tallest bars, or beyond the axis.
-            let narrow = [plot, top].map { $0.leftmost(max(column + 1, next) - plot.column) }
-            drawLine(limits[index], at: column, labelledInAnyOf: narrow + [top, plot], on: &canvas)
+            // Areas that end before the next line are tried first, which leaves room for the label
+            // of that line. Of these, the plot comes first: the top row is kept for a limit under
+            // the tallest bars, or beyond the axis.
+            let end = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
+            let beforeNextLine = [plot, top].map { $0.leftmost(max(column + 1, end) - plot.column) }
+            let areas = beforeNextLine + [top, plot]
+            drawLine(limits[index], at: column, labelledInAnyOf: areas, on: &canvas)
         }
+
         if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
     }
 
-    /// Draws a line with its name in the first area that has room, or else with only its figure.
+    /// Draws a line with its name in the first area that has room, or else with only its
+    /// number: `limit 400`.
     private func drawLine(
         _ limit: Limit, at column: Int, labelledInAnyOf areas: [Rect], on canvas: inout Canvas
     ) {
@@ -93,6 +106,7 @@ struct LimitLines {
             plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) } ?? .min
 
         for name in limit.names {
+            // A label includes the top of its line. It is right of the line if possible, else left.
             var labels = [("\(name)┊", column - name.columns)]
             if column + name.columns < area.endColumn { labels.insert(("┊\(name)", column), at: 0) }
 
@@ -121,7 +135,8 @@ struct LimitLines {
         }
     }
 
-    /// Returns true if `text` stays above the axis, and touches nothing at its start.
+    /// Returns true if `text` stays within the plot's columns, and if its cells and the cell before
+    /// them are blank.
     private func fits(_ text: String, at start: Int, _ row: Int, on canvas: Canvas) -> Bool {
         let end = start + text.columns
         guard start >= plot.column, end <= plot.endColumn else { return false }

@@ -2,7 +2,8 @@ package import Engine
 import Text
 
 /// Histograms of a few samples each, on the same axes. Every sample adds one block to its bar, and
-/// the newest block stands out.
+/// the newest block stands out. A race, which runs several clusters side by side, draws one
+/// histogram for each cluster, with a sample for each run that was scored.
 ///
 /// ```
 ///               3
@@ -18,7 +19,8 @@ package struct TallyChart {
         let expected: TimeSpan
         /// The time of which all samples are multiples; zero if there is none.
         let step: TimeSpan
-        /// The name of one millisecond of a sample.
+        /// The unit below the axis, whose numbers are the samples in milliseconds. To count rounds,
+        /// a caller passes each round as one millisecond, with the unit `rounds`.
         let unit: String
 
         package init(expected: TimeSpan, step: TimeSpan, unit: String) {
@@ -50,16 +52,15 @@ package struct TallyChart {
     /// Draws histogram `index`, with the labels of the axis in the last row of `area`. `newest` is
     /// the sample that stands out; nil for none.
     package func draw(_ index: Int, newest: TimeSpan?, on canvas: inout Canvas, in area: Rect) {
-        let ticks = axis.ticks.compactMap { tick in axis.column(at: tick).map { ($0, tick.grouped) }
-        }
         canvas.fill(area.lowest(1), with: .blank)
-        ChartAxes.drawLabels(ticks, ending: .label(unit), on: &canvas, in: area.lowest(1))
+        ChartAxes.drawLabels(axis.tickLabels, ending: .label(unit), on: &canvas, in: area.lowest(1))
 
         var plot = area.highest(area.rows - 1)
         if plot.rows >= 5 {
             canvas.fill(plot.lowest(1), with: Cell(glyph: "▔", style: .frame))
             plot.rows -= 1
         }
+
         let newestBar = newest.flatMap(axis.bar(of:))
         for (bar, count) in counts[index].enumerated() where count > 0 {
             let place = plot.droppingColumns(bar * axis.barColumns).leftmost(axis.barColumns)
@@ -70,8 +71,11 @@ package struct TallyChart {
     /// Draws a bar with its count above it or, in a single row, beside it.
     private func drawBar(_ count: Int, isNewest: Bool, on canvas: inout Canvas, in place: Rect) {
         let highest = counts.joined().reduce(1, max)
+        // Either all bars show their counts, or none does.
         let hasCounts = "\(highest)".count < place.columns
         let label = StyledText("\(count)", isNewest ? .metric : .label)
+
+        // The bar leaves a column as a gap to the next bar, and room for its count.
         var bar = place.leftmost(max(1, place.columns - 1))
         if place.rows > 1 {
             bar = bar.droppingRows(1)
@@ -79,25 +83,27 @@ package struct TallyChart {
             bar.columns = 1
         }
 
-        // A block is a whole row until the highest bar needs more, and an eighth in a flat chart.
+        // `peak` is the count that fills the bar's area. A block is one row high or, with fewer
+        // than four rows, an eighth of the area. It shrinks if the highest bar would not fit.
         let peak = max(highest, bar.rows < 4 ? 8 : bar.rows)
         // Rounding down would give several small counts the same least height.
         let eighths = (count * bar.rows * 8 + peak - 1) / peak
         ColumnChart(heights: [eighths], peak: bar.rows * 8, barColumns: bar.columns)
             .draw(on: &canvas, in: bar, style: .bar)
-        guard let top = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
+        guard let topRow = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
             return
         }
 
         // A cell has one colour, so a block cannot stand out in a cell that it shares.
-        let isAlone = (count - 1) * bar.rows <= (bar.endRow - 1 - top) * peak
-        if isNewest, isAlone {
-            for column in bar.columnRange { canvas[column, top].style = .metric }
+        let rowsBelowTop = bar.endRow - 1 - topRow
+        let areOlderBlocksBelowTop = (count - 1) * bar.rows <= rowsBelowTop * peak
+        if isNewest, areOlderBlocksBelowTop {
+            for column in bar.columnRange { canvas[column, topRow].style = .metric }
         }
 
         guard hasCounts else { return }
         if place.rows > 1 {
-            canvas.write(label, centeredIn: bar.line(top - bar.row - 1))
+            canvas.write(label, centeredIn: bar.line(topRow - bar.row - 1))
         } else {
             canvas.writeLine(label, in: place.droppingColumns(1))
         }

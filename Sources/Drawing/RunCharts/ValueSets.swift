@@ -1,123 +1,103 @@
 package import Engine
 import Text
 
-/// The values of all nodes, as ranges of values that the same nodes hold.
+/// The values of all nodes, divided into the rows or columns of a `ValueSetChart`.
+///
+/// Values are numbered, oldest first. The input is a list of `HeldRange`s: consecutive values that
+/// the same nodes hold. `entries(atMost:)` fits them to the chart's room, by splitting off the
+/// newest values if there is room to spare, and by merging ranges if there is too little:
+///
+/// ```
+/// ranges       0-30 at all nodes, 31-33 at n0 and n1
+/// 5 entries    0-29  30  31  32  33
+/// 2 entries    0-30  31-33
+/// ```
+///
+/// During a partition, the entries may instead gather the values by the side that holds them.
 package struct ValueSets {
-    /// A row or column of the chart: one range, or several ranges for which there is no room.
-    struct Entry {
-        let ranges: ArraySlice<HeldRange>
-        let values: ClosedRange<Int>
-        /// The place of values that are not consecutive, such as `left only`, longest first; empty
-        /// for a range.
-        fileprivate(set) var names: [String] = []
-
-        /// The nodes that hold the values in a partition, such as `left only`; nil for an entry
-        /// that was not gathered by its holders.
-        fileprivate(set) var place: String?
-
-        /// Creates an entry of at least one range.
-        init(_ ranges: ArraySlice<HeldRange>) {
-            self.ranges = ranges
-            let first = ranges[ranges.startIndex].values.lowerBound
-            values = first...ranges[ranges.endIndex - 1].values.upperBound
-        }
-
-        /// The nodes that hold all of the values.
-        var holders: NodeSet {
-            let first = ranges[ranges.startIndex].holders
-            return ranges.dropFirst().reduce(first) { $0.intersection($1.holders) }
-        }
-
-        /// True if some node holds only a part of the values.
-        var isMixed: Bool { ranges.contains { $0.holders != ranges[ranges.startIndex].holders } }
-
-        /// The label for the head of a column if there is little room.
-        var heading: String { names.dropFirst().first ?? label() }
-
-        /// The same label in two lines, in which it needs no abbreviation.
-        var tallHeading: [String] {
-            guard let words = place?.split(separator: " ") else { return ["value", label()] }
-            return [words.dropLast(), words.suffix(1)].map { $0.joined(separator: " ") }
-        }
-
-        /// Returns the name or the numbers of the values, or only the last number if `columns` are
-        /// too few. The shortest form may need one more column.
-        func label(within columns: Int = .max) -> String {
-            if let shortest = names.last {
-                return names.first { $0.columns <= columns } ?? shortest
-            }
-
-            let whole = values.setNotation
-            return whole.columns <= columns || values.count == 1 ? whole : "…\(values.upperBound)"
-        }
-    }
-
     /// All values, ascending.
     private let ranges: [HeldRange]
+    /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
     /// One more than the newest value to show; nil for no limit.
     package var end: Int?
-    /// A value that is marked, and never folded into a range; nil for none.
+    /// The value that the user has marked; nil for none.
     package var selected: ValueID?
-    /// The value that the map follows, which is not folded either; nil for none.
+    /// The value that the map of the cluster follows; nil for none.
     package var focus: ValueID?
     /// One side of a partition in two; nil if there is no such partition.
     private var side: NodeSet?
     /// The names of that side and of the other side.
     private var sideNames: [String] = []
+    /// True if those names are places, such as `left`; false if they are lists of nodes.
     private var areSidesPlaces = false
 
-    /// The largest number of newest values that are unfolded to fill spare room.
-    private static let maxUnfolded = 12
+    /// The largest number of newest values that are split off to fill spare room.
+    private static let maxSplitOff = 12
 
     package init(_ ranges: [HeldRange], liveCount: Int) {
-        (self.ranges, self.liveCount) = (ranges, liveCount)
+        self.ranges = ranges
+        self.liveCount = liveCount
     }
 
     package var isEmpty: Bool { ranges.isEmpty }
 
-    /// The number of the value that must have its own entry; nil for none.
-    private var single: Int? { (selected ?? focus)?.index }
+    /// The number of the value that gets an entry of its own, in colour; nil for none.
+    private var highlighted: Int? { (selected ?? focus)?.index }
 
-    /// Returns the ranges before `end`. The selected value stands alone, and so do the newest
-    /// values, until there are `count` ranges.
+    /// Returns the ranges before `end`. The highlighted value and the newest value are split off
+    /// into ranges of their own, and so are the next newest values until there are `count` ranges.
     private func shownRanges(filling count: Int) -> [HeldRange] {
         let last = min(end.map { $0 - 1 } ?? .max, ranges.last?.values.upperBound ?? 0)
-        var shown = ranges.separating([single ?? last, last])
+        var shown = ranges.separating([highlighted ?? last, last])
         shown.removeAll { $0.values.lowerBound > last }
-        for age in 1..<Self.maxUnfolded where shown.count < count {
+
+        for age in 1..<Self.maxSplitOff where shown.count < count {
             shown = shown.separating([last - age])
         }
         return shown
     }
 
-    /// Returns at most `count` entries that cover all values. The oldest ranges are merged first,
-    /// apart from a first range that all nodes hold; ranges after the selected value come next.
+    /// Returns at most `count` entries that cover all values before `end`.
     func entries(atMost count: Int) -> [Entry] {
         let shown = shownRanges(filling: count)
         guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
         if let entries = entriesBySide(of: shown, atMost: count) { return entries }
         guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
+        return merging(shown, into: count)
+    }
 
-        var head = shown[0].holders.count >= liveCount ? 1 : 0
-        var singles = shown.count - (count - head - 1)..<shown.count
-        if let index = shown.firstIndex(where: { $0.values.lowerBound == single }),
-            index >= head, index < singles.lowerBound, count >= 3
+    /// Merges ranges so that at most `count` entries remain. They are, in this order:
+    ///
+    /// 1. The first range, if it is complete.
+    /// 2. The older ranges, merged.
+    /// 3. Ranges that stay separate: the newest or, if the highlighted value would be merged, those
+    ///    from that value on.
+    /// 4. The ranges after those, merged.
+    private func merging(_ shown: [HeldRange], into count: Int) -> [Entry] {
+        var olderStart = shown[0].holders.count >= liveCount ? 1 : 0
+        let separateCount = count - olderStart - 1
+        var separate = shown.count - separateCount..<shown.count
+
+        if count >= 3, let index = shown.firstIndex(where: { $0.values.lowerBound == highlighted }),
+            index >= olderStart, index < separate.lowerBound
         {
-            // With three entries, the followed value matters more than a complete first range.
-            if singles.count == 1 { head = 0 }
-            singles = index..<index + max(1, singles.count - 1)
+            // Part 4 now needs an entry. It is taken from part 3 or, if that has only one, from
+            // part 1: the highlighted value matters more than a complete first range.
+            if separateCount == 1 { olderStart = 0 }
+            separate = index..<index + max(1, separateCount - 1)
         }
-        let parts: [Range<Int>] =
-            [0..<head, head..<singles.lowerBound] + singles.map { $0..<$0 + 1 }
-            + [singles.upperBound..<shown.count]
+
+        var parts: [Range<Int>] = [0..<olderStart, olderStart..<separate.lowerBound]
+        parts += separate.map { $0..<$0 + 1 }
+        parts.append(separate.upperBound..<shown.count)
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
     }
 
-    /// Returns the style of the nodes that hold an entry. Only the followed value is in colour, and
-    /// other values fade once they are complete.
+    /// Returns the style of the nodes that hold an entry. Only the highlighted value is in colour,
+    /// and other values fade once they are complete.
     func style(of entry: Entry) -> Style {
-        if entry.values.count == 1, entry.values.lowerBound == single { return .focus }
+        if entry.values.count == 1, entry.values.lowerBound == highlighted { return .focus }
         let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
         return isComplete ? .faint : .label
     }
@@ -129,7 +109,8 @@ package struct ValueSets {
     }
 
     /// Returns the set of `node` after `start`, such as `{0-30 32}`, in at most `rows` lines.
-    /// Presumed values are faint and in parentheses. An ellipsis replaces the middle of a long set.
+    /// Presumed values, known only from messages, are faint and in parentheses. An ellipsis
+    /// replaces the middle of a long set.
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {
@@ -140,20 +121,28 @@ package struct ValueSets {
         }
         guard let last = held.indices.last else { return [start + .label("{}")] }
         let ending = word(last) + .label("}")
-        var (lines, line, gap) = ([StyledText](), start + .label("{"), "")
+
+        var lines: [StyledText] = []
+        var line = start + .label("{")
+        // The blank before the next word; empty at the start of a line.
+        var gap = ""
+        var isInLastRow: Bool { lines.count + 1 >= rows }
         for index in held.indices {
             let next = index == last ? ending : word(index)
-            if !gap.isEmpty, lines.count + 1 < rows, line.columns + 1 + next.columns > columns {
+            if !gap.isEmpty, !isInLastRow, line.columns + 1 + next.columns > columns {
                 lines.append(line)
-                (line, gap) = (.label(" "), "")
+                line = .label(" ")
+                gap = ""
             }
-            // The last line keeps room for the newest range.
-            let reserve = index == last ? 0 : ending.columns + (index == last - 1 ? 1 : 3)
-            if lines.count + 1 >= rows, index < last,
-                line.columns + gap.count + next.columns + reserve > columns
-            {
-                return lines + [line + .label("\(gap)… ") + ending]
+
+            // The last row keeps room for the newest range, after a blank or after ` … `.
+            if isInLastRow, index < last {
+                let reserve = ending.columns + (index == last - 1 ? 1 : 3)
+                if line.columns + gap.count + next.columns + reserve > columns {
+                    return lines + [line + .label("\(gap)… ") + ending]
+                }
             }
+
             line += .label(gap) + next
             gap = " "
         }
@@ -177,66 +166,68 @@ extension ValueSets {
     /// or if the user is browsing the values.
     private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
         guard let side, end == nil, selected == nil, count >= 3 else { return nil }
-        var own: [[HeldRange]] = [[], []]
+
+        var onlyOnSide: [HeldRange] = []
+        var onlyOnOtherSide: [HeldRange] = []
         var shared: [HeldRange] = []
         for range in shown {
             switch range.holders.intersection(side).count {
-            case range.holders.count: own[0].append(range)
-            case 0: own[1].append(range)
+            case range.holders.count: onlyOnSide.append(range)
+            case 0: onlyOnOtherSide.append(range)
             default: shared.append(range)
             }
         }
-        // A narrow chart has room for "left" and "right", but not for lists of nodes.
-        let brief =
-            sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns } ? [] : ["side"]
-        // Beside the names of nodes, a bare list of nodes would not read as values.
-        func labels(_ name: String) -> [String] {
-            areSidesPlaces ? ["\(name) only", name] : ["from \(name)", name]
-        }
-        let sides = zip(own, sideNames).compactMap {
-            Entry(gathering: $0, as: labels($1) + brief)
-        }
-        guard !sides.isEmpty else { return nil }
 
-        let complete = shared.filter { $0.holders.count >= liveCount }
-        let partial = shared.filter { $0.holders.count < liveCount }
-        let both = ["both sides", "both"]
-        let groups =
-            sides.count + 2 <= count
-            ? [
-                Entry(gathering: complete, as: ["all nodes", "all"]),
-                Entry(gathering: partial, as: both),
-            ]
-            : [Entry(gathering: shared, as: both)]
-        let entries = groups.compactMap(\.self) + sides
+        let sideEntries = zip([onlyOnSide, onlyOnOtherSide], sideNames).compactMap { ranges, name in
+            Entry(gathering: ranges, as: labels(ofSide: name))
+        }
+        guard !sideEntries.isEmpty else { return nil }
+        let entries =
+            sharedEntries(of: shared, separatesComplete: sideEntries.count + 2 <= count)
+            + sideEntries
 
         guard entries.count < count,
-            let followed = shown.first(where: { $0.values.lowerBound == single }),
-            !entries.contains(where: { $0.values == followed.values })
+            let highlightedRange = shown.first(where: { $0.values.lowerBound == highlighted }),
+            !entries.contains(where: { $0.values == highlightedRange.values })
         else { return entries }
-        return entries + [Entry([followed])]
+        return entries + [Entry([highlightedRange])]
     }
-}
 
-extension ValueSets.Entry {
-    /// Creates one entry for ascending ranges that need not be consecutive; nil if there are none.
-    fileprivate init?(gathering ranges: [HeldRange], as names: [String]) {
-        guard !ranges.isEmpty else { return nil }
-        self.init(ranges[...])
-        place = names.first
-        let hasGaps = ranges.reduce(0) { $0 + $1.values.count } < values.count
-        if hasGaps { self.names = names }
+    /// Returns the labels for the values that only one side holds, longest first.
+    private func labels(ofSide name: String) -> [String] {
+        // Beside the names of nodes, a bare list of nodes would not read as values.
+        let labels = areSidesPlaces ? ["\(name) only", name] : ["from \(name)", name]
+        // A narrow chart has room for "left" and "right", but not for lists of nodes.
+        let areNamesShort = sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns }
+        return areNamesShort ? labels : labels + ["side"]
+    }
+
+    /// Returns the entries for the values that nodes on both sides hold.
+    private func sharedEntries(of ranges: [HeldRange], separatesComplete: Bool) -> [Entry] {
+        let both = ["both sides", "both"]
+        guard separatesComplete else {
+            return [Entry(gathering: ranges, as: both)].compactMap(\.self)
+        }
+
+        let complete = ranges.filter { $0.holders.count >= liveCount }
+        let partial = ranges.filter { $0.holders.count < liveCount }
+        return [
+            Entry(gathering: complete, as: ["all nodes", "all"]),
+            Entry(gathering: partial, as: both),
+        ].compactMap(\.self)
     }
 }
 
 extension [HeldRange] {
-    /// Returns the same ranges, split so that each of the values with these numbers has its own.
+    /// Returns the same ranges, split so that each of `numbers` is a range of its own: separating 5
+    /// turns `0-9` into `0-4`, `5` and `6-9`.
     fileprivate func separating(_ numbers: [Int]) -> [HeldRange] {
         var ranges = self
         for number in numbers {
             guard let index = ranges.lastIndex(where: { $0.values.contains(number) }),
                 ranges[index].values.count > 1
             else { continue }
+
             let whole = ranges[index]
             let parts = [
                 whole.values.lowerBound..<number, number..<number + 1,
