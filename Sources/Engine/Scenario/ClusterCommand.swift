@@ -1,4 +1,9 @@
-/// A command to a running cluster.
+/// A command to a running cluster: a broadcast, a change of settings, or the start or end of a
+/// fault.
+///
+/// This is the form for programs that use the library, as in `Simulator.apply`. Inside the package,
+/// it is converted to a `LiveCommand`, which has more cases. The *nemesis* is the source of random
+/// faults; see `Nemesis`.
 public enum ClusterCommand: Hashable, Sendable {
     /// Makes a client broadcast a new value at the node.
     case broadcast(at: NodeID)
@@ -40,7 +45,9 @@ extension Scenario {
     /// Returns the changes that lead from `previous` to this scenario without a restart; nil if a
     /// restart is needed, as for a change to a topology that `Topology` lacks.
     public func changes(from previous: Scenario) -> [ScenarioChange]? {
-        guard overlay == previous.overlay || Topology(overlay) != nil else { return nil }
+        let canExpressTopology = overlay == previous.overlay || Topology(overlay) != nil
+        guard canExpressTopology else { return nil }
+
         return liveChanges(from: previous)?.map(ScenarioChange.init)
     }
 }

@@ -1,4 +1,7 @@
 /// A fault of the network or of nodes that is simulated for some time and then undone.
+///
+/// This type says only what goes wrong. A fault is started by a `ScheduledFault` of the scenario,
+/// by a command, or at random by the `Nemesis`.
 public enum Fault: Hashable, Sendable {
     /// Partitions the network in this way, between randomly chosen nodes.
     case partition(PartitionKind)
@@ -48,29 +51,32 @@ extension Fault: CustomStringConvertible {
     /// The fault as users write it: `cut n3|*`, `loss 0.3 n0>n1`, `clog 500ms *|*`, `kill one`.
     public var description: String { text(with: nil) }
 
-    /// Returns the fault as text, with `share` in place of its nodes unless that is nil.
+    /// Returns the fault as text. If its nodes were typed as a percentage, pass that `share`
+    /// to show it in their place: `kill 30%` instead of the nodes that the seed has chosen.
     package func text(with share: FaultShare?) -> String {
-        let place = share?.place(in: links)
+        let typedTarget = share?.place(in: links)
         return switch self {
         case .partition(let kind): "partition \(kind.rawValue)"
-        case .cut(let links): "cut \(place ?? links.description)"
-        case .loss(let links, let share): "loss \(share) \(place ?? links.description)"
-        case .duplication(let links, let share): "duplicate \(share) \(place ?? links.description)"
-        case .clog(let links, let delay): "clog \(delay) \(place ?? links.description)"
-        case .kill(let target): "kill \(place ?? target.description)"
-        case .pause(let target): "pause \(place ?? target.description)"
+        case .cut(let links): "cut \(typedTarget ?? links.description)"
+        case .loss(let links, let messageShare):
+            "loss \(messageShare) \(typedTarget ?? links.description)"
+        case .duplication(let links, let messageShare):
+            "duplicate \(messageShare) \(typedTarget ?? links.description)"
+        case .clog(let links, let delay): "clog \(delay) \(typedTarget ?? links.description)"
+        case .kill(let target): "kill \(typedTarget ?? target.description)"
+        case .pause(let target): "pause \(typedTarget ?? target.description)"
         }
     }
 }
 
-/// A fault with its start and end.
+/// A fault of a scenario, with its start and end.
 public struct ScheduledFault: Hashable, Sendable {
-    /// The fault.
+    /// The fault. Assigning it discards the percentage from which the previous fault's nodes came.
     public var fault: Fault {
         didSet { share = nil }
     }
-    /// The share from which nodes of `fault` were drawn; nil if they were named. A scenario draws
-    /// them again when its seed or its size changes.
+    /// The percentage, as in `kill 30%`, from which nodes of `fault` were drawn; nil if they were
+    /// not given as a percentage. A scenario draws them again when its seed or its size changes.
     package var share: FaultShare?
     /// The start, measured from the start of the run.
     public var start: TimeSpan
@@ -90,65 +96,8 @@ public struct ScheduledFault: Hashable, Sendable {
 extension ScheduledFault: CustomStringConvertible {
     /// The fault as users write it: `cut n3|* at 2s for 4s`.
     public var description: String {
-        "\(fault.text(with: share)) at \(start)"
-            + (end.map { " for \($0 - start)" } ?? "")
-    }
-}
-
-/// The nodes that a fault affects: named nodes, or a number of random nodes as in Jepsen's nemesis.
-public enum NodeTarget: Hashable, Sendable {
-    /// These nodes.
-    case nodes(NodeGroup)
-    /// A random non-empty subset; every size from 1 to n is equally likely.
-    case subset
-    /// One random node.
-    case one
-    /// Random nodes: as many as possible, but fewer than a third.
-    case minorityThird
-    /// floor(n/2) random nodes.
-    case minority
-    /// floor(n/2) + 1 random nodes.
-    case majority
-
-    /// The targets from which Jepsen's nemesis draws, including all nodes.
-    static let drawn: [NodeTarget] = [
-        .subset, .one, .minorityThird, .minority, .majority, .nodes(.everyone),
-    ]
-}
-
-extension NodeTarget: CustomStringConvertible {
-    /// The target as users write it: the nodes, or `subset`, `one`, `minority-third`, `minority`,
-    /// `majority`.
-    public var description: String {
-        switch self {
-        case .nodes(let group): "\(group)"
-        case .subset: "subset"
-        case .one: "one"
-        case .minorityThird: "minority-third"
-        case .minority: "minority"
-        case .majority: "majority"
-        }
-    }
-}
-
-extension NodeTarget {
-    /// Returns the affected nodes in a cluster of `nodeCount`. Named nodes need no random numbers.
-    ///
-    /// The counts follow Jepsen's `db-nodes`, which takes the nodes from the shuffled cluster. The
-    /// result is empty for `minority` with one node, and for `minorityThird` with up to three.
-    func draw(nodeCount: Int, random: inout RandomStream) -> NodeGroup {
-        if case .nodes(let group) = self { return group }
-        var nodes = (0..<nodeCount).map(NodeID.init)
-        random.shuffle(&nodes)
-        let count =
-            switch self {
-            case .nodes: nodeCount
-            case .subset: 1 + random.integer(below: nodeCount)
-            case .one: 1
-            case .minorityThird: (nodeCount - 1) / 3
-            case .minority: nodeCount / 2
-            case .majority: nodeCount / 2 + 1
-            }
-        return .nodes(NodeSet(nodes.prefix(count)))
+        let beginning = "\(fault.text(with: share)) at \(start)"
+        guard let end else { return beginning }
+        return "\(beginning) for \(end - start)"
     }
 }

@@ -1,26 +1,43 @@
-/// A command to a running cluster: a `ClusterCommand` that can change to any topology.
+/// A command to a running cluster, as the dashboard and scripts give it.
 ///
-/// Programs may switch over the public enums, so those cannot get new cases. The package uses this
-/// enum instead, as it uses `RunEvent` in place of `TraceEvent`.
+/// It has the cases of the public `ClusterCommand`, which describes them in full. In addition, it
+/// can change to any topology, and can affect a single message. Programs may switch over a public
+/// enum, so `ClusterCommand` cannot get new cases, and the package uses this enum instead.
 package enum LiveCommand: Hashable, Sendable {
+    /// Makes a client broadcast a new value at the node.
     case broadcast(at: NodeID)
+    /// Changes a part of the scenario.
     case change(LiveChange)
+    /// Partitions the network between randomly chosen nodes.
     case partition(PartitionKind)
+    /// Injects the fault, in addition to the active faults.
     case strike(Fault)
+    /// Ends all link faults that a command started, and the random partitions.
     case heal
+    /// Ends the faults that a command started on exactly these links.
     case healLinks(LinkGroup)
+    /// Restarts the node if it is down.
     case restart(NodeID)
+    /// Resumes the node if it is paused.
     case resume(NodeID)
+    /// Drops, duplicates or delays a single message.
     case message(MessageCommand)
 }
 
-/// A change to the scenario of a running cluster: a `ScenarioChange` that can name any topology.
+/// A new value for one setting of a running cluster. Unlike the public `ScenarioChange`, it can set
+/// any topology, and the pace of the clients.
 package enum LiveChange: Hashable, Sendable {
+    /// The topology.
     case overlay(Overlay)
+    /// The protocol by which all nodes spread values.
     case broadcastProtocol(BroadcastProtocol)
+    /// The latency and loss of messages.
     case network(NetworkModel)
+    /// The number of requests that clients send per second, at random times.
     case rate(Double)
+    /// A schedule by which clients broadcast, in place of requests at random times.
     case pace(Workload.Pace)
+    /// The faults that occur at random.
     case nemesis(Nemesis)
 
     /// True if the change concerns only the clients.
@@ -43,7 +60,8 @@ package enum LiveChange: Hashable, Sendable {
         case .broadcastProtocol(let newProtocol): scenario.broadcastProtocol = newProtocol
         case .network(let network): scenario.network = network
         case .rate(let rate):
-            // Clients that have been silent since the start begin with one value at a time.
+            // A new rate ends the schedule of active clients. Silent clients keep their schedule,
+            // so that those of a race begin with one value at a time when they get a rate.
             if scenario.workload.rate > 0 { scenario.workload.pace = nil }
             scenario.workload.rate = rate
         case .pace(let pace): scenario.workload.pace = pace
@@ -62,22 +80,30 @@ extension Scenario {
     ///
     /// Another pace needs a restart too, because the public `ScenarioChange` cannot express it.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
+        // Collect the differences that a running cluster can adopt.
         var changes: [LiveChange] = []
         if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }
         if broadcastProtocol != previous.broadcastProtocol {
             changes.append(.broadcastProtocol(broadcastProtocol))
         }
-        if network != previous.network, network.delivery == previous.network.delivery,
-            network.latencyMap == previous.network.latencyMap,
-            network.linkLatencies == previous.network.linkLatencies,
-            network.opensConnections == previous.network.opensConnections
-        {
+        if network != previous.network, network.canReplaceWhileRunning(previous.network) {
             changes.append(.network(network))
         }
         if workload.rate != previous.workload.rate { changes.append(.rate(workload.rate)) }
         if nemesis != previous.nemesis { changes.append(.nemesis(nemesis)) }
+
+        // Any difference that remains after these changes needs a restart.
         var changed = previous
         for change in changes { change.apply(to: &changed) }
         return changed == self ? changes : nil
+    }
+}
+
+extension NetworkModel {
+    /// Returns true if this model agrees with `previous` in the parts that are fixed for a run.
+    fileprivate func canReplaceWhileRunning(_ previous: NetworkModel) -> Bool {
+        delivery == previous.delivery && latencyMap == previous.latencyMap
+            && linkLatencies == previous.linkLatencies
+            && opensConnections == previous.opensConnections
     }
 }

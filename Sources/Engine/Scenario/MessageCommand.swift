@@ -1,6 +1,11 @@
 /// A command that drops, duplicates or delays a single message between simulated nodes.
+///
+/// Users give it to see how a protocol copes with one particular loss or reordering. If its message
+/// has not been sent yet, the simulation keeps the command until then.
 package struct MessageCommand: Hashable, Sendable {
+    /// The thing that happens to the message.
     package enum Effect: Hashable, Sendable {
+        /// The message is lost.
         case drop
         /// A copy arrives one mean latency of the link after the message.
         case duplicate
@@ -8,6 +13,7 @@ package struct MessageCommand: Hashable, Sendable {
         case delay(TimeSpan)
     }
 
+    /// The way in which a command names its message.
     package enum Target: Hashable, Sendable {
         /// The message with this number, in flight or not sent yet.
         case number(Int)
@@ -19,12 +25,14 @@ package struct MessageCommand: Hashable, Sendable {
     package let target: Target
 
     package init(_ effect: Effect, _ target: Target) {
-        (self.effect, self.target) = (effect, target)
+        self.effect = effect
+        self.target = target
     }
 
     /// The number of the message; nil if the command names a link.
     package var number: Int? { if case .number(let number) = target { number } else { nil } }
 
+    /// Returns true if `message` has the target's number, or travels over the target's link.
     func applies(to message: QueuedMessage) -> Bool {
         switch target {
         case .number(let number): message.number == number

@@ -1,4 +1,8 @@
-/// A preset: a scenario that users choose by name.
+/// A preset: a scenario that users choose by name, as in `--preset blog-heap`.
+///
+/// This file defines all presets. Each is written as its differences from the default `Scenario`,
+/// or from another preset. "The article" and "blog" mean "Efficient Gossip in Distributed Systems",
+/// and "the challenges" are the broadcast challenges that run under Maelstrom, such as 3d and 3e.
 package struct NamedScenario: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
@@ -13,21 +17,26 @@ package struct NamedScenario: Hashable, Sendable {
     ) {
         var scenario = base
         change(&scenario)
-        (self.name, self.summary, self.scenario) = (name, summary, scenario)
+
+        self.name = name
+        self.summary = summary
+        self.scenario = scenario
     }
 
-    /// All presets: first the stages of "Efficient Gossip in Distributed Systems", then the best
-    /// settings that we know, then memberlist's defaults, the textbook's gossip and Ethereum's.
+    /// All presets: first the stages of the article, then the best settings that we know, then
+    /// memberlist's defaults, the textbook's gossip and Ethereum's.
     package static let all =
         [
             maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched, defaultNode, frontier3d,
             frontier3e, lowLatency,
-        ] + memberlist + [epidemic, ethereum]
+        ] + memberlistPresets + [epidemic, ethereum]
 
     /// Returns the scenario called `name`; nil if there is none.
     package static func named(_ name: String) -> Scenario? {
         all.first { $0.name == name }?.scenario
     }
+
+    // MARK: The stages of the article
 
     package static let maelstromGrid = NamedScenario(
         "maelstrom-grid", "25 nodes, grid, 100 op/s for 20 s, 100 ms, flood at once")
@@ -56,6 +65,8 @@ package struct NamedScenario: Hashable, Sendable {
     ) {
         $0.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)
     }
+
+    // MARK: The best known settings
 
     /// The protocol of `maelstrom-broadcast` without options.
     ///
@@ -94,6 +105,8 @@ package struct NamedScenario: Hashable, Sendable {
         $0.broadcastProtocol = BroadcastProtocol(.direct, antiEntropy: repair)
     }
 
+    // MARK: Textbooks and real systems
+
     /// The model of textbooks and courses: synchronous rounds, in which every node contacts one
     /// random neighbour. The limit is 50,000 rounds.
     package static let epidemic = NamedScenario(
@@ -101,12 +114,16 @@ package struct NamedScenario: Hashable, Sendable {
     ) {
         let round = DisseminationRule.standardRoundInterval
         var exchange = AntiEntropy(.push, every: round, fanout: 1)
-        (exchange.clock, exchange.hasStrictRounds) = (.synchronous, true)
+        exchange.clock = .synchronous
+        exchange.hasStrictRounds = true
         $0.broadcastProtocol = .antiEntropyOnly(exchange)
         $0.broadcastProtocol.gossipsWithNeighbors = true
         $0.network.delivery = .ideal
-        ($0.workload.rate, $0.workload.isUntilConverged) = (0, true)
-        ($0.workload.timeLimit, $0.recovery) = (round * 50_000, .zero)
+
+        $0.workload.rate = 0
+        $0.workload.isUntilConverged = true
+        $0.workload.timeLimit = round * 50_000
+        $0.recovery = .zero
     }
 
     /// GossipSub with the parameters of Ethereum's consensus layer (consensus-specs,
@@ -116,56 +133,72 @@ package struct NamedScenario: Hashable, Sendable {
         "GossipSub among 1,000 nodes with 20 peers, 50 ms, 50 Mbit/s, five values of 128 kB"
     ) {
         var rule = DisseminationRule.gossipSub()
-        (rule.meshDegree, rule[GossipSubKeys.mcacheLen]) = (8, 6)
+        rule.meshDegree = 8
+        rule[GossipSubKeys.mcacheLen] = 6
         rule[GossipSubKeys.heartbeatInterval] = .milliseconds(700)
         rule[GossipSubKeys.validation] = .milliseconds(1)
         $0.broadcastProtocol = BroadcastProtocol(rule)
-        ($0.nodeCount, $0.overlay) = (1_000, GraphGenerator.randomRegular.overlay([20]))
-        ($0.network.latency.meanMilliseconds, $0.network.delivery) = (50, .ideal)
-        ($0.network.nodeBandwidth, $0.workload.valueSize) = (50_000_000, 128_000)
-        ($0.workload.warmUp, $0.workload.valueInterval) = (.seconds(5), .seconds(6))
+
+        $0.nodeCount = 1_000
+        $0.overlay = GraphGenerator.randomRegular.overlay([20])
+        $0.network.latency.meanMilliseconds = 50
+        $0.network.delivery = .ideal
+        $0.network.nodeBandwidth = 50_000_000
+
+        $0.workload.valueSize = 128_000
+        $0.workload.warmUp = .seconds(5)
+        $0.workload.valueInterval = .seconds(6)
         $0.workload.timeLimit = .seconds(30)
     }
 
     /// The default settings of memberlist for a LAN, a WAN and a single machine, as of 2026
     /// (`DefaultLANConfig` and so on), with ten small updates per second. A much higher rate would
     /// not fit into its packets.
-    private static let memberlist = [
+    private static let memberlistPresets = [
         memberlist(
             "memberlist-lan", "Consul and others with memberlist's defaults for a LAN, 1 ms",
-            latency: 1, interval: .milliseconds(200), exchange: .seconds(30)),
+            latencyMilliseconds: 1, gossipInterval: .milliseconds(200),
+            pushPullInterval: .seconds(30)),
         memberlist(
             "memberlist-wan", "memberlist's defaults for a WAN, 100 ms",
-            latency: 100, interval: .milliseconds(500), fanout: 4, exchange: .seconds(60)
+            latencyMilliseconds: 100, gossipInterval: .milliseconds(500), fanout: 4,
+            pushPullInterval: .seconds(60)
         ) {
-            ($0.probeInterval, $0.probeTimeout) = (.seconds(5), .seconds(3))
-            ($0.suspicionMultiplier, $0.gossipToDeadTime) = (6, .seconds(60))
+            $0.probeInterval = .seconds(5)
+            $0.probeTimeout = .seconds(3)
+            $0.suspicionMultiplier = 6
+            $0.gossipToDeadTime = .seconds(60)
         },
         memberlist(
             "memberlist-local", "memberlist's defaults for a single machine",
-            latency: 0, interval: .milliseconds(100), multiplier: 2, exchange: .seconds(15)
+            latencyMilliseconds: 0, gossipInterval: .milliseconds(100), retransmitMultiplier: 2,
+            pushPullInterval: .seconds(15)
         ) {
-            ($0.probeTimeout, $0.suspicionMultiplier) = (.milliseconds(200), 3)
-            ($0.indirectProbeCount, $0.gossipToDeadTime) = (1, .seconds(15))
+            $0.probeTimeout = .milliseconds(200)
+            $0.suspicionMultiplier = 3
+            $0.indirectProbeCount = 1
+            $0.gossipToDeadTime = .seconds(15)
         },
     ]
 
+    /// Returns a preset of HashiCorp's memberlist. `changeDetector` sets up its failure detector.
     private static func memberlist(
-        _ name: String, _ summary: String, latency: Int, interval: TimeSpan, fanout: Int = 3,
-        multiplier: Int = 4, exchange: TimeSpan,
-        change: (inout MembershipSettings) -> Void = { _ in }
+        _ name: String, _ summary: String, latencyMilliseconds: Int, gossipInterval: TimeSpan,
+        fanout: Int = 3, retransmitMultiplier: Int = 4, pushPullInterval: TimeSpan,
+        changeDetector: (inout MembershipSettings) -> Void = { _ in }
     ) -> NamedScenario {
         NamedScenario(name, summary) { scenario in
             scenario.workload.rate = 20
             scenario.workload.valueSize = 100
-            scenario.network.latency.meanMilliseconds = latency
+            scenario.network.latency.meanMilliseconds = latencyMilliseconds
             scenario.network.delivery = .ideal
+
             scenario.broadcastProtocol = BroadcastProtocol(
-                .memberlist(fanout: fanout, multiplier: multiplier),
-                batching: .every(interval, sendsEmpty: false),
-                antiEntropy: AntiEntropy(.pushPull, every: exchange, fanout: 1))
+                .memberlist(fanout: fanout, multiplier: retransmitMultiplier),
+                batching: .every(gossipInterval, sendsEmpty: false),
+                antiEntropy: AntiEntropy(.pushPull, every: pushPullInterval, fanout: 1))
             scenario.recovery = scenario.recoveryForExchanges
-            change(&scenario.membership)
+            changeDetector(&scenario.membership)
         }
     }
 }
@@ -176,6 +209,7 @@ extension Scenario {
     package var recoveryForExchanges: TimeSpan {
         let usual = Scenario().recovery
         guard broadcastProtocol.traits.sending.missesNodes else { return usual }
+
         let exchange = broadcastProtocol.exchangeInterval(nodeCount: nodeCount) ?? .zero
         return usual + max(exchange, membership.rejoinInterval ?? .zero)
     }

@@ -1,5 +1,8 @@
-/// The random fault injector, named as in Jepsen: the kinds of faults that occur while clients are
+/// The settings of the random fault injector: the kinds of faults that occur while clients are
 /// active, and their frequency.
+///
+/// The name comes from Jepsen, the testing framework on which Maelstrom is built. A simulation
+/// carries the settings out with `NemesisTimeline`s.
 public struct Nemesis: Hashable, Sendable {
     /// A family of faults, with Maelstrom's names; the last three are additions.
     public enum Family: String, CaseIterable, Hashable, Sendable {
@@ -27,7 +30,11 @@ public struct Nemesis: Hashable, Sendable {
     public init() {}
 }
 
-/// Fault families that take turns. On its turn, a family starts a fault or ends its active fault.
+/// One schedule of random faults. At random times, the simulation gives the timeline a turn, on
+/// which one of its families starts a fault, or ends its active fault:
+///
+///     turn        1         2        3       4
+///     partition   ├─────────┤        ├───────┤      ├─┤ a fault is active
 ///
 /// As in `jepsen.nemesis.combined`, partitions have their own timeline. Kill and pause share a
 /// timeline, on which each turn picks one of the two at random. The families that Maelstrom lacks
@@ -39,12 +46,13 @@ struct NemesisTimeline: Sendable {
 
     /// Returns the timelines that `nemesis` needs.
     static func timelines(of nemesis: Nemesis) -> [NemesisTimeline] {
-        let together: [[Nemesis.Family]] = [
+        let familiesByTimeline: [[Nemesis.Family]] = [
             [.partition], [.kill, .pause], [.loss], [.duplicate], [.clog],
         ]
-        return together.map { $0.filter(nemesis.families.contains) }
-            .filter { !$0.isEmpty }
-            .map { NemesisTimeline(families: $0) }
+        return familiesByTimeline.compactMap { families in
+            let familiesInUse = families.filter(nemesis.families.contains)
+            return familiesInUse.isEmpty ? nil : NemesisTimeline(families: familiesInUse)
+        }
     }
 
     private init(families: [Nemesis.Family]) {
@@ -56,7 +64,9 @@ struct NemesisTimeline: Sendable {
     mutating func takeTurn(
         random: inout RandomStream
     ) -> (family: Nemesis.Family, startsFault: Bool) {
+        // A timeline with a single family uses no random number.
         let family = families[families.count == 1 ? 0 : random.integer(below: families.count)]
+
         if let index = activeFamilies.firstIndex(of: family) {
             activeFamilies.remove(at: index)
             return (family, false)
@@ -82,6 +92,7 @@ extension Nemesis.Family {
         }
     }
 
+    /// Returns the fault of this family on `links`. The family is `loss`, `duplicate` or `clog`.
     private func impairment(of links: LinkGroup) -> Fault {
         switch self {
         case .duplicate: .duplication(links, share: 0.5)

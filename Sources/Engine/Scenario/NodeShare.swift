@@ -1,36 +1,49 @@
 import Text
 
-/// A share of the nodes, such as `20%`, with the nodes that a seed has chosen.
+/// A percentage of the nodes, as in the fault `kill 20%`, with the nodes that a seed has chosen.
 ///
 /// A seed puts all nodes in one random order, and a share takes the first of them. The same share
 /// therefore names the same nodes throughout a run, and a larger share includes them.
 package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
     /// The share in percent, 0...100.
     let percent: Double
-    /// The nearest whole number of nodes, but at least one unless the share is 0.
+    /// The chosen nodes. Their number is rounded, but is at least one unless the share is 0.
     package let nodes: NodeGroup
 
     package init(percent: Double, of nodeCount: Int, seed: UInt64) {
         precondition((0...100).contains(percent), "a share must be in 0...100 %, not \(percent)")
-        var order = (0..<nodeCount).map(NodeID.init)
+
+        // Stream 0 of this purpose belongs to the faults of the running simulation.
         var random = RandomStream(seed: seed, purpose: .faults, index: 1)
+        var order = (0..<nodeCount).map(NodeID.init)
         random.shuffle(&order)
-        let count = Int((percent * Double(nodeCount) / 100).rounded())
+
+        let roundedCount = Int((percent * Double(nodeCount) / 100).rounded())
+        let count = percent > 0 ? max(1, roundedCount) : 0
         self.percent = percent
-        nodes = .nodes(NodeSet(order.prefix(percent > 0 ? max(1, count) : 0)))
+        nodes = .nodes(NodeSet(order.prefix(count)))
     }
 
     package var description: String { "\(percent.plain)%" }
 }
 
-/// A share as a part of a fault: its nodes, or one end of its links.
+/// A `NodeShare` with its position in a fault.
+///
+/// A `Fault` cannot hold a percentage, only the nodes that one seed has chosen for it. So this
+/// value is kept beside the fault, to choose the nodes again for another seed, and to print the
+/// fault as it was typed:
+///
+///     kill 20%      the share is the fault's nodes
+///     cut 20%>n3    the share is the sources of the links
+///     cut n3>20%    the share is their destinations: `isDestination`
 package struct FaultShare: Hashable, Sendable {
     private let share: NodeShare
     /// True if the share is the second group of the fault's links.
     let isDestination: Bool
 
     package init(_ share: NodeShare, isDestination: Bool) {
-        (self.share, self.isDestination) = (share, isDestination)
+        self.share = share
+        self.isDestination = isDestination
     }
 
     /// The nodes that the seed has chosen.
@@ -39,19 +52,21 @@ package struct FaultShare: Hashable, Sendable {
     /// True if the share has no node.
     package var isEmpty: Bool { nodes.isEmpty }
 
-    /// Returns the same share of another cluster, or with another seed.
+    /// Returns the same percentage, with its nodes chosen anew for this cluster size and seed.
     func drawn(of nodeCount: Int, seed: UInt64) -> FaultShare {
         FaultShare(
             NodeShare(percent: share.percent, of: nodeCount, seed: seed),
             isDestination: isDestination)
     }
 
-    /// Returns `links` as text, with the share in place of its nodes; the share alone for nil.
+    /// Returns `links` as text with the percentage in place of its nodes, such as `n3>20%`. For a
+    /// fault of nodes, `links` is nil, and the text is the percentage alone.
     package func place(in links: LinkGroup?) -> String {
         guard let links else { return "\(share)" }
-        let sign = links.isMutual ? "|" : ">"
-        return isDestination
-            ? "\(links.sources)\(sign)\(share)" : "\(share)\(sign)\(links.destinations)"
+
+        let separator = links.isMutual ? "|" : ">"
+        if isDestination { return "\(links.sources)\(separator)\(share)" }
+        return "\(share)\(separator)\(links.destinations)"
     }
 
     /// Returns `links` with the nodes of the share at one end.
@@ -79,6 +94,8 @@ extension ScheduledFault {
     /// Chooses the nodes of the fault's share, if it has one, for another cluster or seed.
     mutating func drawShare(of nodeCount: Int, seed: UInt64) {
         guard let drawn = share?.drawn(of: nodeCount, seed: seed) else { return }
+
+        // Assigning `fault` clears `share`, so `share` must be set last.
         fault = drawn.applied(to: fault)
         share = drawn
     }

@@ -1,7 +1,10 @@
+/// Shortcuts with which a program that uses the library sets up a scenario.
 extension Scenario {
     /// Creates the scenario that the command line runs with these three choices.
     ///
-    /// As on the command line, memberlist gets a ``recovery`` long enough for a push/pull exchange.
+    /// As on the command line, a protocol that can miss nodes, such as memberlist, gets a
+    /// ``recovery`` long enough for an anti-entropy exchange.
+    ///
     /// `nodeCount` must be in the topology's ``ClusterTopology/nodeCounts``.
     public init(
         nodeCount: Int = 25, topology: ClusterTopology = .grid, protocol: BroadcastProtocol
@@ -9,6 +12,7 @@ extension Scenario {
         precondition(
             topology.nodeCounts.contains(nodeCount),
             "\(topology.name) cannot have \(nodeCount) nodes")
+
         self.init()
         self.nodeCount = nodeCount
         clusterTopology = topology

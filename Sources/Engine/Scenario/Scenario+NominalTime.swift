@@ -1,5 +1,7 @@
+/// The rounding of measured times for the dashboard. The *nominal* time of a path is its number of
+/// hops times the latency of a link, without the *jitter*: the small random delays of delivery.
 extension Scenario {
-    /// The shortest latency at which hops can be told from jitter.
+    /// The shortest latency at which a hop is clearly longer than the jitter.
     private static let leastNominalLatency = TimeSpan.milliseconds(20)
     /// The jitter that a hop may add under load, apart from a rare long delay.
     private static let jitterPerHop = TimeSpan.milliseconds(2)
@@ -16,13 +18,27 @@ extension Scenario {
     /// `hops` is the length of the value's path; nil for the nearest whole number, as for a
     /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.
     package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
+        guard let latency = uniformHopTime else { return measured }
+
+        let hopCount: Int64
+        if let hops {
+            hopCount = Int64(hops)
+        } else {
+            // Adding half a hop makes the division round to the nearest whole number.
+            hopCount = (measured + latency / 2).microseconds / latency.microseconds
+        }
+
+        let nominal = latency * hopCount
+        let deviation = max(measured - nominal, nominal - measured)
+        let maxJitter = network.delivery.longestUsualDelay + Self.jitterPerHop * hopCount
+        return deviation <= maxJitter ? nominal : measured
+    }
+
+    /// The time that every hop takes apart from jitter; nil if times are not to be rounded.
+    private var uniformHopTime: TimeSpan? {
         guard network.delivery == .maelstrom, let latency = network.constantLatency,
             latency >= Self.leastNominalLatency, !hasSlowSenders, broadcastProtocol.forwardsAtOnce
-        else { return measured }
-        let count =
-            hops.map(Int64.init) ?? (measured + latency / 2).microseconds / latency.microseconds
-        let nominal = latency * count
-        let jitter = network.delivery.longestUsualDelay + Self.jitterPerHop * count
-        return max(measured - nominal, nominal - measured) <= jitter ? nominal : measured
+        else { return nil }
+        return latency
     }
 }

@@ -1,30 +1,31 @@
-/// The difference between two scenarios that a comparison is about. This is the only place that
-/// decides it.
+/// The two scenarios that the dashboard compares after the user has changed some settings: the
+/// present scenario, and a *baseline* in which the change is undone.
 ///
-/// A comparison is about the topology, the network and the protocol. Everything else, such as the
-/// size, the load, the faults and the seed, is a condition that both sides share. After
+/// Only the topology, the network and the protocol are undone. Everything else, such as the size,
+/// the load, the faults and the seed, is a condition that both sides share. After
 /// `:topology heap tcp seed 7`, for example, the baseline is the grid without TCP, with seed 7.
 ///
-/// The control run simulates `scenarios.baseline`, and the labels name the settings in which the
-/// two `scenarios` differ. So the labels cannot leave out something that the control undoes.
+/// This is the only place that decides what is compared. The *control run*, a second simulation
+/// beside the visible one, runs `scenarios.baseline`, and the labels name the settings in which the
+/// two `scenarios` differ. So the labels cannot leave out something that the control run undoes.
 package struct ScenarioDifference: Hashable, Sendable {
-    /// The present scenario with the difference undone, and as it is.
+    /// The baseline, and the present scenario as the `changed` side.
     @Indirect package private(set) var scenarios: Pair<Scenario>
     /// True if anti-entropy was added to the same dissemination rule. The dashboard does that at
     /// the first fault, so it is not the subject of a comparison: both sides get it.
     package let addsRepair: Bool
 
+    /// Creates the comparison for a change from `previous` to `present`.
     package init(from previous: Scenario, to present: Scenario) {
         var baseline = present
         baseline.overlay = previous.overlay
         baseline.network = previous.network
         baseline.broadcastProtocol = previous.broadcastProtocol
 
-        let repair = present.broadcastProtocol.antiEntropy
-        addsRepair =
-            repair != nil && previous.broadcastProtocol.antiEntropy == nil
-            && previous.broadcastProtocol.rule == present.broadcastProtocol.rule
-        if addsRepair { baseline.broadcastProtocol.antiEntropy = repair }
+        let old = previous.broadcastProtocol
+        let new = present.broadcastProtocol
+        addsRepair = new.antiEntropy != nil && old.antiEntropy == nil && old.rule == new.rule
+        if addsRepair { baseline.broadcastProtocol.antiEntropy = new.antiEntropy }
 
         scenarios = Pair(baseline: baseline, changed: present)
     }
@@ -32,10 +33,12 @@ package struct ScenarioDifference: Hashable, Sendable {
     /// True if there is nothing to compare.
     package var isEmpty: Bool { !scenarios.differs { $0 } }
 
+    /// True if the topologies differ, even if only by an added or removed link.
     package var changesTopology: Bool { scenarios.differs { $0.overlay } }
 
-    /// True if the topology is another one, and not an edit of the same.
+    /// True if the topologies differ in more than their edits, such as an added link.
     package var replacesTopology: Bool { scenarios.differs { $0.overlay.base } }
 
+    /// True if the two sides batch their values differently.
     package var changesBatches: Bool { scenarios.differs { $0.broadcastProtocol.batching } }
 }

@@ -1,9 +1,13 @@
-/// The commands of a session as a part of its scenario, so that any runner can follow them.
+/// Commands that a cluster gets at fixed times, such as `--do 'kill 30%@0s'`, or the commands of a
+/// stored session of the dashboard. A script is a part of the `Scenario`, so any code that runs a
+/// scenario also follows its script.
 ///
 /// A script keeps the commands as they were typed, and is the same for every seed. Each run
-/// resolves them for itself; see `Scenario.scriptedCommands`.
+/// *resolves* them for itself, which turns `30%` into particular nodes:
+///
+///     Script.steps (ScriptCommand) -> Scenario.scriptedCommands (LiveCommand) -> the cluster
 package struct Script: Hashable, Sendable {
-    /// A command with its time. It follows the events of that instant.
+    /// A command with its time. It is given after all events of that instant.
     package struct Step: Sendable {
         package let instant: Instant
         package let command: ScriptCommand
@@ -25,8 +29,8 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time after which no command can undo a fault; nil if the run waits for its `end`, as a
-    /// session of the dashboard does.
+    /// The time of the last command, after which nothing can undo a fault. Nil if there are no
+    /// steps, or if the run waits for its `end`, as a session of the dashboard does.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -40,9 +44,11 @@ package struct Script: Hashable, Sendable {
     /// True if the seed chooses the nodes or links of a command.
     package var dependsOnSeed: Bool { steps.contains(where: \.command.dependsOnSeed) }
 
-    /// The time up to which all events run before the `end`; nil if there is no end.
+    /// The last instant whose events all run; nil if there is no `end`. With a `lastEventCount`,
+    /// only some of the events at `end` may run, so this is the instant before it.
     var lastWholeInstant: Instant? {
-        lastEventCount == nil ? end : end.map { $0 - .microseconds(1) }
+        guard let end else { return nil }
+        return lastEventCount == nil ? end : end - .microseconds(1)
     }
 
     package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
@@ -58,22 +64,30 @@ extension Scenario {
     /// for each percentage, and for each command that restarts or resumes all nodes.
     package var scriptedCommands: [ScriptedCommand] {
         guard let script else { return [] }
+
+        // A command is resolved under the settings that the earlier commands have left. For
+        // example, an edit applies to the topology of that moment.
         var current = self
-        return script.steps.flatMap { step in
-            let commands = step.command.resolved(in: current)
-            for case .change(let change) in commands { change.apply(to: &current) }
-            return commands.map { (step.instant, $0) }
+        var resolved: [ScriptedCommand] = []
+        for step in script.steps {
+            for command in step.command.resolved(in: current) {
+                if case .change(let change) = command { change.apply(to: &current) }
+                resolved.append((step.instant, command))
+            }
         }
+        return resolved
     }
 
-    /// True if the run may end sooner because nothing can undo the faults of its script.
+    /// True if the script starts faults, and the run may treat them as permanent after the last
+    /// command. A run until convergence may then end early, instead of waiting for a repair.
     package var hasFinalScriptedFaults: Bool {
         guard judgesLiveNodes, let script, script.finalCommandTime != nil else { return false }
         return script.steps.contains(where: \.command.isFault)
     }
 
-    /// Returns the script for a variant of this run with the same seed. Its `text` stays that of
-    /// the original.
+    /// Returns the script for a variant of this run with the same seed. Each resolved command is
+    /// replaced by the result of `transform`, or left out if that is nil. The script's `text` stays
+    /// that of the original.
     func script(transformedBy transform: (LiveCommand) -> LiveCommand?) -> Script? {
         var variant = script
         variant?.steps = scriptedCommands.compactMap { instant, command in
@@ -84,12 +98,12 @@ extension Scenario {
     }
 }
 
-/// The course of a script in one run. It is empty if the scenario has no script.
+/// The record of how one run followed its script. It is empty if the scenario has no script.
 package struct ScriptResult: Sendable {
-    /// The number of events before each command that was given.
+    /// Entry i is the number of events before command i. Commands not given have no entry.
     package var eventCounts: [Int] = []
     /// True if the script's end stopped the run before it was over.
     package var endsEarly = false
-    /// The commands for single messages that were never sent.
+    /// The commands that had no effect, because the message that they name was never sent.
     package var unusedCommands: [MessageCommand] = []
 }

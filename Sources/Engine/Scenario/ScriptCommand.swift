@@ -1,44 +1,62 @@
-/// A command as it was typed, before a run has chosen its nodes.
+/// A command of a `Script` as it was typed, before a run has chosen its nodes.
 ///
 /// For example, `kill 30%` crashes other nodes with each seed, and `restart` stands for as many
-/// `LiveCommand`s as the cluster has nodes. A share replaces the nodes beside it, which belong to
-/// the seed with which the command was parsed.
+/// `LiveCommand`s as the cluster has nodes. `resolved(in:)` makes these choices for one run.
+///
+/// A `share` is such a percentage. The fault, links or nodes in the same case still contain the
+/// nodes that were chosen when the command was parsed, and resolving replaces those nodes.
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
     case fixed(LiveCommand)
-    /// The broadcast at the scenario's `usualOrigin`, with which an endless run begins.
+    /// The broadcast at the scenario's `usualOrigin`, with which a run without a time limit begins.
     case firstBroadcast
     /// Adds or removes a link of a random topology, which has that link only with some seeds.
     case edit(TopologyEdit)
+    /// Starts a fault that names a percentage of the nodes.
     case strike(Fault, share: FaultShare)
+    /// Ends the faults on links that have a percentage of the nodes at one end.
     case heal(LinkGroup, share: FaultShare)
+    /// Restarts the share's nodes or, without a share, the named nodes.
     case restart(NodeGroup, share: FaultShare?)
+    /// Resumes the share's nodes or, without a share, the named nodes.
     case resume(NodeGroup, share: FaultShare?)
 
     /// Returns the commands for a cluster that currently runs `scenario`.
     package func resolved(in scenario: Scenario) -> [LiveCommand] {
         let nodeCount = scenario.nodeCount
-        func drawn(_ share: FaultShare) -> FaultShare {
+        func redrawn(_ share: FaultShare) -> FaultShare {
             share.drawn(of: nodeCount, seed: scenario.seed)
         }
         func nodes(_ named: NodeGroup, or share: FaultShare?) -> NodeSet {
-            (share.map(drawn)?.nodes ?? named).nodes(nodeCount: nodeCount)
+            let group = if let share { redrawn(share).nodes } else { named }
+            return group.nodes(nodeCount: nodeCount)
         }
 
         switch self {
-        case .fixed(let command): return [command]
-        case .firstBroadcast: return [.broadcast(at: scenario.usualOrigin)]
+        case .fixed(let command):
+            return [command]
+
+        case .firstBroadcast:
+            return [.broadcast(at: scenario.usualOrigin)]
+
         case .edit(let edit):
             let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
             return [.change(.overlay(edited.unseeded))]
-        case .strike(let fault, let share):
-            let own = drawn(share).applied(to: fault)
-            return own.links?.isSelfLoop == true ? [] : [.strike(own)]
-        case .heal(let links, let share):
-            let own = drawn(share).applied(to: links)
-            return own.isSelfLoop ? [] : [.healLinks(own)]
-        case .restart(let named, let share): return nodes(named, or: share).map(LiveCommand.restart)
-        case .resume(let named, let share): return nodes(named, or: share).map(LiveCommand.resume)
+
+        case .strike(let parsedFault, let share):
+            let fault = redrawn(share).applied(to: parsedFault)
+            if let links = fault.links, links.isSelfLoop { return [] }
+            return [.strike(fault)]
+
+        case .heal(let parsedLinks, let share):
+            let links = redrawn(share).applied(to: parsedLinks)
+            return links.isSelfLoop ? [] : [.healLinks(links)]
+
+        case .restart(let named, let share):
+            return nodes(named, or: share).map(LiveCommand.restart)
+
+        case .resume(let named, let share):
+            return nodes(named, or: share).map(LiveCommand.resume)
         }
     }
 
@@ -69,7 +87,8 @@ package enum ScriptCommand: Hashable, Sendable {
 }
 
 extension LinkGroup {
-    /// True if both ends are the same single node, as some seeds choose for `4%|n3`.
+    /// True if both ends are the same single node, so that the group has no link. With some seeds,
+    /// the percentage in `4%|n3` chooses just n3.
     package var isSelfLoop: Bool {
         guard case .nodes(let nodes) = sources else { return false }
         return nodes.count == 1 && sources == destinations
@@ -77,13 +96,17 @@ extension LinkGroup {
 }
 
 extension Scenario {
-    /// The node at which an endless run gets its first value: the middle node. Gossip in rounds
-    /// starts at the next node that no fault names for a crash at time zero.
+    /// The node at which a run without a time limit gets its first value: the middle node.
+    ///
+    /// If the protocol gossips in rounds, nodes that a fault names for a crash at time zero are
+    /// skipped, and the origin is the next node by number.
     package var usualOrigin: NodeID {
-        let crashing = crashesBeforeFirstRound.reduce(NodeSet()) { nodes, scheduled in
-            guard case .kill(.nodes(let group)) = scheduled.fault else { return nodes }
-            return nodes.union(group.nodes(nodeCount: nodeCount))
+        var crashing = NodeSet()
+        for scheduled in crashesBeforeFirstRound {
+            guard case .kill(.nodes(let group)) = scheduled.fault else { continue }
+            crashing = crashing.union(group.nodes(nodeCount: nodeCount))
         }
+
         let middle = nodeCount / 2
         let candidates = (0..<nodeCount).lazy.map { NodeID((middle + $0) % nodeCount) }
         return candidates.first { !crashing.contains($0) } ?? NodeID(middle)
@@ -92,8 +115,12 @@ extension Scenario {
     /// True if the `usualOrigin` depends on the seed, because a percentage of the nodes crashes.
     package var hasRandomOrigin: Bool { crashesBeforeFirstRound.contains { $0.share != nil } }
 
+    /// The crashes that are scheduled for time zero; none unless the protocol gossips in rounds.
     private var crashesBeforeFirstRound: [ScheduledFault] {
         guard broadcastProtocol.roundInterval != nil else { return [] }
-        return faults.filter { if case .kill = $0.fault { $0.start == .zero } else { false } }
+        return faults.filter { scheduled in
+            guard case .kill = scheduled.fault else { return false }
+            return scheduled.start == .zero
+        }
     }
 }

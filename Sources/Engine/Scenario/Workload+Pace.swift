@@ -1,10 +1,13 @@
-/// Clients that broadcast by a schedule, and not at the rate.
+/// Clients that broadcast by a schedule, their *pace*, instead of sending requests at random times.
+///
+/// The dashboard also asks here whether values come one by one, so that a user can watch each value
+/// spread, or whether they overlap.
 extension Workload {
     /// The schedule of such clients.
     package enum Pace: Hashable, Sendable {
-        /// One value at a time, as in `Workload.rest`.
+        /// One value at a time, with this pause after it has reached every node.
         case rest(TimeSpan)
-        /// Values at a fixed interval, as in `Workload.valueInterval`.
+        /// Values at this fixed interval.
         case interval(TimeSpan)
     }
 
@@ -12,9 +15,14 @@ extension Workload {
     /// next value then begins while the previous value is still spreading.
     private static let longestStreamInterval = TimeSpan.milliseconds(200)
 
-    /// Nil for requests at random times.
+    /// The schedule, which is stored in `rest` and `valueInterval`; nil for requests at random
+    /// times.
     package var pace: Pace? {
-        get { valueInterval.map(Pace.interval) ?? rest.map(Pace.rest) }
+        get {
+            if let valueInterval { return .interval(valueInterval) }
+            if let rest { return .rest(rest) }
+            return nil
+        }
         set {
             rest = if case .rest(let pause)? = newValue { pause } else { nil }
             valueInterval = if case .interval(let gap)? = newValue { gap } else { nil }

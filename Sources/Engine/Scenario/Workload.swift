@@ -1,0 +1,74 @@
+/// The load that the clients of a `Scenario` generate.
+///
+/// By default, clients send requests at random times to the nodes in turn, and half are broadcasts
+/// and half are reads. Inside the package, there are three other modes, which only broadcast:
+///
+///     rest               one value at a time, with a pause after it has reached every node
+///     valueInterval      values at a fixed interval
+///     isUntilConverged   a single value, after which the run ends
+public struct Workload: Hashable, Sendable {
+    /// The average number of operations per second of all clients together; 0 for none.
+    ///
+    /// The gap between two operations is uniform in 0..<2/rate seconds. After a gap of a
+    /// millisecond or more, the operation is up to a millisecond late, and the next gap starts only
+    /// then; at a rate of 100 this makes 5 % fewer operations.
+    public var rate = 100.0
+    /// The time for which clients send operations; nil for no limit.
+    public var timeLimit: TimeSpan? = .seconds(20)
+    /// The kinds of requests, each equally likely.
+    public var requests: [RequestKind] = [.read, .broadcast]
+    /// The number of clients; nil for one per node. Client i asks node i modulo the number of
+    /// nodes.
+    public var clientCount: Int?
+    /// True if each operation goes to a random idle client. Otherwise, clients take turns.
+    public var hasRandomTurns = false
+    /// The pause between a value reaching every node and the next broadcast; nil for requests at
+    /// random times.
+    ///
+    /// If set, clients broadcast one value at a time and never read. The rate is then ignored,
+    /// except that clients stay silent while it is 0. If nodes batch, values come in bursts at the
+    /// same node.
+    package var rest: TimeSpan?
+    /// The time from one broadcast to the next, each at a random running node; nil for requests at
+    /// random times. Clients then never read, and the rate is ignored as with `rest`.
+    package var valueInterval: TimeSpan?
+    /// The time before the first operation, in which the protocol can settle.
+    package var warmUp = TimeSpan.zero
+    /// True if clients broadcast a single value, at a random live node, and the run ends as soon as
+    /// the gossip has converged or died out. The rate is then ignored.
+    package var isUntilConverged = false
+    /// True if a run until convergence treats faults as version 0.7.0 did: the value may start at a
+    /// node that is down, and all nodes restart for the verdict.
+    package var hasLegacyConvergence = false
+    /// The payload size of a value in bytes, in addition to its number.
+    package var valueSize = 0
+    /// True if every client reads once more after a quiet time. Otherwise, the run ends with the
+    /// last reply.
+    public var hasFinalReads = true
+
+    /// True if clients send requests at the rate, without waiting for earlier values to spread.
+    package var isConcurrent: Bool { rate > 0 && !isPaced && !isUntilConverged }
+
+    /// True if clients broadcast single values by a schedule, and not at the rate.
+    package var isPaced: Bool { rest != nil || valueInterval != nil }
+
+    /// The values that clients broadcast per second. At a rate, half of the requests are reads.
+    package var valueRate: Double {
+        guard rate > 0 else { return 0 }
+        if let valueInterval { return 1 / valueInterval.inSeconds }
+        return rate / 2
+    }
+
+    /// Creates a workload of 100 operations per second for 20 s.
+    public init() {}
+}
+
+/// A kind of request that clients send.
+public enum RequestKind: Hashable, Sendable {
+    /// Broadcasts the next value.
+    case broadcast
+    /// Reads what the node holds.
+    case read
+    /// A request whose meaning depends on the workload. Its argument is drawn from this range.
+    case call(ClosedRange<Int>)
+}
