@@ -2,13 +2,18 @@
 /// run.
 ///
 /// The number increases only when the same scenario and commands give different events or a
-/// different digest. Every stored run identifies its engine, so that a later engine does not
-/// mistake the differences for errors. A correction of a single protocol keeps the number, because
-/// all other runs stay the same.
+/// different digest, which is the hash of a run's events. Every stored run identifies its engine,
+/// so that a later engine does not mistake the differences for errors. A correction of a single
+/// protocol keeps the number, because all other runs stay the same.
 ///
-/// Engines 1 to 3 are those of versions 0.4.0 to 0.6.0. A file from an engine with other events is
-/// replayed with a notice, and without comparing its digest. Its sweep cannot be resumed, because
-/// the means would mix two engines.
+///     engine   releases   compared with the engine before
+///     1        0.4.0
+///     2        0.5.0      the same events, but other digests
+///     3        0.6.0      the memberlist options have another meaning
+///     4        later      the memberlist options have another meaning
+///
+/// A file from an engine with other events is replayed with a notice, and without comparing its
+/// digest. A sweep from such an engine cannot be resumed, because its means would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int
@@ -30,10 +35,14 @@ public struct EngineVersion: Hashable, Sendable {
 
     /// True if both versions also give the same digests.
     package func hasSameDigests(as other: EngineVersion) -> Bool {
-        self == other || hasSameEvents(as: other) && min(number, other.number) >= 3
+        if self == other { return true }
+        return hasSameEvents(as: other) && min(number, other.number) >= Self.firstWithPresentDigests
     }
 
-    /// The earliest engine with the same events. Engine 2 changed only the digest. Engines 3 and 4
-    /// changed the meaning of the memberlist options, but settings preserve the earlier meanings.
+    /// The earliest engine whose digests can be compared with those of later engines.
+    private static let firstWithPresentDigests = 3
+
+    /// The earliest engine with the same events. Engines 1 to 4 count as equal, because settings
+    /// preserve the earlier meanings of the memberlist options.
     private var firstWithSameEvents: Int { number <= 4 ? 1 : number }
 }

@@ -1,5 +1,14 @@
-/// The latest events of a run. Each kind has its own ring buffer, so that frequent messages do not
-/// displace rare faults.
+/// The latest events of a run, from which the dashboard lists what has happened.
+///
+/// Each kind of event has its own ring buffer, so that frequent messages do not displace rare
+/// faults. All events are numbered in one sequence, by which a query merges the buffers again.
+///
+/// A buffer holds small `Note`s. Whatever does not fit into a note lies in a numbered slot
+/// elsewhere, which is freed when the buffer evicts the note:
+///
+///     sent, delivered   the message; its content is in `contents`, unless it is one new value
+///     learned           the whole event
+///     any other event   only its slot in `otherEvents`
 public struct Journal: Sendable {
     /// The subject of an event.
     public enum Kind: Int, CaseIterable, Hashable, Sendable {
@@ -27,7 +36,7 @@ public struct Journal: Sendable {
             case sent(QueuedMessage)
             case delivered(QueuedMessage)
             case learned(NodeID, ValueID, from: NodeID?)
-            /// The event in this slot of `others`.
+            /// The event in this slot of `otherEvents`.
             case other(slot: Int)
         }
 
@@ -36,10 +45,12 @@ public struct Journal: Sendable {
         let event: Event
     }
 
+    /// One buffer for each kind, at the index of its raw value.
     private var notes = Kind.allCases.map { _ in RingBuffer<Note>(capacity: capacity) }
     /// The contents of the messages in `notes` that carry more than a single new value.
     private var contents = MessageStore()
-    private var others = Slots<RunEvent>()
+    /// The events that have no compact form.
+    private var otherEvents = Slots<RunEvent>()
     /// The number of events so far, including those that are no longer kept.
     public private(set) var eventCount = 0
 
@@ -48,6 +59,7 @@ public struct Journal: Sendable {
 
     // MARK: Recording
 
+    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
@@ -57,9 +69,12 @@ public struct Journal: Sendable {
         case .learned(let node, let value, let source):
             recordLearning(of: value, by: node, from: source, at: instant)
         default:
-            add(.other(slot: others.insert(event)), event.kind, at: instant)
+            add(.other(slot: otherEvents.insert(event)), event.kind, at: instant)
         }
     }
+
+    // The simulation also reports the three most frequent events directly through the next methods,
+    // which saves creating a `RunEvent`.
 
     @inline(__always)
     mutating func recordSending(
@@ -86,17 +101,17 @@ public struct Journal: Sendable {
     private mutating func add(_ event: Note.Event, _ kind: Kind, at instant: Instant) {
         let note = Note(number: eventCount, instant: instant, event: event)
         eventCount += 1
-        if let previous = notes[kind.rawValue].append(note) { forget(previous.event) }
+        if let evicted = notes[kind.rawValue].append(note) { freeSlot(of: evicted.event) }
     }
 
-    /// Frees the slot that an event used.
+    /// Frees the slot of an evicted event, if it has one.
     @inline(__always)
-    private mutating func forget(_ event: Note.Event) {
+    private mutating func freeSlot(of event: Note.Event) {
         switch event {
         case .sent(let message), .delivered(let message):
             if message.content.value == nil { _ = contents.remove(message.content) }
         case .learned: break
-        case .other(let slot): _ = others.remove(slot)
+        case .other(let slot): _ = otherEvents.remove(slot)
         }
     }
 
@@ -113,9 +128,14 @@ public struct Journal: Sendable {
         _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
         before limit: Int = .max
     ) -> [NumberedEvent] {
+        // The newest events of all kinds together are among the newest `count` of each kind.
         let found = kinds.flatMap { kind in
             entries(of: kind)
-                .filter { $0.number < limit && (node.map($0.event.concerns) ?? true) }
+                .filter { entry in
+                    guard entry.number < limit else { return false }
+                    guard let node else { return true }
+                    return entry.event.concerns(node)
+                }
                 .prefix(count)
         }
         return found.sorted { $0.number < $1.number }.suffix(count)
@@ -124,9 +144,10 @@ public struct Journal: Sendable {
     /// Returns the messages that the network lost after `start`, oldest first. Only the newest
     /// `count` losses are searched.
     package func lostMessages(after start: Instant, among count: Int) -> [Message] {
-        let notes = notes[Kind.losses.rawValue]
-        return (0..<min(count, notes.count)).reversed().compactMap { age in
-            let note = notes[age: age]
+        let losses = notes[Kind.losses.rawValue]
+        let agesOldestFirst = (0..<min(count, losses.count)).reversed()
+        return agesOldestFirst.compactMap { age in
+            let note = losses[age: age]
             guard note.instant > start, case .dropped(let message, .lost) = entry(note).event
             else { return nil }
             return message
@@ -146,6 +167,7 @@ public struct Journal: Sendable {
         return (0..<notes.count).lazy.map { entry(notes[age: $0]) }
     }
 
+    /// Returns the full event for which `note` stands.
     private func entry(_ note: Note) -> NumberedEvent {
         let event: RunEvent =
             switch note.event {
@@ -153,14 +175,14 @@ public struct Journal: Sendable {
             case .delivered(let message):
                 .delivered(Message(message, contents.content(message.content)))
             case .learned(let node, let value, let source): .learned(node, value, from: source)
-            case .other(let slot): others[slot]
+            case .other(let slot): otherEvents[slot]
             }
         return NumberedEvent(number: note.number, instant: note.instant, event: event)
     }
 }
 
 extension QueuedMessage {
-    /// Creates the compact form of `message`, without its content.
+    /// Creates the compact form of `message`. Its content is a placeholder; see `with(_:)`.
     fileprivate init(_ message: Message) {
         self.init(
             number: message.number, sentAt: message.sentAt, source: message.source,

@@ -1,16 +1,26 @@
-/// The latest messages of a run with their fates, as a fold of its trace.
+/// The latest messages of a run, each with what became of it. Sequence diagrams are drawn from it.
 ///
-/// Records are kept in copy-on-write pages, so a checkpoint shares most of them. Older messages are
-/// reached by rewinding the run.
+/// The log is built from the run's events. Sending a message adds a `MessageRecord`, and later
+/// events update that record: the delivery or loss of the message, and the values that its receiver
+/// learns from it.
+///
+/// There are two kinds of numbers. A *message number* counts the messages between nodes. An *event
+/// number* counts all events, so it also orders the clients' requests and replies among those
+/// messages. Queries that return both sorts of records therefore take event numbers.
+///
+/// Records are kept in copy-on-write pages, so a checkpoint (a copy of the run) shares most of
+/// them. Older messages are reached by rewinding the run.
 package struct MessageLog: Sendable {
     /// The number of messages between nodes that are kept, unless their contents are large.
     package static let capacity = 16_384
 
-    /// Entry i is the message with the number i.
-    private var messages = RecordPages(capacity: capacity)
-    private var clientMessages = RecordPages(capacity: capacity / 4)
-    /// The number of the message that was delivered last, which brings the values learned next.
-    private var carrier = -1
+    /// The messages between nodes, by message number.
+    private var messages = MessageRecordPages(capacity: capacity)
+    /// The requests of clients and the replies to them, in order.
+    private var clientMessages = MessageRecordPages(capacity: capacity / 4)
+    /// The number of the message that was delivered last; -1 before the first delivery. The event
+    /// of learning a value does not name its message, but follows that message's delivery.
+    private var lastDelivered = -1
 
     package init() {}
 
@@ -22,93 +32,122 @@ package struct MessageLog: Sendable {
 
     // MARK: Recording
 
-    /// Adds the event with this number.
+    /// Records the next event of the run, whose event number is `number`.
     package mutating func fold(_ event: RunEvent, number: Int, at instant: Instant) {
         switch event {
+        // Messages between nodes.
         case .sent(let message): recordSending(of: message, event: number)
         case .delivered(let message): recordDelivery(of: message.number, at: instant)
-        case .learned(let node, let value, _?): recordLearning(of: value, by: node)
-        case .duplicated(let message):
-            messages.update(message.number) {
-                $0.duplicateCount += 1
-                $0.copiesInFlight += 1
-            }
-        case .dropped(let message, let reason):
-            messages.update(message.number) { record in
-                record.copiesInFlight -= 1
-                guard record.fate == .inFlight, record.copiesInFlight == 0 else { return }
-                (record.fate, record.endedAt) = (.dropped(reason), instant)
-            }
-        case .invoked(let operation): add(.request(operation), operation, number, at: instant)
-        case .completed(let operation): add(.reply(operation, nil), operation, number, at: instant)
+        case .learned(let node, let value, from: .some): recordLearning(of: value, by: node)
+        case .duplicated(let message): recordDuplication(of: message.number)
+        case .dropped(let message, let reason): recordDrop(of: message.number, reason, at: instant)
+
+        // Requests of clients, and their replies.
+        case .invoked(let operation):
+            addClientMessage(.request(operation), of: operation, event: number, at: instant)
+        case .completed(let operation):
+            addClientMessage(.reply(operation, nil), of: operation, event: number, at: instant)
         case .failed(let operation, let failure):
-            add(.reply(operation, failure), operation, number, at: instant)
+            addClientMessage(.reply(operation, failure), of: operation, event: number, at: instant)
         case .timedOut(let operation):
-            add(.reply(operation, nil), operation, number, at: instant)
+            addClientMessage(.reply(operation, nil), of: operation, event: number, at: instant)
             clientMessages.update(clientMessages.end - 1) { $0.fate = .timedOut }
+
         default: break
         }
     }
 
+    /// Adds the record of a message, which was sent by the event with the number `event`.
     mutating func recordSending(of message: Message, event: Int) {
         // Only an edited log of real nodes has gaps in its numbers.
         if message.number != messages.end { messages.restart(at: message.number) }
+
         messages.append(
             MessageRecord(
                 event: event, kind: .message(message.number), source: message.source,
                 destination: message.destination, content: message.content, sentAt: message.sentAt))
     }
 
+    /// Records the arrival of one copy of a message. The first arrival decides its fate.
     mutating func recordDelivery(of number: Int, at instant: Instant) {
-        carrier = number
+        lastDelivered = number
         messages.update(number) { record in
             record.copiesInFlight -= 1
-            if record.fate == .inFlight { (record.fate, record.endedAt) = (.delivered, instant) }
+            guard record.fate == .inFlight else { return }
+            record.fate = .delivered
+            record.endedAt = instant
         }
     }
 
+    /// Credits a new value to the message that was delivered last, if `node` is its receiver.
     mutating func recordLearning(of value: ValueID, by node: NodeID) {
-        messages.update(carrier) { record in
+        messages.update(lastDelivered) { record in
             guard record.destination == node else { return }
             record.wasUseful = true
+
+            // A single value is already in the content, and need not be listed again.
             if case .one = record.content.payload { return }
             record.newAmongSeveral.append(value)
         }
     }
 
-    /// Records that a message has reached a paused node, which the trace does not say.
+    private mutating func recordDuplication(of number: Int) {
+        messages.update(number) { record in
+            record.duplicateCount += 1
+            record.copiesInFlight += 1
+        }
+    }
+
+    /// Records the loss of one copy. The message counts as dropped once all its copies are lost.
+    private mutating func recordDrop(of number: Int, _ reason: DropReason, at instant: Instant) {
+        messages.update(number) { record in
+            record.copiesInFlight -= 1
+            guard record.fate == .inFlight, record.copiesInFlight == 0 else { return }
+            record.fate = .dropped(reason)
+            record.endedAt = instant
+        }
+    }
+
+    /// Adds a request or a reply. The record shows it as delivered at the moment of its event.
+    private mutating func addClientMessage(
+        _ kind: MessageRecord.Kind, of operation: ClientOperation, event: Int, at instant: Instant
+    ) {
+        // Only a broadcast has a value to show.
+        var content = Message.Content(kind: .request, payload: .batch([]))
+        if case .broadcast(let value) = operation.action { content = .disseminating(value) }
+
+        clientMessages.append(
+            MessageRecord(
+                event: event, kind: kind, source: operation.node, destination: operation.node,
+                content: content, sentAt: instant, fate: .delivered, endedAt: instant,
+                copiesInFlight: 0))
+    }
+
+    // MARK: Facts that no event contains
+
+    /// Records that a message has reached a paused node, where it waits.
     mutating func noteWaiting(of number: Int, since instant: Instant) {
         messages.update(number) { record in
             if record.fate == .inFlight { record.waitingSince = record.waitingSince ?? instant }
         }
     }
 
-    /// Records the time of a message in its sender's uplink, which the trace does not have.
+    /// Records the time that a message spends in its sender's uplink, the outgoing connection.
     mutating func note(_ transmission: Transmission, of number: Int) {
         messages.update(number) { $0.transmission = transmission }
     }
 
-    /// Records the effect of a command, which the trace does not tell from that of a fault.
+    /// Records the effect of a user's command. In the events, it looks like that of a fault.
     mutating func note(_ effect: MessageCommand.Effect, of number: Int) {
         messages.update(number) { record in
             switch effect {
             case .drop: record.isDroppedByCommand = true
-            case .delay(let span): (record.delay, record.waitingSince) = (record.delay + span, nil)
+            case .delay(let span):
+                record.delay = record.delay + span
+                record.waitingSince = nil
             case .duplicate: break
             }
         }
-    }
-
-    private mutating func add(
-        _ kind: MessageRecord.Kind, _ operation: ClientOperation, _ event: Int, at instant: Instant
-    ) {
-        var content = Message.Content(kind: .request, payload: .batch([]))
-        if case .broadcast(let value) = operation.action { content = .disseminating(value) }
-        clientMessages.append(
-            MessageRecord(
-                event: event, kind: kind, source: operation.node, destination: operation.node,
-                content: content, sentAt: instant, fate: .delivered, endedAt: instant,
-                copiesInFlight: 0))
     }
 
     // MARK: Queries
@@ -122,6 +161,7 @@ package struct MessageLog: Sendable {
     package func records(
         _ count: Int, from start: Int = 0, where isMatch: (MessageRecord) -> Bool = { _ in true }
     ) -> [MessageRecord] {
+        // Take up to `count` records from each list, and then the first `count` of them all.
         var found: [MessageRecord] = []
         for pages in [messages, clientMessages] {
             let limit = found.count + count
@@ -140,6 +180,7 @@ package struct MessageLog: Sendable {
         _ count: Int, before end: Int, since instant: Instant = .zero,
         where isMatch: (MessageRecord) -> Bool
     ) -> [MessageRecord] {
+        // Take up to `count` records from each list, and then the last `count` of them all.
         var found: [MessageRecord] = []
         for pages in [messages, clientMessages] {
             let limit = found.count + count
@@ -160,87 +201,29 @@ package struct MessageLog: Sendable {
         for number in (first..<messages.end).reversed() { body(messages[number]) }
     }
 
-    /// Returns the number of the first event that sent a message at `instant` or later.
+    /// Returns the number of the first event that sent a message at `instant` or later; `Int.max`
+    /// if no such message is kept.
     func firstEvent(since instant: Instant) -> Int {
-        [messages, clientMessages].map { pages in
+        func firstEvent(in pages: MessageRecordPages) -> Int {
             let index = pages.firstIndex { $0.sentAt >= instant }
             return index < pages.end ? pages[index].event : .max
-        }.min() ?? .max
+        }
+        return min(firstEvent(in: messages), firstEvent(in: clientMessages))
     }
 
-    /// The first event from which on all messages are kept.
+    /// The number of the event from which on all messages are kept; 0 if none has been discarded.
     var firstCompleteEvent: Int {
-        [messages, clientMessages].map { pages in
-            pages.start > 0 && pages.start < pages.end ? pages[pages.start].event : 0
-        }.max() ?? 0
+        func firstCompleteEvent(in pages: MessageRecordPages) -> Int {
+            let isTruncated = pages.start > 0
+            let hasRecords = pages.start < pages.end
+            return isTruncated && hasRecords ? pages[pages.start].event : 0
+        }
+        return max(firstCompleteEvent(in: messages), firstCompleteEvent(in: clientMessages))
     }
 
     /// Returns the approximate size of the records that `previous`, an earlier state, lacks.
     func bytes(notSharedWith previous: MessageLog) -> Int {
         messages.bytes(from: previous.messages.end)
             + clientMessages.bytes(from: previous.clientMessages.end)
-    }
-}
-
-/// Consecutively numbered records, of which the oldest are discarded a page at a time.
-private struct RecordPages: Sendable {
-    private static let pageLength = 128
-    /// The limit for the size of the records with their contents.
-    private static let maxBytes = 6_000_000
-
-    private let capacity: Int
-    private var pages: [[MessageRecord]] = []
-    private var pageBytes: [Int] = []
-    private var totalBytes = 0
-    /// The numbers of the first record that is kept, and of the next record.
-    private(set) var start = 0
-    private(set) var end = 0
-
-    init(capacity: Int) { self.capacity = capacity }
-
-    subscript(number: Int) -> MessageRecord {
-        pages[(number - start) / Self.pageLength][(number - start) % Self.pageLength]
-    }
-
-    mutating func restart(at number: Int) {
-        self = RecordPages(capacity: capacity)
-        start = max(0, min(number, .max / 2))
-        end = start
-    }
-
-    mutating func append(_ record: MessageRecord) {
-        if (end - start) % Self.pageLength == 0 { beginPage() }
-        let bytes = MemoryLayout<MessageRecord>.stride + record.content.estimatedBytes
-        pages[pages.count - 1].append(record)
-        pageBytes[pages.count - 1] += bytes
-        totalBytes += bytes
-        end += 1
-    }
-
-    private mutating func beginPage() {
-        while pages.count > 1, end - start > capacity || totalBytes > Self.maxBytes {
-            pages.removeFirst()
-            totalBytes -= pageBytes.removeFirst()
-            start += Self.pageLength
-        }
-        pages.append([])
-        pages[pages.count - 1].reserveCapacity(Self.pageLength)
-        pageBytes.append(0)
-    }
-
-    /// Changes a record in place; does nothing if it is not kept.
-    @inline(__always)
-    mutating func update(_ number: Int, _ change: (inout MessageRecord) -> Void) {
-        guard number >= start, number < end else { return }
-        change(&pages[(number - start) / Self.pageLength][(number - start) % Self.pageLength])
-    }
-
-    /// Returns the number of the first record that is late, by binary search; `end` if none is.
-    func firstIndex(where isLate: (MessageRecord) -> Bool) -> Int {
-        (start..<end).partitioningIndex { isLate(self[$0]) }
-    }
-
-    func bytes(from number: Int) -> Int {
-        pageBytes.dropFirst(max(0, number - start) / Self.pageLength).reduce(0, +)
     }
 }

@@ -1,4 +1,6 @@
 /// The result of sending a message between nodes. Each message has exactly one outcome.
+///
+/// Reports and the dashboard count the outcomes to show how much of a protocol's traffic is wasted.
 package enum MessageOutcome: String, CaseIterable, Sendable {
     /// The message brought its receiver at least one new value.
     case useful
@@ -23,6 +25,7 @@ package struct OutcomeCounts: Hashable, Sendable {
 
     package init() {}
 
+    /// Returns the number of messages with this outcome.
     package subscript(outcome: MessageOutcome) -> Int {
         switch outcome {
         case .useful: useful
@@ -36,9 +39,10 @@ package struct OutcomeCounts: Hashable, Sendable {
     /// The number of messages.
     package var total: Int { useful + redundant + empty + control + undelivered }
 
-    /// The outcomes that at least one message has, in their usual order.
+    /// The outcomes that at least one message has, in the order of their declaration.
     package var occurring: [MessageOutcome] { MessageOutcome.allCases.filter { self[$0] > 0 } }
 
+    /// Counts `count` more messages with this outcome.
     @inline(__always)
     package mutating func add(_ count: Int, to outcome: MessageOutcome) {
         switch outcome {
@@ -57,6 +61,7 @@ package struct OutcomeCounts: Hashable, Sendable {
         add(count, to: new)
     }
 
+    /// Removes the messages that `part` counts.
     mutating func subtract(_ part: OutcomeCounts) {
         for outcome in MessageOutcome.allCases { add(-part[outcome], to: outcome) }
     }

@@ -1,5 +1,11 @@
-/// Everything that is known about one message, between nodes and services or with a client.
+/// Everything that is known about one message: an entry of the `MessageLog`, and an arrow of a
+/// sequence diagram.
+///
+/// The message is a client's request, the reply to it, or a message between nodes. A service of
+/// Maelstrom, such as `lin-kv`, counts as a node here. The constants are known when the message is
+/// sent, and the log updates the variables as the message travels.
 package struct MessageRecord: Hashable, Sendable {
+    /// The parties between which a message travels.
     package enum Kind: Hashable, Sendable {
         /// A message between nodes or services, with its number in the trace.
         case message(Int)
@@ -9,17 +15,19 @@ package struct MessageRecord: Hashable, Sendable {
         case reply(ClientOperation, OperationFailure?)
     }
 
+    /// The state of a message's journey.
     package enum Fate: Hashable, Sendable {
         case inFlight
         case delivered
         case dropped(DropReason)
+        /// The client gave up waiting for this reply.
         case timedOut
     }
 
     /// The number of the event that sent the message. It orders all messages of a run.
     package let event: Int
     package let kind: Kind
-    /// The sender and the receiver. With a client, both are its node.
+    /// The sender and the receiver. For a client's request or reply, both are the client's node.
     package let source: NodeID
     package let destination: NodeID
     package let content: Message.Content
@@ -30,18 +38,20 @@ package struct MessageRecord: Hashable, Sendable {
     package internal(set) var endedAt: Instant?
     /// The time at which it reached a paused node; nil if it did not.
     package internal(set) var waitingSince: Instant?
-    /// The time in its sender's uplink; zero without a bandwidth limit.
+    /// The time in its sender's outgoing connection; zero without a bandwidth limit.
     package internal(set) var transmission = Transmission()
     /// The delay that commands have added.
     package internal(set) var delay = TimeSpan.zero
-    /// The number of duplicates, and the number of all copies that are still in flight.
+    /// The number of times that the message was duplicated.
     package internal(set) var duplicateCount: Int32 = 0
+    /// The number of copies that are still in flight, including the original.
     package internal(set) var copiesInFlight: Int32 = 1
     /// True if a command, and not the network, dropped it.
     package internal(set) var isDroppedByCommand = false
     /// True if it has brought its receiver a new value.
     package internal(set) var wasUseful = false
-    /// The new values of a message that carries more than one.
+    /// The values that were new to the receiver. It stays empty if the payload is `.one` value;
+    /// see `newValues`.
     var newAmongSeveral: [ValueID] = []
     /// The text of a real node's message; nil for simulated nodes.
     package var body: MessageBody?
@@ -58,59 +68,8 @@ package struct MessageRecord: Hashable, Sendable {
 
     /// The values that its receiver did not have before.
     package var newValues: [ValueID] {
-        wasUseful && newAmongSeveral.isEmpty ? content.values : newAmongSeveral
-    }
-}
-
-/// The body of a message of real nodes.
-package struct MessageBody: Hashable, Sendable {
-    /// The number of bytes that are kept of a body. The run's log has all of them.
-    package static let maxLength = 2_048
-
-    private let bytes: [UInt8]
-    /// True if the body was longer than `maxLength`.
-    package let isTruncated: Bool
-    /// A short description; nil if the type and the values describe the message.
-    package var words: String?
-
-    /// Creates a body from the compact JSON text of an object.
-    package init(_ text: [UInt8], words: String? = nil) {
-        isTruncated = text.count > Self.maxLength
-        bytes = isTruncated ? Array(text.prefix(Self.maxLength)) : text
-        self.words = words
-    }
-
-    var byteCount: Int { bytes.count }
-
-    package var text: String { String(decoding: bytes, as: UTF8.self) }
-
-    /// The member `type`, with any escapes as they are written; nil if it is not a string.
-    package var type: String? {
-        let key = Array(#""type":""#.utf8)
-        var (index, depth) = (0, 0)
-        while index < bytes.count {
-            switch bytes[index] {
-            case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-            case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
-            case UInt8(ascii: "\""):
-                if depth == 1, bytes[index...].starts(with: key) {
-                    let start = index + key.count
-                    return String(decoding: bytes[start..<endOfString(from: start)], as: UTF8.self)
-                }
-                index = endOfString(from: index + 1)
-            default: break
-            }
-            index += 1
-        }
-        return nil
-    }
-
-    private func endOfString(from start: Int) -> Int {
-        var index = start
-        while index < bytes.count, bytes[index] != UInt8(ascii: "\"") {
-            index += bytes[index] == UInt8(ascii: "\\") ? 2 : 1
-        }
-        return min(index, bytes.count)
+        let hasSingleNewValue = wasUseful && newAmongSeveral.isEmpty
+        return hasSingleNewValue ? content.values : newAmongSeveral
     }
 }
 
@@ -121,5 +80,6 @@ package enum MessageFilter: Hashable, Sendable {
     case value(ValueID)
     /// The messages between these nodes or, if there is only one, all of its messages.
     case nodes(NodeSet)
+    /// The messages that are still in flight.
     case inFlight
 }

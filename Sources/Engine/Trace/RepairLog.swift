@@ -1,16 +1,21 @@
-/// The latest messages of anti-entropy, or of another repair, that brought new values or met a cut.
+/// The latest repair messages that brought new values, or that a blocked link (a *cut*) stopped.
+/// The dashboard's map draws them as trails.
 ///
-/// They need their own log because they are rare, and the flood of the values that one of them has
-/// brought can fill the `MessageLog` at once.
+/// A *repair* is a message that carries values outside their usual dissemination, as anti-entropy
+/// does. Repairs are rare, and need their own log: the values that one repair brings may be flooded
+/// onwards, and those messages can push the repair out of the `MessageLog` at once.
 struct RepairLog: Sendable {
+    /// One repair message.
     struct Entry: Sendable {
         let number: Int
         let source: NodeID
         let destination: NodeID
         let sentAt: Instant
+        /// The time at which the message was delivered or stopped.
         let endedAt: Instant
-        /// The number of values that were new to the receiver, and the lowest of them.
+        /// The number of values that were new to the receiver.
         var newValueCount = 0
+        /// The new value with the lowest number; nil if there is none.
         var oldestNewValue: ValueID?
 
         init(_ message: Message, endedAt: Instant) {
@@ -22,18 +27,23 @@ struct RepairLog: Sendable {
         }
     }
 
+    /// The maximum length of each of the two lists.
     private static let capacity = 32
 
-    /// The messages that brought new values, and those that a cut has stopped; oldest first.
+    /// The repairs that brought new values, oldest first.
     private(set) var useful: [Entry] = []
+    /// The repairs that a cut has stopped, oldest first.
     private(set) var stopped: [Entry] = []
-    /// The message that was delivered last, if it is a repair.
-    private var carrier: Entry?
+    /// The message that was delivered last; nil unless it is a repair. The values that its receiver
+    /// learns are reported after the delivery, so only then does it turn out to be useful.
+    private var lastDelivered: Entry?
 
+    /// Records the delivery of any message.
     mutating func recordDelivery(of message: Message, at instant: Instant) {
-        carrier = message.content.isRepair ? Entry(message, endedAt: instant) : nil
+        lastDelivered = message.content.isRepair ? Entry(message, endedAt: instant) : nil
     }
 
+    /// Records that a cut has stopped a message; ignored unless it is a repair.
     mutating func recordStop(of message: Message, at instant: Instant) {
         guard message.content.isRepair else { return }
         if stopped.count == Self.capacity { stopped.removeFirst() }
@@ -42,10 +52,12 @@ struct RepairLog: Sendable {
 
     /// Records that the message that was delivered last has brought `node` a value.
     mutating func recordLearning(of value: ValueID, by node: NodeID) {
-        guard let carrier, carrier.destination == node else { return }
-        if useful.last?.number != carrier.number {
+        guard let repair = lastDelivered, repair.destination == node else { return }
+
+        let isFirstNewValue = useful.last?.number != repair.number
+        if isFirstNewValue {
             if useful.count == Self.capacity { useful.removeFirst() }
-            useful.append(carrier)
+            useful.append(repair)
         }
 
         let last = useful.count - 1

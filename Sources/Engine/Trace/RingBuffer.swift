@@ -1,4 +1,10 @@
 /// The newest elements of a long sequence, up to a fixed number.
+///
+/// Once the buffer is full, each new element overwrites the oldest. With a capacity of 4, after
+/// appending a to f:
+///
+///     elements   e  f  c  d
+///     age        1  0  3  2      `oldest` is 2, the index of c
 struct RingBuffer<Element: Sendable>: Sendable {
     private let capacity: Int
     private var elements: [Element] = []
@@ -12,6 +18,7 @@ struct RingBuffer<Element: Sendable>: Sendable {
 
     /// Returns the element that came `age` elements before the newest one.
     subscript(age age: Int) -> Element {
+        // The newest element lies just before the oldest. A negative index wraps around.
         let index = oldest - 1 - age
         return elements[index < 0 ? index + elements.count : index]
     }
@@ -23,6 +30,7 @@ struct RingBuffer<Element: Sendable>: Sendable {
             elements.append(element)
             return nil
         }
+
         let replaced = elements[oldest]
         elements[oldest] = element
         oldest = oldest + 1 == capacity ? 0 : oldest + 1

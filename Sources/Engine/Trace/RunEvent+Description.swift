@@ -1,24 +1,8 @@
-/// A receiver for the members of an event, such as an encoder. It gets one call per member, in the
-/// order in which a trace line lists them.
-public protocol TraceEventWriter {
-    /// Writes a number, or null.
-    mutating func write(_ key: String, _ number: Int?)
-    /// Writes a string.
-    mutating func write(_ key: String, _ text: String)
-    /// Writes a node, or null.
-    mutating func write(_ key: String, _ node: NodeID?)
-    /// Writes a set of nodes.
-    mutating func write(_ key: String, _ nodes: NodeSet)
-    /// Writes a list of values.
-    mutating func write(_ key: String, _ values: some Sequence<ValueID>)
-    /// Writes the blocked links.
-    mutating func write(_ key: String, _ links: BlockedLinks)
-    /// Writes a list of faults.
-    mutating func write(_ key: String, _ faults: [Fault])
-    /// Writes the settings of a change.
-    mutating func write(_ key: String, _ change: ScenarioChange)
-}
-
+/// The description of an event in a trace: its name, and its *members*, which are the named fields
+/// of its line.
+///
+/// They are defined only here, for both the JSON of a trace file and the `TraceDigest`. Each of the
+/// two supplies a `TraceEventWriter`.
 extension RunEvent {
     /// The name of the event in a trace.
     package var name: String {
@@ -55,8 +39,9 @@ extension RunEvent {
 
     /// Writes everything about the event except its name and its time.
     ///
-    /// A change is written in its public form. The digest and the trace file need the exact
-    /// topology, so they write the `LiveChange` themselves.
+    /// A change of settings is written as a public `ScenarioChange`, which cannot express every
+    /// topology. The digest and the trace file need the exact topology, so they write the
+    /// `LiveChange` themselves.
     package func writeMembers(to writer: inout some TraceEventWriter) {
         switch self {
         case .sent(let message):
@@ -138,12 +123,15 @@ extension Message {
 extension Message.Content {
     fileprivate func writeMembers(to writer: inout some TraceEventWriter) {
         writer.write("kind", kind.rawValue)
+
         switch payload {
         case .one(let value): writer.write("values", CollectionOfOne(value))
         case .all(let values): writer.write("values", values)
         case .batch(let values), .difference(let values, _): writer.write("values", values)
         case .digest: break
         }
+
+        // The remaining members are those that follow the values on the wire.
         for (key, member) in members {
             switch member {
             // A flag only repeats what `kind` says.

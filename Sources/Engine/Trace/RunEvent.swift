@@ -1,4 +1,12 @@
-/// An event of a run. `RunEvent+Description` defines its name and members in a trace.
+/// An event of a run.
+///
+/// The sequence of all events is the run's *trace*. Metrics and verdicts are computed from the
+/// trace, so they work for simulated and real nodes alike. A broadcast at n0 that reaches n1
+/// includes these events, in this order:
+///
+///     invoked   learned (n0)   sent (n0 to n1)   delivered   learned (n1, from n0)
+///
+/// `RunEvent+Description.swift` defines how an event is written in a trace file.
 package enum RunEvent: Hashable, Sendable {
     /// A node put a message on the network.
     case sent(Message)

@@ -1,14 +1,27 @@
-/// A running hash of a trace: equal traces have equal digests, on every platform.
+/// A running hash of a trace, the sequence of a run's events. Equal traces have equal digests, on
+/// every platform, so a stored digest shows whether a run has been repeated exactly.
 ///
-/// Each frequent event costs one multiplication. The hash is not cryptographic: it detects only
-/// accidental differences. Deliveries are summed, so that many can be added at once. Swapping two
-/// simultaneous deliveries therefore shows only through their consequences.
+/// To *fold* something is to mix it into the hash, in a way that depends on the order. Every event
+/// except `believed`, which is skipped, takes one of three paths:
+///
+/// - A frequent event, such as sending or learning, is packed into two words, which are folded with
+///   one multiplication.
+/// - A delivery is hashed in the same way, but is added to a sum, so that many can be added at
+///   once. Swapping two simultaneous deliveries therefore shows only through their consequences.
+/// - A rare event is folded field by field, with the digest as its `TraceEventWriter`.
+///
+/// The hash is not cryptographic: it detects only accidental differences. Digests are stored in
+/// files, so a change to any constant or order here needs a new `EngineVersion`.
 struct TraceDigest: Hashable, Sendable {
+    /// The hash of everything that has been folded, which excludes the deliveries.
     private var state: UInt64 = 0x6A09_E667_F3BC_C908
-    private var deliveries: UInt64 = 0
+    /// The wrapping sum of the hashes of all deliveries.
+    private var deliverySum: UInt64 = 0
 
-    var value: UInt64 { state ^ deliveries }
+    /// The digest of the events so far.
+    var value: UInt64 { state ^ deliverySum }
 
+    /// Mixes one word into `state`.
     mutating func fold(_ word: UInt64) {
         state = (state ^ word) &* 0x9E37_79B9_7F4A_7C15
         state ^= state >> 29
@@ -28,13 +41,15 @@ struct TraceDigest: Hashable, Sendable {
                 message.number, from: message.source, to: message.destination, at: instant)
         case .learned(let node, let value, let source):
             foldLearning(of: value, by: node, from: source, at: instant)
-        // Beliefs follow from the messages and their times.
+        // A node's view of other nodes follows from the messages and their times.
         case .believed: break
         case .invoked(let operation): fold(.invocation, operation, instant)
         case .completed(let operation): fold(.completion, operation, instant)
         default:
             fold(UInt64(truncatingIfNeeded: instant.microseconds))
             fold(event.name)
+
+            // `writeMembers` would write a change in its public form, which lacks some topologies.
             if case .changed(let change) = event { return fold(change) }
             event.writeMembers(to: &self)
         }
@@ -58,7 +73,7 @@ struct TraceDigest: Hashable, Sendable {
     mutating func foldRelay(
         of value: ValueID, by node: NodeID, _ number: Int, at instant: Instant
     ) {
-        fold(.relay, instant, number, Self.pair(node.rawValue, value.rawValue))
+        fold(.relay, instant, number, Self.pack(node.rawValue, value.rawValue))
     }
 
     /// Adds the sending of the message with this number.
@@ -66,16 +81,17 @@ struct TraceDigest: Hashable, Sendable {
         of content: Message.Content, _ number: Int, from source: NodeID, to destination: NodeID,
         at instant: Instant
     ) {
-        fold(.sending, instant, number, Self.pair(source.rawValue, destination.rawValue))
+        fold(.sending, instant, number, Self.pack(source.rawValue, destination.rawValue))
         fold(Self.word(for: content.payload))
         if let controlMessage = content.controlMessage { fold(controlMessage) }
     }
 
+    /// Adds that `node` has learned a value; `source` is nil for a client's value.
     @inline(__always)
     mutating func foldLearning(
         of value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
-        fold(.learning, instant, value.index, Self.pair(node.rawValue, source?.rawValue ?? -1))
+        fold(.learning, instant, value.index, Self.pack(node.rawValue, source?.rawValue ?? -1))
     }
 
     /// Adds the arrival of the message with this number.
@@ -83,10 +99,11 @@ struct TraceDigest: Hashable, Sendable {
     mutating func addDelivery(
         _ number: Int, from source: NodeID, to destination: NodeID, at instant: Instant
     ) {
-        let ends = Self.pair(source.rawValue, destination.rawValue)
-        deliveries &+= Self.product(0, .delivery, instant, number, ends)
+        let ends = Self.pack(source.rawValue, destination.rawValue)
+        deliverySum &+= Self.mix(0, .delivery, instant, number, ends)
     }
 
+    /// Adds the start or the completion of a client's operation.
     private mutating func fold(_ kind: Kind, _ operation: ClientOperation, _ instant: Instant) {
         let value: Int32 =
             switch operation.action {
@@ -94,29 +111,32 @@ struct TraceDigest: Hashable, Sendable {
             case .read: -1
             case .call(let argument): argument
             }
-        fold(kind, instant, operation.number, Self.pair(operation.node.rawValue, value))
+        fold(kind, instant, operation.number, Self.pack(operation.node.rawValue, value))
     }
 
+    /// Adds a frequent event. `number` is that of its message, value or operation, and `pair` holds
+    /// two more of its numbers, from `pack`.
     @inline(__always)
     private mutating func fold(_ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64) {
-        state = Self.product(state, kind, instant, number, pair)
+        state = Self.mix(state, kind, instant, number, pair)
     }
 
     /// Mixes an event into `word` with one full-width multiplication, whose halves are then
     /// combined (Wang, "wyhash", 2019).
     @inline(__always)
-    private static func product(
+    private static func mix(
         _ word: UInt64, _ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64
     ) -> UInt64 {
         let time = UInt64(truncatingIfNeeded: instant.microseconds)
-        let event = time ^ UInt64(truncatingIfNeeded: number) << 32
+        let event = time ^ (UInt64(truncatingIfNeeded: number) << 32)
         let product = (word ^ event ^ 0x6A09_E667_F3BC_C908)
             .multipliedFullWidth(by: pair ^ kind.rawValue)
         return product.high ^ product.low
     }
 
-    private static func pair(_ left: Int32, _ right: Int32) -> UInt64 {
-        UInt64(UInt32(bitPattern: left)) << 32 | UInt64(UInt32(bitPattern: right))
+    /// Returns two 32-bit numbers as the halves of one word.
+    private static func pack(_ high: Int32, _ low: Int32) -> UInt64 {
+        (UInt64(UInt32(bitPattern: high)) << 32) | UInt64(UInt32(bitPattern: low))
     }
 
     private mutating func fold(_ controlMessage: ControlMessage) {
@@ -126,13 +146,15 @@ struct TraceDigest: Hashable, Sendable {
         if !controlMessage.data.isEmpty { fold(controlMessage.dataText) }
     }
 
+    /// Returns one word that stands for the values of a message. A set contributes only its size.
+    /// The lowest bit tells a single value from a set of all values.
     private static func word(for payload: Message.Payload) -> UInt64 {
         var digest = TraceDigest()
         switch payload {
         case .one(let value):
             return UInt64(value.index) << 1
         case .all(let values):
-            return UInt64(values.count) << 1 | 1
+            return (UInt64(values.count) << 1) | 1
         case .batch(let values):
             for value in values { digest.fold(value.index) }
         case .digest(let held):
@@ -147,7 +169,8 @@ struct TraceDigest: Hashable, Sendable {
     }
 }
 
-/// The members of rare events.
+/// The fields of rare events. Their keys are not hashed. The number -1 stands for nil, and marks
+/// the end of a list of nodes or values.
 extension TraceDigest: TraceEventWriter {
     mutating func write(_ key: String, _ number: Int?) { fold(number ?? -1) }
 
@@ -195,15 +218,17 @@ extension TraceDigest: TraceEventWriter {
         }
     }
 
-    /// Adds a text, eight bytes at a time.
+    /// Adds a text, seven bytes at a time. Each word begins with a marker bit, which the bytes push
+    /// upwards; the word is full when the marker reaches its top byte.
     private mutating func fold(_ text: String) {
         var word: UInt64 = 1
         for byte in text.utf8 {
-            if word >> 56 != 0 {
+            let isFull = word >> 56 != 0
+            if isFull {
                 fold(word)
                 word = 1
             }
-            word = word << 8 | UInt64(byte)
+            word = (word << 8) | UInt64(byte)
         }
         fold(word)
     }
@@ -213,10 +238,12 @@ extension TraceDigest: TraceEventWriter {
         if broadcastProtocol.rule.receivers == .random, let fanout = broadcastProtocol.rule.fanout {
             fold(fanout)
         }
+
         if case .every(let interval, let sendsEmpty) = broadcastProtocol.batching {
             fold(Int(interval.microseconds))
             fold(sendsEmpty ? 1 : 0)
         }
+
         if let antiEntropy = broadcastProtocol.antiEntropy {
             fold(antiEntropy.usesVectors ? AntiEntropyMode.vectorsName : antiEntropy.mode.rawValue)
             fold(antiEntropy.clock.rawValue)
@@ -225,6 +252,7 @@ extension TraceDigest: TraceEventWriter {
             fold(antiEntropy.relays ? 1 : 0)
             if antiEntropy.hasStrictRounds { fold("strict-rounds") }
         }
+
         if broadcastProtocol.gossipsWithNeighbors { fold("neighbors") }
     }
 }
