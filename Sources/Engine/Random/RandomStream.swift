@@ -24,11 +24,14 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         case service
     }
 
+    /// A counter that grows by `increment` with each draw. The draw is the counter, scrambled by
+    /// `mix`.
     private var state: UInt64
 
     /// Creates the stream of `seed` for one `purpose`. `index` distinguishes streams of the same
     /// purpose, such as the streams of different nodes.
     public init(seed: UInt64, purpose: Purpose, index: Int = 0) {
+        // Mix in the seed, the purpose and the index, one after the other.
         var mixed = Self.mix(seed &+ Self.increment)
         mixed = Self.mix(mixed ^ (purpose.rawValue &* Self.increment))
         state = Self.mix(mixed &+ UInt64(truncatingIfNeeded: index) &* 0xD134_2543_DE82_EF95)
@@ -50,7 +53,13 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
     public mutating func integer(below bound: Int) -> Int {
         precondition(bound > 0, "a random integer needs a positive bound, not \(bound)")
         let range = UInt64(bound)
+
+        // The high word of `random word × range` is in `0..<range`.
         var product = next().multipliedFullWidth(by: range)
+
+        // The 2^64 words do not divide evenly among the results. Drawing again whenever the low
+        // word is below 2^64 mod `range` removes the surplus. That threshold is less than
+        // `range`, so the first test nearly always saves the division.
         if product.low < range {
             let threshold = (0 &- range) % range
             while product.low < threshold { product = next().multipliedFullWidth(by: range) }
@@ -63,8 +72,8 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
 
     /// Returns a uniform time span in `0..<bound`; zero if `bound` is zero.
     public mutating func span(below bound: TimeSpan) -> TimeSpan {
-        bound == .zero
-            ? .zero : TimeSpan(microseconds: Int64(integer(below: Int(bound.microseconds))))
+        if bound == .zero { return .zero }
+        return TimeSpan(microseconds: Int64(integer(below: Int(bound.microseconds))))
     }
 
     /// Shuffles `elements` uniformly (Fisher and Yates).
@@ -74,8 +83,10 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         }
     }
 
+    /// SplitMix64's step: 2^64 divided by the golden ratio.
     private static let increment: UInt64 = 0x9E37_79B9_7F4A_7C15
 
+    /// Scrambles a word, so that similar inputs give unrelated outputs.
     private static func mix(_ input: UInt64) -> UInt64 {
         var word = input
         word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9
@@ -89,59 +100,57 @@ extension RandomStream {
     ///
     /// Von Neumann's method ("Various techniques used in connection with random digits", 1951)
     /// needs only uniform draws and comparisons. It avoids logarithms, whose last bit could differ
-    /// between platforms.
+    /// between platforms. It finds a number with mean 1 as a whole part and a fraction:
+    ///
+    /// 1. Draw a candidate for the fraction, uniform in `0..<1`.
+    /// 2. Keep drawing as long as each number is smaller than the previous number.
+    /// 3. If that descending run, including the candidate, has an odd length, accept the candidate.
+    ///    For a candidate x, this has the probability e^-x.
+    /// 4. Otherwise add 1 to the whole part, and start again.
     public mutating func exponential(mean: Int) -> Int {
         precondition(mean >= 0, "the mean of an exponential number must be 0 or more, not \(mean)")
+
         // A local copy can stay in a register.
         var random = self
         defer { self = random }
+
         var whole: UInt64 = 0
         while true {
-            let first = random.next() >> 32
-            var previous = first
-            var isOdd = true
+            // Fractions have 32 bits, and count in units of 2^-32.
+            let candidate = random.next() >> 32
+
+            var previous = candidate
+            var isRunLengthOdd = true
             while true {
                 let draw = random.next() >> 32
                 if draw >= previous { break }
                 previous = draw
-                isOdd.toggle()
+                isRunLengthOdd.toggle()
             }
-            if isOdd { return Self.scale(whole: whole, fraction: first, by: UInt64(mean)) }
+
+            if isRunLengthOdd {
+                return Self.scale(whole: whole, fraction: candidate, by: UInt64(mean))
+            }
             whole += 1
         }
     }
 
-    /// `(whole + fraction / 2^32) * factor`, rounded down.
+    /// Returns `(whole + fraction / 2^32) * factor`, rounded down.
     private static func scale(whole: UInt64, fraction: UInt64, by factor: UInt64) -> Int {
-        let product = (whole << 32 | fraction).multipliedFullWidth(by: factor)
-        return Int(product.high << 32 | product.low >> 32)
+        let fixedPoint = (whole << 32) | fraction
+        let product = fixedPoint.multipliedFullWidth(by: factor)
+
+        // Shifting the 128-bit product right by 32 bits drops its fraction.
+        return Int((product.high << 32) | (product.low >> 32))
     }
 }
 
-/// The scheduling delays of a machine that runs Maelstrom. They are exponential, with means taken
-/// from a recorded run.
+/// The scheduling delays of a machine that runs Maelstrom, the test bench whose network the
+/// simulator imitates. They are exponential, with means taken from a recorded run.
 extension RandomStream {
     /// Returns the delay with which a thread wakes up after a sleep; 0.5 ms on average.
     mutating func threadDelay() -> TimeSpan { .microseconds(Int64(exponential(mean: 500))) }
 
     /// Returns the time that a node takes to process a message; 0.74 ms on average.
     mutating func nodeDelay() -> TimeSpan { .microseconds(Int64(exponential(mean: 740))) }
-}
-
-/// A probability, stored as a threshold for random 64-bit words.
-struct Probability: Hashable, Sendable {
-    /// The probability times 2^64; nil for a probability of 1.
-    private let threshold: UInt64?
-
-    /// Creates a probability in 0...1.
-    init(_ share: Double) {
-        precondition((0...1).contains(share), "a probability must be in 0...1, not \(share)")
-        threshold = share < 1 ? UInt64(share * 0x1p64) : nil
-    }
-
-    /// Returns true with this probability. Uses no random number if the probability is 0 or 1.
-    func happens(using random: inout RandomStream) -> Bool {
-        guard let threshold else { return true }
-        return threshold > 0 && random.next() < threshold
-    }
 }

@@ -18,12 +18,18 @@ public struct LogSighting: Hashable, Sendable {
     }
 }
 
-/// The newest logs of real nodes, as far as clients have seen them.
+/// The newest logs of Maelstrom's Kafka workload, as far as clients have seen them. The dashboard
+/// draws them while it watches real nodes, which are programs under test.
+///
+/// In that workload, nodes keep an append-only log for each key. A client *sends* a message, to
+/// which the node assigns an *offset*, or *polls* a log to read its messages. The nodes' own state
+/// is not visible, so the logs are pieced together from the `LogSighting`s in their replies.
 public struct KeyLogs: Hashable, Sendable {
     /// An offset that some client has seen.
     public struct Place: Hashable, Sendable {
         /// The position in the log.
         public let offset: Int
+        /// The first message that was seen at this offset.
         fileprivate let message: Int
         /// True if a poll has shown the message.
         public fileprivate(set) var isPolled: Bool
@@ -43,7 +49,8 @@ public struct KeyLogs: Hashable, Sendable {
 
     /// The number of logs that are kept. The logs with the highest keys remain.
     private static let maxLogs = 16
-    /// The minimum number of offsets kept per log.
+    /// The minimum number of offsets kept per log. A log grows to twice this length, and then loses
+    /// this many of its oldest offsets at once.
     private static let minKeptOffsets = 200
 
     private let nodeCount: Int
@@ -55,8 +62,9 @@ public struct KeyLogs: Hashable, Sendable {
     /// Records what a reply of `node` showed.
     mutating func record(_ sightings: [LogSighting], by node: NodeID) {
         for sighting in sightings {
-            guard let index = index(ofKey: sighting.key) else { continue }
+            guard let index = findOrAddLog(ofKey: sighting.key) else { continue }
             logs[index].record(sighting, by: node)
+
             if logs[index].places.count > 2 * Self.minKeptOffsets {
                 logs[index].places.removeFirst(Self.minKeptOffsets)
             }
@@ -64,36 +72,43 @@ public struct KeyLogs: Hashable, Sendable {
     }
 
     /// Returns the index of a key in `logs`, adding it if needed; nil if it is too old to be kept.
-    private mutating func index(ofKey key: Int) -> Int? {
-        let next = logs.firstIndex { $0.key >= key } ?? logs.count
-        if next < logs.count, logs[next].key == key { return next }
-        guard logs.count == Self.maxLogs else {
-            logs.insert(Log(key: key, ends: Array(repeating: nil, count: nodeCount)), at: next)
-            return next
-        }
-        guard next > 0 else { return nil }
-        logs.insert(Log(key: key, ends: Array(repeating: nil, count: nodeCount)), at: next)
+    private mutating func findOrAddLog(ofKey key: Int) -> Int? {
+        let position = logs.firstIndex { $0.key >= key } ?? logs.count
+        if position < logs.count, logs[position].key == key { return position }
+
+        // In a full list, a new log displaces the log with the lowest key, unless its own key is
+        // lower still.
+        let isFull = logs.count == Self.maxLogs
+        if isFull, position == 0 { return nil }
+
+        logs.insert(Log(key: key, ends: Array(repeating: nil, count: nodeCount)), at: position)
+        guard isFull else { return position }
         logs.removeFirst()
-        return next - 1
+        return position - 1
     }
 }
 
 extension KeyLogs.Log {
+    /// Records one message that a reply of `node` showed in this log.
     fileprivate mutating func record(_ sighting: LogSighting, by node: NodeID) {
         let offset = sighting.offset
+        let isPolled = !sighting.isNew
         ends[node.index] = max(ends[node.index] ?? offset, offset)
-        let after = (places.lastIndex { $0.offset <= offset } ?? -1) + 1
-        guard after > 0, places[after - 1].offset == offset else {
-            // Ignore offsets older than the retained range.
-            if after == 0 && places.count >= KeyLogs.minKeptOffsets { return }
-            places.insert(
-                KeyLogs.Place(
-                    offset: offset, message: sighting.message, isPolled: !sighting.isNew),
-                at: after)
+
+        // If the offset is known, update its place.
+        let preceding = places.lastIndex { $0.offset <= offset }
+        if let index = preceding, places[index].offset == offset {
+            if places[index].message != sighting.message { places[index].isContested = true }
+            if isPolled { places[index].isPolled = true }
             return
         }
-        if places[after - 1].message != sighting.message { places[after - 1].isContested = true }
-        if !sighting.isNew { places[after - 1].isPolled = true }
+
+        // Otherwise add a place, unless the offset is older than the range that is kept.
+        let isTooOld = preceding == nil && places.count >= KeyLogs.minKeptOffsets
+        if isTooOld { return }
+
+        let place = KeyLogs.Place(offset: offset, message: sighting.message, isPolled: isPolled)
+        places.insert(place, at: preceding.map { $0 + 1 } ?? 0)
     }
 }
 
@@ -117,7 +132,8 @@ extension KeyLogs.Log {
         let lastPolled = places.lastIndex(where: \.isPolled) ?? -1
         return places.indices.dropFirst(start).map { index in
             if places[index].isContested { return .contested }
-            return places[index].isPolled ? .polled : index < lastPolled ? .skipped : .waiting
+            if places[index].isPolled { return .polled }
+            return index < lastPolled ? .skipped : .waiting
         }
     }
 }

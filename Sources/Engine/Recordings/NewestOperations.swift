@@ -16,7 +16,10 @@ public struct KeyStep: Hashable, Sendable {
     }
 }
 
-/// The newest operations on registers or lists that succeeded.
+/// The newest successful operations of clients on registers or lists.
+///
+/// Some of Maelstrom's workloads, such as `lin-kv`, have nodes keep a register or a list under each
+/// key. While the dashboard watches programs under such a workload, it lists these operations.
 public struct NewestOperations: Hashable, Sendable {
     /// An operation and the node that carried it out.
     public struct Operation: Hashable, Sendable {
@@ -26,7 +29,8 @@ public struct NewestOperations: Hashable, Sendable {
         public let steps: [KeyStep]
     }
 
-    private static let maxOperations = 64
+    /// The number of old operations that are removed at once, when `latest` exceeds twice as many.
+    private static let trimmedCount = 64
 
     /// The number of operations so far.
     public private(set) var count = 0
@@ -34,16 +38,19 @@ public struct NewestOperations: Hashable, Sendable {
     public private(set) var latest: [Operation] = []
     /// A copy of `latest` that is refreshed once per second, so that it stays readable on screen.
     public private(set) var atLatestSecond: [Operation] = []
-    private var second = 0
+    /// The whole second of the run in which `atLatestSecond` was last refreshed.
+    private var secondOfCopy = 0
 
+    /// Records an operation that `node` has completed.
     mutating func record(_ steps: [KeyStep], by node: NodeID, at now: Instant) {
         let second = Int(now.sinceStart.inSeconds)
-        if second > self.second || atLatestSecond.isEmpty {
+        if second > secondOfCopy || atLatestSecond.isEmpty {
             atLatestSecond = latest
-            self.second = second
+            secondOfCopy = second
         }
+
         count += 1
         latest.append(Operation(node: node, steps: steps))
-        if latest.count > 2 * Self.maxOperations { latest.removeFirst(Self.maxOperations) }
+        if latest.count > 2 * Self.trimmedCount { latest.removeFirst(Self.trimmedCount) }
     }
 }

@@ -1,4 +1,12 @@
 /// A summary of the replies that real nodes have sent to their clients.
+///
+/// Real nodes are programs under test, whose state is visible only in their replies. If their
+/// workload spreads no values, the dashboard shows this summary instead. The workload decides which
+/// parts are filled, besides `counts`:
+///
+///     counters               numbers, sum
+///     Kafka-style logs       logs
+///     registers and lists    operations
 public struct NodeAnswers: Hashable, Sendable {
     /// The number of requests that each node has answered.
     public internal(set) var counts: [Int]
@@ -23,8 +31,8 @@ public struct NodeAnswers: Hashable, Sendable {
         logs = KeyLogs(nodeCount: nodeCount)
     }
 
-    /// True if the node's counter has shown the sum of all additions or, without counters, if the
-    /// node has answered anything.
+    /// Returns true if the node looks up to date: its counter last showed the sum of all additions
+    /// or, without counters, it has answered anything.
     public func isCurrent(at node: NodeID) -> Bool {
         guard hasNumbers else { return counts[node.index] > 0 }
         return numbers[node.index] == sum
@@ -33,17 +41,21 @@ public struct NodeAnswers: Hashable, Sendable {
     /// True if nodes are counters.
     public var hasNumbers: Bool { numbers.contains { $0 != nil } }
 
+    /// Records a completed operation, with the information in its reply.
     mutating func record(
         _ operation: ClientOperation, _ answer: Recording.Answer?, _ keyedAnswer: KeyedAnswer?,
         at now: Instant
     ) {
         counts[operation.node.index] += 1
+
         if case .number(let number) = answer { numbers[operation.node.index] = number }
         switch keyedAnswer {
         case .messages(let sightings): logs.record(sightings, by: operation.node)
         case .steps(let steps): operations.record(steps, by: operation.node, at: now)
         case nil: break
         }
+
+        // For a counter, the argument of a call is the amount that it adds.
         if case .call(let argument) = operation.action { sum += Int(argument) }
     }
 }

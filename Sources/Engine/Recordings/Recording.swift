@@ -1,5 +1,9 @@
-/// The events of a run of real nodes, up to its end or, while the nodes are still running, up to
-/// now.
+/// The events of a run of real nodes, which are programs under test. The dashboard plays a
+/// recording in place of a simulation.
+///
+/// The tester adds events while the nodes run, and calls `close()` when the run is over. An event's
+/// *number* is its index in the recording, and stays valid when `forget(before:)` frees older
+/// events.
 ///
 /// Copies share all but the newest events.
 public struct Recording: Sendable {
@@ -11,7 +15,7 @@ public struct Recording: Sendable {
         case number(Int)
     }
 
-    /// The scenario at the start. Its protocol has no meaning.
+    /// The scenario at the start. Its protocol has no meaning, since real nodes have their own.
     public let scenario: Scenario
     /// The names of the nodes and services.
     public let names: NodeNames
@@ -21,13 +25,16 @@ public struct Recording: Sendable {
     public let hasValues: Bool
     /// True if nodes keep logs, registers or lists under keys.
     public let hasKeys: Bool
+    /// The events, by number.
     private(set) var events = ValueTable<RecordedEvent>()
+    /// The number of the first event that has not been forgotten.
     private var firstKeptEvent = 0
-    /// The approximate size of all events so far. Entry i of `sizes` is that of the first
-    /// `i * sizeInterval` events.
-    private var size = 0
-    private var sizes: [Int] = []
-    private static let sizeInterval = 512
+    /// The approximate size of all events so far, including the forgotten events.
+    private var totalBytes = 0
+    /// Entry i is the approximate size of all events before block i.
+    private var bytesBeforeBlock: [Int] = []
+    /// The number of consecutive events that form a block. Sizes are noted only between blocks.
+    private static let blockLength = 512
     /// The time up to which all events are known.
     public private(set) var end = Instant.zero
     /// True if there will be no more events.
@@ -60,10 +67,12 @@ public struct Recording: Sendable {
         _ next: [RecordedEvent], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
     ) {
         for event in next {
-            if events.count.isMultiple(of: Self.sizeInterval) { sizes.append(size) }
-            size += event.estimatedBytes
+            let beginsBlock = events.count.isMultiple(of: Self.blockLength)
+            if beginsBlock { bytesBeforeBlock.append(totalBytes) }
+            totalBytes += event.estimatedBytes
             events.append(event)
         }
+
         self.end = max(self.end, end, next.last?.instant ?? .zero)
         self.faults = faults
         self.isHealable = isHealable
@@ -91,8 +100,9 @@ public struct Recording: Sendable {
     /// Returns the number of the newest events that take about `bytes` of memory; at least one if
     /// there is any.
     package func newestEventCount(within bytes: Int) -> Int {
-        let first = sizes.lastIndex { size - $0 >= bytes } ?? 0
-        return events.count - first * Self.sizeInterval
+        // Find the latest block from which on the events take at least `bytes`.
+        let firstBlock = bytesBeforeBlock.lastIndex { totalBytes - $0 >= bytes } ?? 0
+        return events.count - firstBlock * Self.blockLength
     }
 
     /// Frees the memory of the events numbered below `eventCount`. They can no longer be shown.
@@ -103,61 +113,4 @@ public struct Recording: Sendable {
 
     /// Ends the recording.
     public mutating func close() { isClosed = true }
-}
-
-/// An event of real nodes, with any new information from the reply that came with it.
-package struct RecordedEvent: Hashable, Sendable {
-    private struct Details: Hashable, Sendable {
-        var answer: Recording.Answer?
-        var keyedAnswer: KeyedAnswer?
-        var words: String?
-        var body: MessageBody?
-    }
-
-    private static let noDetails = Indirect(wrappedValue: Details())
-
-    package let instant: Instant
-    package let event: RunEvent
-    /// The outcome of a delivered message, which for real nodes also depends on its body.
-    package var outcome: MessageOutcome?
-    /// True if, by now, a node has got a value that no message to it seemed to contain.
-    package var hasHiddenValues = false
-    /// False once so many values are hidden that the outcomes of messages are unknown.
-    package var areOutcomesKnown = true
-    /// Most events have none, and share one box.
-    private var details = Self.noDetails
-
-    package init(
-        _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,
-        keyedAnswer: KeyedAnswer? = nil
-    ) {
-        (self.instant, self.event) = (instant, event)
-        guard answer != nil || keyedAnswer != nil else { return }
-        details.wrappedValue = Details(answer: answer, keyedAnswer: keyedAnswer)
-    }
-
-    package var answer: Recording.Answer? { details.wrappedValue.answer }
-
-    /// The new information from nodes that keep logs, registers or lists; nil for other nodes.
-    package var keyedAnswer: KeyedAnswer? { details.wrappedValue.keyedAnswer }
-
-    /// A short description of the message or request; nil if its values describe it fully.
-    package var words: String? {
-        get { details.wrappedValue.words }
-        set { if newValue != words { details.wrappedValue.words = newValue } }
-    }
-
-    /// The body of the message that the event sends; nil for other events.
-    package var body: MessageBody? {
-        get { details.wrappedValue.body }
-        set { if newValue != body { details.wrappedValue.body = newValue } }
-    }
-
-    /// The approximate memory of the event, with the heap blocks that it owns.
-    fileprivate var estimatedBytes: Int {
-        var bytes = MemoryLayout<Self>.stride
-        if case .sent(let message) = event { bytes += 4 * message.content.values.count }
-        guard details != Self.noDetails else { return bytes }
-        return bytes + 200 + (body?.byteCount ?? 0) + (words?.utf8.count ?? 0)
-    }
 }

@@ -1,4 +1,5 @@
-/// One of the two sides of a comparison.
+/// One of the two sides of a comparison, with which the dashboard shows the effect of a change,
+/// such as a new topology.
 package enum ComparisonSide: CaseIterable, Sendable {
     /// Without the change. It is drawn in grey, above the other side.
     case baseline
@@ -31,6 +32,7 @@ package struct Pair<Value> {
     /// Both values, the baseline first.
     package var both: [Value] { [baseline, changed] }
 
+    /// Returns the results of `transform` for both sides.
     package func map<Other>(_ transform: (Value) -> Other) -> Pair<Other> {
         Pair<Other>(baseline: transform(baseline), changed: transform(changed))
     }

@@ -47,6 +47,7 @@ public struct TimeSpan: Hashable, Comparable, Sendable {
         TimeSpan(microseconds: left.microseconds - right.microseconds)
     }
 
+    /// Returns `span` divided by `divisor`, rounded towards zero to whole microseconds.
     package static func / (span: TimeSpan, divisor: Int64) -> TimeSpan {
         TimeSpan(microseconds: span.microseconds / divisor)
     }

@@ -1,4 +1,6 @@
-/// The unit of a metric, which decides how its values are written and read.
+/// The unit of a metric, which is a named number that describes a run, such as its latency.
+///
+/// The unit decides how reports print the metric's values, and how typed values are parsed.
 package enum MetricUnit: Hashable, Sendable {
     /// A number of things. A mean over several runs may have decimals.
     case count
@@ -6,8 +8,9 @@ package enum MetricUnit: Hashable, Sendable {
     case number
     /// A number that is shown with two decimals.
     case decimal
-    /// A number of any size and sign, such as one that a protocol file records.
+    /// A number of any size and sign, such as a number that a user's Python protocol records.
     case real
+    /// A size in bytes.
     case bytes
     /// A time; infinity means never.
     case milliseconds

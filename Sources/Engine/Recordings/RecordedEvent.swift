@@ -1,0 +1,70 @@
+/// An entry of a `Recording`: an event of real nodes, which are programs under test, with what the
+/// tester has read from the message or reply that came with it.
+///
+/// A recording has many events, and most have no such details. So the details lie in a box on the
+/// heap, and all events without details share the box `noDetails`. Writing to a shared box copies
+/// it, which is why the initializer and the setters write only if something changes.
+package struct RecordedEvent: Hashable, Sendable {
+    private struct Details: Hashable, Sendable {
+        var answer: Recording.Answer?
+        var keyedAnswer: KeyedAnswer?
+        var words: String?
+        var body: MessageBody?
+    }
+
+    private static let noDetails = Indirect(wrappedValue: Details())
+    /// The approximate size of a box of details, without its body and words.
+    private static let boxBytes = 200
+    private static let bytesPerValue = 4
+
+    package let instant: Instant
+    package let event: RunEvent
+    /// The outcome of a delivered message, which for real nodes also depends on its body.
+    package var outcome: MessageOutcome?
+    /// True if, by now, some value is *hidden*: a node has got it, although no message to the node
+    /// seemed to contain it.
+    package var hasHiddenValues = false
+    /// False once so many values are hidden that the outcomes of messages are unknown.
+    package var areOutcomesKnown = true
+    private var details = Self.noDetails
+
+    package init(
+        _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,
+        keyedAnswer: KeyedAnswer? = nil
+    ) {
+        self.instant = instant
+        self.event = event
+
+        guard answer != nil || keyedAnswer != nil else { return }
+        details.wrappedValue = Details(answer: answer, keyedAnswer: keyedAnswer)
+    }
+
+    /// The new information in a reply about values or a counter; nil if there is none.
+    package var answer: Recording.Answer? { details.wrappedValue.answer }
+
+    /// The new information from nodes that keep logs, registers or lists; nil for other nodes.
+    package var keyedAnswer: KeyedAnswer? { details.wrappedValue.keyedAnswer }
+
+    /// A short description of the message or request; nil if its values describe it fully.
+    package var words: String? {
+        get { details.wrappedValue.words }
+        set { if newValue != words { details.wrappedValue.words = newValue } }
+    }
+
+    /// The body of the message that the event sends; nil for other events.
+    package var body: MessageBody? {
+        get { details.wrappedValue.body }
+        set { if newValue != body { details.wrappedValue.body = newValue } }
+    }
+
+    /// The approximate memory of the event, with the heap blocks that it owns.
+    var estimatedBytes: Int {
+        var bytes = MemoryLayout<Self>.stride
+        if case .sent(let message) = event {
+            bytes += Self.bytesPerValue * message.content.values.count
+        }
+
+        guard details != Self.noDetails else { return bytes }
+        return bytes + Self.boxBytes + (body?.byteCount ?? 0) + (words?.utf8.count ?? 0)
+    }
+}
