@@ -4,10 +4,14 @@
 /// state and the same sequence of inputs and times give the same outputs in any program. The
 /// simulator runs the same node, but calls it directly.
 ///
+///     NodeInput -> handle(_:at:into:) -> NodeOutput, NodeOutput, ...
+///
 /// The node supports every ``BroadcastProtocol``, but memberlist runs without failure detection.
-/// Plumtree and the hub multiplex their time-outs onto ``NodeTimer/batch``, so a program must serve
-/// that timer even without batching.
+/// Some protocols, such as Plumtree and the hub, need more timers than ``NodeTimer`` has. They
+/// *multiplex* them onto ``NodeTimer/batch``, which is then set to the earliest of their deadlines.
+/// A program must therefore serve that timer even without batching.
 public struct BroadcastNode: Sendable {
+    /// The protocol's state machine, which acts only through `host`.
     private var node: HostedNode
     private var host: OutputHost
 
@@ -52,14 +56,18 @@ public struct BroadcastNode: Sendable {
         case .topologyChanged(let neighbors): host.neighbors = neighbors[...]
         case .protocolChanged(let new): node.change(to: new.withoutProbes, on: &host)
         }
+
         host.updateMultiplexedTimer()
+
         for output in host.outputs { outputs.append(output) }
         host.outputs.removeAll(keepingCapacity: true)
     }
 
     /// Fires the timers behind `NodeTimer.batch` that are due at `now`.
     private mutating func fireMultiplexedTimers(at now: Instant) {
+        // The program's timer has expired, so the next deadline must be reported in any case.
         host.reportedDeadline = nil
+
         for timer in host.deadlines.indices {
             guard let deadline = host.deadlines[timer], deadline <= now else { continue }
             host.deadlines[timer] = nil
@@ -68,14 +76,23 @@ public struct BroadcastNode: Sendable {
     }
 }
 
-/// A host that records its node's actions as outputs.
+/// The surroundings of a `BroadcastNode`'s state machine. It stores the node's values, and records
+/// the node's actions as outputs instead of performing them.
+///
+/// The node numbers its timers, but the program knows only the two cases of `NodeTimer`:
+///
+///     the node's timers               the program's timer
+///     anti-entropy                ->  antiEntropy
+///     batch, the protocol's own   ->  batch, at the earliest of their `deadlines`
 private struct OutputHost: NodeHost, Sendable {
     var now = Instant.zero
     private(set) var values = ValueSet()
     var neighbors: ArraySlice<NodeID> {
         didSet { connectionVersion += 1 }
     }
+    /// A counter by which a protocol notices that the neighbours may have changed.
     private(set) var connectionVersion = 0
+    /// The actions since the current input began.
     var outputs: [NodeOutput] = []
     /// The deadlines by timer number; nil if a timer is not set, and for the anti-entropy timer.
     var deadlines = [Instant?](repeating: nil, count: NodeTimer.allCases.count)
@@ -104,8 +121,11 @@ private struct OutputHost: NodeHost, Sendable {
 
     mutating func set(_ timer: Int, at deadline: Instant?) {
         if timer == NodeTimer.antiEntropy.rawValue { return report(.antiEntropy, at: deadline) }
+
         while deadlines.count <= timer { deadlines.append(nil) }
         deadlines[timer] = deadline
+
+        // With multiplexing, `updateMultiplexedTimer` reports the deadline at the end of the input.
         if !isMultiplexing { report(.batch, at: deadline) }
     }
 
@@ -116,6 +136,7 @@ private struct OutputHost: NodeHost, Sendable {
         if earliest != reportedDeadline { report(.batch, at: earliest) }
     }
 
+    /// Asks the program to set a timer, or to cancel it if `deadline` is nil.
     private mutating func report(_ timer: NodeTimer, at deadline: Instant?) {
         if timer == .batch { reportedDeadline = deadline }
         outputs.append(deadline.map { .setTimer(timer, at: $0) } ?? .cancelTimer(timer))

@@ -1,3 +1,11 @@
+// Commands and changes have a public form and a form inside the package:
+//
+//     ClusterCommand <-> LiveCommand
+//     ScenarioChange <-> LiveChange
+//
+// Programs may switch over the public enums, so only the package's enums can gain cases. The
+// conversion from the public form is exact. The other direction approximates the newer cases.
+
 extension LiveCommand {
     /// Creates the package's form of a public command.
     package init(_ command: ClusterCommand) {
@@ -27,9 +35,10 @@ extension ClusterCommand {
         case .restart(let node): self = .restart(node)
         case .resume(let node): self = .resume(node)
         case .message:
-            // Only the package gives these commands. They appear as a command without an effect.
-            self = .healLinks(
-                LinkGroup(from: .nodes(NodeSet()), to: .nodes(NodeSet()), isMutual: false))
+            // Only the package gives these commands. They appear as the healing of no links, which
+            // has no effect.
+            let noNodes = NodeGroup.nodes(NodeSet())
+            self = .healLinks(LinkGroup(from: noNodes, to: noNodes, isMutual: false))
         }
     }
 }
@@ -51,8 +60,10 @@ extension LiveChange {
 }
 
 extension ScenarioChange {
-    /// Creates the public form of a change. A topology that `Topology` lacks appears as
-    /// `Scenario.topology` shows it, and a pace as the highest rate that it allows.
+    /// Creates the public form of a change.
+    ///
+    /// A topology that `Topology` lacks appears as the grid, as in `Scenario.topology`. A pace, by
+    /// which clients leave a gap between values, appears as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
         case .overlay(let overlay):

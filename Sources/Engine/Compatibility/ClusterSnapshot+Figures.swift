@@ -1,3 +1,6 @@
+// The public interface calls a run's statistics `figures`. Inside the package, they are called
+// `statistics`, and these members only forward to that name.
+
 extension ClusterSnapshot {
     /// The statistics since topology, protocol, network or rate last changed.
     public var figures: RunFigures {
@@ -7,7 +10,7 @@ extension ClusterSnapshot {
 }
 
 extension WatchedRun.Stretch {
-    /// The statistics at the end of the stretch, as in a snapshot.
+    /// The statistics at the end of this part of the run, as in a snapshot.
     public var figures: RunFigures { statistics }
 }
 

@@ -1,7 +1,8 @@
 /// The rule by which a node chooses the receivers of a value that is new to it.
 ///
 /// Programs may switch over these cases, so none will be added. For the other rules, use the
-/// factories of ``BroadcastProtocol``.
+/// factories of ``BroadcastProtocol``. Inside the package, each case stands for a
+/// `DisseminationRule`.
 public enum Dissemination: Hashable, Sendable {
     /// No nodes: values spread by anti-entropy alone.
     case none
@@ -18,6 +19,7 @@ public enum Dissemination: Hashable, Sendable {
     /// All cases, each with its default fan-out.
     public static let all: [Dissemination] = [.flood, .infectAndDie(fanout: 5), .direct, .none]
 
+    /// The package's form of the rule.
     fileprivate var rule: DisseminationRule {
         switch self {
         case .none: .gossipOnly
@@ -55,7 +57,11 @@ extension BroadcastProtocol {
     /// Plumtree.
     public var dissemination: Dissemination {
         get {
-            Dissemination.all.first { $0.name == rule.name }?.withFanout(rule.fanout ?? 0) ?? .none
+            guard let match = Dissemination.all.first(where: { $0.name == rule.name }) else {
+                return .none
+            }
+            // A case without a fan-out ignores the argument.
+            return match.withFanout(rule.fanout ?? 0)
         }
         set { rule = newValue.rule }
     }

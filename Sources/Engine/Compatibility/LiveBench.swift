@@ -1,8 +1,14 @@
 /// The simulated network, clients and faults, driven by an external clock, for nodes that run on
 /// their own, such as processes.
 ///
-/// It does no I/O. Its owner reports the time and the nodes' outputs, and carries out the
-/// deliveries that it returns.
+/// It does no I/O. Its owner repeats three steps:
+///
+/// 1. Call `advance(to:)` with the present time, and pass the returned deliveries to the nodes.
+/// 2. Report what the nodes have written: messages with `send`, and replies with `complete` or
+///    `fail`.
+/// 3. Wait for more output of the nodes, but at most until `nextInstant`.
+///
+/// This type is the public form of the package's `LiveSimulation`, to which it forwards every call.
 public struct LiveBench: Sendable {
     /// An event that is now due at a node.
     public enum Delivery: Hashable, Sendable {
@@ -18,7 +24,7 @@ public struct LiveBench: Sendable {
 
     /// Creates the simulation at time zero, at which the first client may already operate.
     ///
-    /// Services have the numbers after those of the nodes.
+    /// Services, such as Maelstrom's key-value store `lin-kv`, are numbered after the nodes.
     public init(_ scenario: Scenario, serviceCount: Int = 0) {
         simulation = LiveSimulation(scenario, serviceCount: serviceCount)
     }
@@ -32,7 +38,7 @@ public struct LiveBench: Sendable {
     /// The active faults, in the order in which they began.
     public var faults: [Fault] { simulation.faults }
 
-    /// True if `ClusterCommand.heal` would end one of them.
+    /// True if `ClusterCommand.heal` would end an active fault.
     public var isHealable: Bool { simulation.isHealable }
 
     /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
@@ -57,7 +63,9 @@ public struct LiveBench: Sendable {
     }
 
     /// Returns the events since the last call.
-    public mutating func takeEvents() -> [RecordedTrace.Entry] { simulation.takeTrace().released }
+    public mutating func takeEvents() -> [RecordedTrace.Entry] {
+        simulation.takeTrace().publicEntries
+    }
 
     /// Carries out a command immediately; does nothing if the run is over.
     public mutating func apply(_ command: ClusterCommand) { simulation.apply(LiveCommand(command)) }
@@ -66,7 +74,7 @@ public struct LiveBench: Sendable {
 
     /// Sends a message with `values` over the network, and returns its number.
     ///
-    /// A node that sends a value holds it.
+    /// The sender counts as holding these values.
     public mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
@@ -92,6 +100,11 @@ public struct LiveBench: Sendable {
     ///
     /// Client i asks node i modulo the number of nodes.
     public func client(of operation: ClientOperation) -> Int? { simulation.client(of: operation) }
+
+    // MARK: The end of the run
+
+    // After the last operation comes a quiet time, the *recovery*. Then every client makes a *final
+    // read*, which shows the values that have arrived.
 
     /// Retries a final read that is still open, `delay` from now. The run ends only after the
     /// retry.

@@ -1,8 +1,14 @@
 /// A statistic of a run whose mean over many seeds is reported.
+///
+/// This is the public name for some rows of the package's table of `Metric`s. The extensions below
+/// let programs read reports by a `RunFigure`, and forward to the methods that take a `Metric`.
+/// `RunFigures`, in the plural, is another type: the measurements of a run in progress.
 public enum RunFigure: Hashable, Sendable {
+    /// Messages between nodes per client operation.
     case messagesPerOperation
+    /// Messages between nodes per broadcast.
     case messagesPerBroadcast
-    /// Per second of the nodes' lifetime.
+    /// Messages between nodes per second of the nodes' lifetime.
     case messagesPerSecond
     /// Bytes between nodes, in the size that the messages have on Maelstrom's wire.
     case bytesPerOperation
@@ -30,14 +36,21 @@ public enum RunFigure: Hashable, Sendable {
     /// values, which are only known at the end.
     public func value(in figures: RunFigures) -> Double? {
         switch self {
-        case .messagesPerSecond: Double(figures.sentPerQuarterSecond.suffix(4).reduce(0, +))
-        case .incompleteCount: Metric.missing.value(in: figures)
-        default: metric.value(in: figures)
+        case .messagesPerSecond:
+            let lastSecond = figures.sentPerQuarterSecond.suffix(4)
+            return Double(lastSecond.reduce(0, +))
+        case .incompleteCount:
+            // `missing` counts the values that a live node lacks, and ignores crashed nodes.
+            return Metric.missing.value(in: figures)
+        default:
+            return metric.value(in: figures)
         }
     }
 
     /// The name shown to users.
-    public var title: String { (self == .incompleteCount ? .missing : metric).shortHeading }
+    public var title: String {
+        self == .incompleteCount ? Metric.missing.shortHeading : metric.shortHeading
+    }
 
     /// The row in the table of metrics.
     package var metric: Metric {
@@ -55,6 +68,7 @@ public enum RunFigure: Hashable, Sendable {
 
     /// Creates the statistic that stands for `metric`; nil if there is none.
     fileprivate init?(_ metric: Metric) {
+        // `Metric.columns` and `all` list the same statistics in the same order.
         guard let index = Metric.columns.firstIndex(of: metric) else { return nil }
         self = Self.all[index]
     }
@@ -101,6 +115,6 @@ extension ChallengeLimits {
 }
 
 extension ChallengeLimits.Excess {
-    /// The kind of statistic.
+    /// The statistic that is not below its limit.
     public var figure: RunFigure { RunFigure(metric) ?? .messagesPerOperation }
 }

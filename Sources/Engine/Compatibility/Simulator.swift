@@ -1,5 +1,11 @@
 /// A cluster in virtual time that a program advances step by step. Equal scenarios give equal runs.
 ///
+/// The simulator reports everything that happens, its *trace*, to a ``TraceSink``:
+///
+///     var simulator = Simulator(Scenario(), sink: RecordedTrace())
+///     simulator.run(until: .zero + .seconds(1))
+///     print(simulator.sink.entries.count)
+///
 /// A copy is a checkpoint: it continues with the same trace as the original.
 public struct Simulator<Sink: TraceSink>: Sendable {
     private(set) var cluster: SimulatedCluster
@@ -8,6 +14,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     public init(_ scenario: Scenario, sink: Sink) {
+        // A cluster that does not measure its events buffers them, which the sink needs.
         cluster = SimulatedCluster(scenario, isMeasured: false)
         self.sink = sink
         handOver()
@@ -59,7 +66,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
         handOver()
     }
 
-    /// Gives the latest events to the receiver of the trace.
+    /// Passes the events that the cluster has buffered to the sink.
     private mutating func handOver() { cluster.handOver { sink.receive($0, at: $1) } }
 }
 
@@ -67,62 +74,5 @@ extension Simulator where Sink: MeasuringSink {
     /// The report on the run so far.
     public var report: RunReport {
         RunReport(on: sink.measurements, of: scenario, digest: digest, at: now, in: phase)
-    }
-}
-
-/// The receiver of a run's trace, in order.
-public protocol TraceSink: Sendable {
-    /// Receives an event that happened at `instant`.
-    mutating func record(_ event: TraceEvent, at instant: Instant)
-}
-
-/// A sink that keeps all events.
-public struct RecordedTrace: TraceSink, Hashable {
-    /// An event with its time.
-    public struct Entry: Hashable, Sendable {
-        public let instant: Instant
-        public let event: TraceEvent
-
-        /// Creates an entry.
-        public init(instant: Instant, event: TraceEvent) {
-            self.instant = instant
-            self.event = event
-        }
-    }
-
-    /// All events so far, in order.
-    public private(set) var entries: [Entry] = []
-
-    /// Creates an empty trace.
-    public init() {}
-
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
-        entries.append(Entry(instant: instant, event: event))
-    }
-}
-
-/// A sink that includes the measurements of an experiment.
-public protocol MeasuringSink: TraceSink {
-    var measurements: Measurements { get }
-}
-
-extension Measurements: MeasuringSink {
-    public var measurements: Measurements { self }
-
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
-        fold(RunEvent(event), at: instant)
-    }
-}
-
-extension TraceSink {
-    /// Receives the event if it is a `TraceEvent`.
-    fileprivate mutating func receive(_ event: RunEvent, at instant: Instant) {
-        if let event = TraceEvent(event) { record(event, at: instant) }
-    }
-}
-
-extension ValueJourney: TraceSink {
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
-        fold(RunEvent(event), at: instant)
     }
 }

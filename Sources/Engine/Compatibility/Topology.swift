@@ -1,10 +1,11 @@
 /// The graph along which nodes disseminate values.
 ///
 /// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom;
-/// `ring`, `star` and `heap` are additions. All but `heap` are undirected.
+/// `ring`, `star` and `heap` are additions. All but `heap` are undirected. In a tree
+/// "in heap order", the nodes are numbered level by level, with `n0` as the root.
 ///
 /// Programs may switch over these cases, so none will be added. ``ClusterTopology`` has all
-/// topologies.
+/// topologies. Inside the package, each case stands for an `Overlay`, which does the work.
 public enum Topology: String, CaseIterable, Hashable, Sendable {
     /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
     case grid
@@ -82,8 +83,8 @@ extension Scenario {
 }
 
 extension ClusterSnapshot {
-    /// The topology that real nodes use instead of the suggested topology; nil if they follow the
-    /// suggestion, or if their links form no known topology.
+    /// The topology that real nodes (programs under test) use instead of the topology that they
+    /// were given; nil if they use the given topology, or if their links form no known topology.
     public var ownTopology: Topology? {
         get { observedOverlay.flatMap(Topology.init) }
         set { observedOverlay = newValue?.overlay }

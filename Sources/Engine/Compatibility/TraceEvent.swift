@@ -1,7 +1,9 @@
-/// An event of a run.
+/// An event of a run, as programs that use the library see it. The sequence of a run's events is
+/// its *trace*.
 ///
-/// Programs may switch over these cases, so none will be added. Newer kinds of events are left out
-/// of the public trace.
+/// Programs may switch over these cases, so none will be added. The package itself uses `RunEvent`,
+/// which can gain cases, and converts it here. Newer kinds of events are left out of the public
+/// trace.
 public enum TraceEvent: Hashable, Sendable {
     /// A node put a message on the network.
     case sent(Message)
@@ -72,6 +74,7 @@ extension TraceEvent {
 }
 
 extension RunEvent {
+    /// Creates the package's form of a public event.
     init(_ event: TraceEvent) {
         switch event {
         case .sent(let message): self = .sent(message)
@@ -93,8 +96,11 @@ extension RunEvent {
 }
 
 extension [TimedEvent] {
-    var released: [RecordedTrace.Entry] {
-        compactMap { next in TraceEvent(next.event).map { .init(instant: next.instant, event: $0) }
+    /// The public forms of the events, without the events that have none.
+    var publicEntries: [RecordedTrace.Entry] {
+        compactMap { timed in
+            guard let event = TraceEvent(timed.event) else { return nil }
+            return RecordedTrace.Entry(instant: timed.instant, event: event)
         }
     }
 }
@@ -102,82 +108,5 @@ extension [TimedEvent] {
 extension TracedRun {
     /// Returns the next events; empty if nothing happens for a long time, and nil at the end. A
     /// workload without a time limit never ends.
-    public mutating func next() -> [RecordedTrace.Entry]? { nextPiece()?.released }
-}
-
-extension Journal {
-    /// An event with its time and its number in the run.
-    public struct Entry: Hashable, Sendable {
-        /// The number of events before it.
-        public let number: Int
-        /// The time of the event.
-        public let instant: Instant
-        /// The event itself.
-        public let event: TraceEvent
-
-        /// Creates an entry.
-        public init(number: Int, instant: Instant, event: TraceEvent) {
-            self.number = number
-            self.instant = instant
-            self.event = event
-        }
-    }
-
-    /// Returns the newest `count` events of these kinds, oldest first. They concern `node`, unless
-    /// that is nil, and have numbers below `limit`.
-    public func newest(
-        _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
-        before limit: Int = .max
-    ) -> [Entry] {
-        latest(count, of: kinds, about: node, before: limit).compactMap(\.released)
-    }
-}
-
-extension NumberedEvent {
-    fileprivate var released: Journal.Entry? {
-        TraceEvent(event).map { Journal.Entry(number: number, instant: instant, event: $0) }
-    }
-}
-
-extension RunHistory {
-    /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
-    public var marks: [Journal.Entry] { markedEvents.compactMap(\.released) }
-}
-
-extension Recording {
-    /// An event, with the reply that came with it, if any.
-    public struct Event: Hashable, Sendable {
-        public let instant: Instant
-        public let event: TraceEvent
-        public let answer: Answer?
-        /// The reply of a node that keeps logs, registers or lists; nil for other nodes.
-        public let keyedAnswer: KeyedAnswer?
-
-        /// Creates an event.
-        public init(_ event: TraceEvent, at instant: Instant, answer: Answer? = nil) {
-            self.instant = instant
-            self.event = event
-            self.answer = answer
-            keyedAnswer = nil
-        }
-
-        /// Creates an event of nodes that keep logs, registers or lists.
-        public init(_ event: TraceEvent, at instant: Instant, keyedAnswer: KeyedAnswer?) {
-            self.instant = instant
-            self.event = event
-            answer = nil
-            self.keyedAnswer = keyedAnswer
-        }
-    }
-
-    /// Adds all events up to `end`, and the faults that are active then.
-    public mutating func append(
-        _ next: [Event], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
-    ) {
-        let events = next.map {
-            RecordedEvent(
-                RunEvent($0.event), at: $0.instant, answer: $0.answer, keyedAnswer: $0.keyedAnswer)
-        }
-        add(events, until: end, faults: faults, isHealable: isHealable)
-    }
+    public mutating func next() -> [RecordedTrace.Entry]? { nextPiece()?.publicEntries }
 }
