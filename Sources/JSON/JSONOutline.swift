@@ -1,7 +1,12 @@
-/// The outline of a streamed JSON text: the text without its deeply nested values.
+/// The outline of a JSON text that arrives in pieces: the text without its deeply nested values.
+/// The tester uses it to read the fields of a long message without parsing all the values in it.
 ///
-/// Arrays and objects below `depth` levels are empty, and long strings are truncated. The outline
-/// of a valid text is valid. Omitted parts are only checked for balanced brackets.
+///     text      {"src":"n1","body":{"type":"read_ok","messages":[1,2,3]}}
+///     depth 2   {"src":"n1","body":{"type":"read_ok","messages":[]}}
+///     depth 1   {"src":"n1","body":{}}
+///
+/// Long strings are truncated too. The outline of a valid text is valid. Omitted parts are only
+/// checked for balanced brackets.
 package struct JSONOutline: Sendable {
     /// The maximum length of a string, in bytes. A character at the limit is kept whole.
     package static let stringLimit = 1_000
@@ -9,17 +14,17 @@ package struct JSONOutline: Sendable {
     /// The outline so far.
     package private(set) var text: [UInt8] = []
 
-    /// The number of levels whose values are kept.
+    /// The number of levels whose values are kept. The text is copied while `level <= depth`.
     private let depth: Int
     /// The number of open arrays and objects.
     private var level = 0
     private var isInString = false
     /// The number of bytes left in the current escape sequence.
-    private var escapeLength = 0
+    private var escapeBytesLeft = 0
     /// The number of bytes of the string so far.
     private var stringLength = 0
     /// True if the rest of the string is left out.
-    private var isCut = false
+    private var isTruncated = false
 
     /// Creates the outline of an empty text.
     package init(depth: Int) {
@@ -32,9 +37,10 @@ package struct JSONOutline: Sendable {
         while position < piece.endIndex {
             if level > depth, !isInString {
                 // The fast path, which covers nearly all of a long text.
-                position = skip(piece, from: position)
+                position = skipOmittedText(in: piece, from: position)
                 if position == piece.endIndex { return }
             }
+
             if isInString {
                 appendToString(piece[position])
             } else {
@@ -44,21 +50,24 @@ package struct JSONOutline: Sendable {
         }
     }
 
-    /// Skips what is left out, up to the next string or the end of the array or object.
-    private mutating func skip(_ piece: ArraySlice<UInt8>, from start: Int) -> Int {
+    /// Skips omitted text, and counts its brackets in `level`. Returns the position of the next
+    /// quotation mark or of the bracket that ends the omitted part, or else the end of `piece`.
+    private mutating func skipOmittedText(in piece: ArraySlice<UInt8>, from start: Int) -> Int {
         var level = level
         defer { self.level = level }
+
         for position in start..<piece.endIndex {
             let byte = piece[position]
-            // Brackets and braces differ in this bit only.
-            let sign = byte | 0x20
-            let isEnd = sign == UInt8(ascii: "}")
-            if byte == UInt8(ascii: "\"") || isEnd && level == depth + 1 { return position }
-            level += (sign == UInt8(ascii: "{") ? 1 : 0) - (isEnd ? 1 : 0)
+            // Setting this bit turns `[` into `{` and `]` into `}`, so that one test finds both.
+            let asBrace = byte | 0x20
+            let isClosing = asBrace == UInt8(ascii: "}")
+            if byte == UInt8(ascii: "\"") || (isClosing && level == depth + 1) { return position }
+            level += (asBrace == UInt8(ascii: "{") ? 1 : 0) - (isClosing ? 1 : 0)
         }
         return piece.endIndex
     }
 
+    /// Handles a byte between strings. The brackets around an omitted part are kept.
     private mutating func appendOutsideStrings(_ byte: UInt8) {
         switch byte {
         case UInt8(ascii: "["), UInt8(ascii: "{"):
@@ -76,19 +85,21 @@ package struct JSONOutline: Sendable {
         }
     }
 
+    /// Handles a byte of a string, or its closing quotation mark. A string is truncated only where
+    /// a character begins: never within an escape or a UTF-8 sequence.
     private mutating func appendToString(_ byte: UInt8) {
-        if escapeLength > 0 {
+        if escapeBytesLeft > 0 {
             // The escape \u has four digits.
-            escapeLength = byte == UInt8(ascii: "u") ? 4 : escapeLength - 1
+            escapeBytesLeft = byte == UInt8(ascii: "u") ? 4 : escapeBytesLeft - 1
         } else if byte == UInt8(ascii: "\"") {
             isInString = false
-            isCut = false
+            isTruncated = false
         } else {
-            // Bytes from 0x80 to 0xBF are UTF-8 continuation bytes.
-            if stringLength >= Self.stringLimit, byte & 0xC0 != 0x80 { isCut = true }
-            if byte == UInt8(ascii: "\\") { escapeLength = 1 }
+            if stringLength >= Self.stringLimit, !UTF8.isContinuation(byte) { isTruncated = true }
+            if byte == UInt8(ascii: "\\") { escapeBytesLeft = 1 }
         }
+
         stringLength += 1
-        if level <= depth, !isCut { text.append(byte) }
+        if level <= depth, !isTruncated { text.append(byte) }
     }
 }

@@ -1,8 +1,17 @@
+/// The reading of strings, with their escapes:
+///
+///     "n1"    "two\nlines"    "caf\u00e9"    "\ud83d\ude00"
+///
+/// A `\u` escape is a UTF-16 code unit. A character above U+FFFF takes two such escapes, a high and
+/// a low surrogate, as in the last example. A surrogate without its partner is called lone, and is
+/// an error unless `isLenient` is true.
 extension JSONReader {
     /// Reads the string that starts with the quotation mark at `position`.
     mutating func readString() throws(JSONSyntaxError) -> String {
         let start = position
-        let text = try readAnyString()
+        let text = try readQuotedText()
+
+        // A mark takes at least two bytes, so a shorter string need not be searched.
         if isLenient, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
             position = start
             throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
@@ -10,25 +19,31 @@ extension JSONReader {
         return text
     }
 
+    /// The most combining marks in a row that a lenient reader accepts. Comparing or hashing a
+    /// `String` takes quadratic time in their number.
     private static let markLimit = 100
 
     private static func hasTooManyMarks(_ text: String) -> Bool {
-        var count = 0
+        var marksInRow = 0
         for scalar in text.unicodeScalars {
+            // The first combining mark is U+0300.
             let isMark =
                 scalar.value >= 0x300
                 && (scalar.properties.isGraphemeExtend
                     || scalar.properties.canonicalCombiningClass != .notReordered)
-            count = isMark ? count + 1 : 0
-            if count > markLimit { return true }
+            marksInRow = isMark ? marksInRow + 1 : 0
+            if marksInRow > markLimit { return true }
         }
         return false
     }
 
-    private mutating func readAnyString() throws(JSONSyntaxError) -> String {
+    /// Reads a string with both its quotation marks, and returns its content.
+    private mutating func readQuotedText() throws(JSONSyntaxError) -> String {
         position += 1
         let start = position
         skipPlainCharacters()
+
+        // A string without escapes is decoded in one piece.
         if next == UInt8(ascii: "\"") {
             defer { position += 1 }
             return try decode(start..<position)
@@ -50,13 +65,15 @@ extension JSONReader {
             } else {
                 throw unexpected("a character, an escape or '\"' in a string")
             }
+
             let plainStart = position
             skipPlainCharacters()
             content += try decode(plainStart..<position)
         }
     }
 
-    /// Skips characters that are neither escapes nor the end of the string.
+    /// Skips plain characters: everything but a quotation mark, a backslash and, unless the reader
+    /// is lenient, a control character.
     private mutating func skipPlainCharacters() {
         while let byte = next,
             byte >= 0x20 || isLenient, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
@@ -65,11 +82,13 @@ extension JSONReader {
         }
     }
 
+    /// Returns the text in `range`, which has no escapes. Throws if it is not valid UTF-8.
     private func decode(_ range: Range<Int>) throws(JSONSyntaxError) -> String {
         // Validating is much slower than decoding, and ASCII is always valid.
         if range.allSatisfy({ bytes[$0] < 0x80 }) {
             return String(decoding: bytes[range], as: UTF8.self)
         }
+
         guard let text = String(validating: bytes[range], as: UTF8.self) else {
             var reader = self
             reader.position = firstInvalidOffset(in: range)
@@ -91,9 +110,10 @@ extension JSONReader {
 
     // MARK: Escapes
 
-    /// Reads the escape after a backslash.
+    /// Reads the escape after a backslash: the `n` of `\n`, or the `u00e9` of `\u00e9`.
     private mutating func readEscape() throws(JSONSyntaxError) -> Unicode.Scalar {
         if take("u") { return try readEscapedScalar() }
+
         let scalar: Unicode.Scalar? =
             switch next {
             case UInt8(ascii: "\""): "\""
@@ -114,14 +134,19 @@ extension JSONReader {
     /// Reads the digits after `\u`, and the second escape if they are the first half of a surrogate
     /// pair.
     private mutating func readEscapedScalar() throws(JSONSyntaxError) -> Unicode.Scalar {
-        let digits = position
+        let firstDigits = position
         let unit = try readHexDigits()
         if let scalar = Unicode.Scalar(unit) { return scalar }
-        if isLenient { return lowHalf(after: unit) ?? Self.scalar(forHalf: unit) }
+
+        // Only a surrogate is not a scalar by itself.
+        if isLenient {
+            return takeLowSurrogate(after: unit) ?? Self.standIn(forLoneSurrogate: unit)
+        }
         guard UTF16.isLeadSurrogate(unit) else {
-            position = digits
+            position = firstDigits
             throw unexpected("no low surrogate without a high one before it")
         }
+
         guard take("\\"), take("u") else { throw unexpected("the escape of a low surrogate") }
         let lowDigits = position
         let low = try readHexDigits()
@@ -132,28 +157,30 @@ extension JSONReader {
         return UTF16.decode(UTF16.EncodedScalar([unit, low]))
     }
 
-    /// Reads the escape of the low surrogate that belongs to `high`; nil if something else comes.
-    private mutating func lowHalf(after high: UInt16) -> Unicode.Scalar? {
-        var rest = self
-        guard UTF16.isLeadSurrogate(high), rest.take("\\"), rest.take("u"),
-            let low = try? rest.readHexDigits(), UTF16.isTrailSurrogate(low)
+    /// Reads the escape of the low surrogate that belongs to `high`, and returns the character of
+    /// the pair. Returns nil, and reads nothing, if they do not form a pair.
+    private mutating func takeLowSurrogate(after high: UInt16) -> Unicode.Scalar? {
+        var lookahead = self
+        guard UTF16.isLeadSurrogate(high), lookahead.take("\\"), lookahead.take("u"),
+            let low = try? lookahead.readHexDigits(), UTF16.isTrailSurrogate(low)
         else { return nil }
-        self = rest
+        self = lookahead
         return UTF16.decode(UTF16.EncodedScalar([high, low]))
     }
 
     /// Returns the private-use character for a lone surrogate, which a Swift string cannot contain.
-    private static func scalar(forHalf unit: UInt16) -> Unicode.Scalar {
+    private static func standIn(forLoneSurrogate unit: UInt16) -> Unicode.Scalar {
         Unicode.Scalar(0x10_0000 + UInt32(unit)) ?? "\u{FFFD}"
     }
 
+    /// Reads the four digits of a `\u` escape, such as `00e9`.
     private mutating func readHexDigits() throws(JSONSyntaxError) -> UInt16 {
         var unit: UInt16 = 0
         for _ in 0..<4 {
             guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
                 throw unexpected("four hexadecimal digits after '\\u'")
             }
-            unit = unit << 4 | UInt16(digit)
+            unit = (unit << 4) | UInt16(digit)
             position += 1
         }
         return unit

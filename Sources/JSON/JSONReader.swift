@@ -22,16 +22,24 @@ extension JSONValue {
     ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
         var reader = JSONReader(bytes)
         reader.isLenient = true
-        let value = try reader.readStart()
+        let value = try reader.readFirstValue()
         return (value, bytes[reader.position...])
     }
 }
 
-/// A strict parser for JSON.
+/// The parser behind `JSONValue.init(parsing:)` and `JSONValue.first(in:)`. It reads a text such as
+///
+///     {"src":"c1","dest":"n0","body":{"type":"broadcast","msg_id":1,"message":[7,true]}}
+///
+/// Each `read` or `skip` method begins at `position`, and moves it past the text that it has
+/// consumed. An error reports the byte at `position`, so some methods move it back before they
+/// throw. Strings are read in `JSONReader+Strings.swift`.
 struct JSONReader {
     let bytes: ArraySlice<UInt8>
+    /// The index in `bytes` of the next byte to read.
     var position: Int
-    /// True if strings may contain control characters and lone surrogates.
+    /// True if strings follow the rules of `JSONValue.first(in:)`: they may contain control
+    /// characters and lone surrogates, but only a limited number of combining marks in a row.
     var isLenient = false
 
     init(_ bytes: ArraySlice<UInt8>) {
@@ -39,14 +47,15 @@ struct JSONReader {
         position = bytes.startIndex
     }
 
+    /// Reads a value that must be the whole text, apart from whitespace.
     mutating func readDocument() throws(JSONSyntaxError) -> JSONValue {
-        let value = try readStart()
+        let value = try readFirstValue()
         guard position == bytes.endIndex else { throw unexpected("the end after the value") }
         return value
     }
 
     /// Reads the first value, with the whitespace around it.
-    mutating func readStart() throws(JSONSyntaxError) -> JSONValue {
+    mutating func readFirstValue() throws(JSONSyntaxError) -> JSONValue {
         skipWhitespace()
         let value = try readValue()
         skipWhitespace()
@@ -66,9 +75,11 @@ struct JSONReader {
             try readScalars(into: &container)
 
             if isAtContainer {
+                // Descend into a nested container.
                 parents.append(container)
                 container = try openContainer(depth: parents.count + 1)
             } else {
+                // Skip the closing bracket, and go back up to the parent.
                 position += 1
                 let finished = container.value
                 if parents.isEmpty { return finished }
@@ -78,6 +89,7 @@ struct JSONReader {
         }
     }
 
+    /// True if an array or an object begins at `position`.
     private var isAtContainer: Bool {
         guard let byte = next else { return false }
         return byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{")
@@ -93,6 +105,9 @@ struct JSONReader {
     }
 
     /// Reads values into `container`, and stops before its closing bracket or a nested container.
+    ///
+    ///     {"type":"gossip","messages":[1,2]}
+    ///      ^ from here                ^ to here, with "messages" in `container.key`
     private mutating func readScalars(
         into container: inout OpenContainer
     ) throws(JSONSyntaxError) {
@@ -112,7 +127,7 @@ struct JSONReader {
         }
     }
 
-    /// Reads the key of a member, with the colon and the whitespace after it.
+    /// Reads the key of a member, with the colon and the whitespace after it: `"msg_id": `.
     private mutating func readKey(isFirst: Bool) throws(JSONSyntaxError) -> String {
         guard next == UInt8(ascii: "\"") else {
             throw unexpected(isFirst ? "a key or '}'" : "a key")
@@ -124,29 +139,32 @@ struct JSONReader {
         return key
     }
 
+    /// Reads a value that is not a container: `"n1"`, `-1.5`, `true`, `false` or `null`.
     private mutating func readScalar() throws(JSONSyntaxError) -> JSONValue {
         guard let byte = next else { throw unexpected("a value") }
         switch byte {
         case UInt8(ascii: "\""): return .string(try readString())
         case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"):
             return .number(try readNumber())
-        case UInt8(ascii: "t"): return try readName("true", as: .bool(true))
-        case UInt8(ascii: "f"): return try readName("false", as: .bool(false))
-        case UInt8(ascii: "n"): return try readName("null", as: .null)
+        case UInt8(ascii: "t"): return try readLiteral("true", as: .bool(true))
+        case UInt8(ascii: "f"): return try readLiteral("false", as: .bool(false))
+        case UInt8(ascii: "n"): return try readLiteral("null", as: .null)
         default: throw unexpected("a value")
         }
     }
 
-    private mutating func readName(
+    /// Reads the letters of `name`, which is `true`, `false` or `null`, and returns `value`.
+    private mutating func readLiteral(
         _ name: StaticString, as value: JSONValue
     ) throws(JSONSyntaxError) -> JSONValue {
-        for scalar in name.description.utf8 {
-            guard next == scalar else { throw unexpected("the name \(name)") }
+        for letter in name.description.utf8 {
+            guard next == letter else { throw unexpected("the name \(name)") }
             position += 1
         }
         return value
     }
 
+    /// Skips spaces, line feeds, carriage returns and tabs.
     private mutating func skipWhitespace() {
         while let byte = next, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
             position += 1
@@ -170,7 +188,7 @@ struct JSONReader {
         let found =
             switch next {
             case nil: "the end"
-            case .some(let byte) where (0x21...0x7E).contains(byte):
+            case .some(let byte) where (UInt8(ascii: "!")...UInt8(ascii: "~")).contains(byte):
                 "'\(Unicode.Scalar(byte))'"
             case .some(let byte): "the byte 0x\(byte < 16 ? "0" : "")\(String(byte, radix: 16))"
             }
@@ -180,16 +198,21 @@ struct JSONReader {
 }
 
 extension JSONReader {
-    /// Reads the number at `position`, preserving its spelling.
+    /// Reads a number such as `7`, `-0.25` or `1E+9`, and preserves its spelling.
     mutating func readNumber() throws(JSONSyntaxError) -> JSONNumber {
         let start = position
+
+        // The whole part. No digit may follow a leading zero.
         _ = take("-")
         if !take("0") { try skipDigits() }
+
+        // The fraction and the exponent are optional.
         if take(".") { try skipDigits() }
         if take("e") || take("E") {
             if !take("+") { _ = take("-") }
             try skipDigits()
         }
+
         return JSONNumber(validated: String(decoding: bytes[start..<position], as: UTF8.self))
     }
 
@@ -209,6 +232,7 @@ private struct OpenContainer {
     /// In an object, the key of the value that is being read.
     var key = ""
     private(set) var isEmpty = true
+    /// The contents so far: `object` if `isObject` is true, and otherwise `elements`.
     private var object = JSONObject()
     private var elements: [JSONValue] = []
 
@@ -224,7 +248,8 @@ private struct OpenContainer {
         isEmpty = false
     }
 
-    /// Most containers are small. Growing them from nothing would take three allocations.
+    /// Makes room for four values. Most containers are that small, and growing them from nothing
+    /// would take three allocations.
     private mutating func reserveCapacity() {
         if isObject { object.reserveCapacity(4) } else { elements.reserveCapacity(4) }
     }

@@ -1,3 +1,4 @@
+/// Helpers for code that checks the type of a value, and reports a wrong value.
 extension JSONValue {
     /// The value as an `Int`; nil if it is not a whole number or does not fit.
     package var integer: Int? {
@@ -10,7 +11,8 @@ extension JSONValue {
         if case .number(let number) = self { number.isWhole } else { false }
     }
 
-    /// A short description of the value for error messages, on one line.
+    /// A short description of the value for error messages, on one line: `null`, `1.5`, `"n1"`,
+    /// `an array` or `an object`. Long numbers and strings end in `…`.
     package var summary: String {
         switch self {
         case .null, .bool: description
@@ -21,8 +23,11 @@ extension JSONValue {
         }
     }
 
+    /// The number of Unicode scalars of a number or a string that a summary shows.
+    private static let summaryLength = 40
+
     private static func shorten(_ text: String) -> String {
-        let start = text.unicodeScalars.prefix(40)
+        let start = text.unicodeScalars.prefix(summaryLength)
         return start.endIndex == text.endIndex ? text : String(start) + "…"
     }
 }

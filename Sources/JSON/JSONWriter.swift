@@ -1,7 +1,8 @@
 extension JSONValue {
     /// Appends the value's text to `bytes`, on one line, without whitespace and with only the
-    /// escapes that JSON requires.
+    /// escapes that JSON requires: `{"type":"gossip","messages":[1,2]}`.
     public func write(into bytes: inout [UInt8]) {
+        // The writer becomes the array's only owner, so that appending does not copy it.
         var writer = JSONWriter(bytes: bytes)
         bytes = []
         writer.write(self)
@@ -35,7 +36,17 @@ extension JSONValue: CustomStringConvertible {
     }
 }
 
-/// Writes JSON as bytes. Like `JSONReader`, it does not recurse, and so needs little stack.
+/// Writes JSON as bytes, on one line or indented:
+///
+///     indentedLevels 0             indentedLevels 1
+///
+///     {"id":1,"values":[7,8]}      {
+///                                    "id": 1,
+///                                    "values": [7,8]
+///                                  }
+///
+/// Like `JSONReader`, it does not recurse, and so needs little stack. A `depth` is the nesting
+/// level of a container, which is 1 for the outermost container.
 private struct JSONWriter {
     /// An array or an object whose closing bracket has not been written yet.
     private struct OpenContainer {
@@ -46,7 +57,7 @@ private struct JSONWriter {
 
         let items: Items
         /// The number of items that have been begun.
-        var position = 0
+        var begunCount = 0
     }
 
     var bytes: [UInt8]
@@ -55,6 +66,8 @@ private struct JSONWriter {
     /// True if the members of objects are sorted by key.
     var sortsMembers = false
 
+    /// Writes a whole value. While a nested container is written, the containers around it wait in
+    /// `parents`.
     mutating func write(_ value: JSONValue) {
         guard var container = begin(value) else { return }
         var parents: [OpenContainer] = []
@@ -71,7 +84,8 @@ private struct JSONWriter {
         }
     }
 
-    /// Writes a scalar and returns nil, or writes the opening bracket of a container.
+    /// Writes a scalar and returns nil, or writes the opening bracket of a container and returns
+    /// the container.
     private mutating func begin(_ value: JSONValue) -> OpenContainer? {
         switch value {
         case .null: bytes.append(contentsOf: "null".utf8)
@@ -89,19 +103,19 @@ private struct JSONWriter {
         return nil
     }
 
-    /// Writes the rest of `container` and returns nil, or stops at a nested container and returns
-    /// that.
+    /// Writes the rest of `container` and returns nil, or stops after the opening bracket of a
+    /// nested container and returns the nested container.
     private mutating func resume(_ container: inout OpenContainer, depth: Int) -> OpenContainer? {
         switch container.items {
         case .elements(let elements):
-            for index in container.position..<elements.count {
-                advance(&container, depth: depth)
+            for index in container.begunCount..<elements.count {
+                beginItem(&container, depth: depth)
                 if let child = begin(elements[index]) { return child }
             }
             close(container, with: "]", depth: depth)
         case .members(let members):
-            for index in container.position..<members.count {
-                advance(&container, depth: depth)
+            for index in container.begunCount..<members.count {
+                beginItem(&container, depth: depth)
                 bytes.append(json: members[index].key)
                 append(":")
                 if depth <= indentedLevels { append(" ") }
@@ -113,16 +127,18 @@ private struct JSONWriter {
     }
 
     /// Writes the comma and the line break before the next item, and counts the item.
-    private mutating func advance(_ container: inout OpenContainer, depth: Int) {
-        if container.position > 0 { append(",") }
+    private mutating func beginItem(_ container: inout OpenContainer, depth: Int) {
+        if container.begunCount > 0 { append(",") }
         if depth <= indentedLevels { breakLine(indentation: depth) }
-        container.position += 1
+        container.begunCount += 1
     }
 
+    /// Writes the closing bracket. In indented text it gets its own line, unless the container is
+    /// empty.
     private mutating func close(
         _ container: OpenContainer, with bracket: Unicode.Scalar, depth: Int
     ) {
-        if depth <= indentedLevels, container.position > 0 { breakLine(indentation: depth - 1) }
+        if depth <= indentedLevels, container.begunCount > 0 { breakLine(indentation: depth - 1) }
         append(bracket)
     }
 
@@ -136,17 +152,20 @@ private struct JSONWriter {
     }
 }
 
-/// The texts of scalars.
+/// The JSON texts of numbers and strings, for code that writes a line without building a
+/// `JSONValue`.
 extension [UInt8] {
-    /// Appends a whole number in decimal digits.
+    /// Appends a whole number in decimal digits, such as `-42`.
     package mutating func append(decimal number: Int) {
         if number < 0 { append(UInt8(ascii: "-")) }
+
         var first = count
         var rest = number.magnitude
         repeat {
             append(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10))
             rest /= 10
         } while rest > 0
+
         // The digits were appended in reverse order.
         var last = count - 1
         while first < last {
@@ -156,12 +175,13 @@ extension [UInt8] {
         }
     }
 
-    /// Appends a string as JSON, with only the escapes that it requires.
+    /// Appends a string as JSON, with only the escapes that it requires: `"café \"A\"\n"`.
     package mutating func append(json string: String) {
         append(UInt8(ascii: "\""))
         let start = count
         self += string.utf8
-        // Searching an array is several times as fast as searching a string.
+        // Copy first and escape afterwards: searching an array is several times as fast as
+        // searching a string.
         if let first = self[start...].firstIndex(where: Self.needsEscape) {
             escapeBytes(from: first)
         }
@@ -184,6 +204,7 @@ extension [UInt8] {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
 
+    /// Appends the escape of a byte that needs it, such as `\n`, `\u001b` or `\"`.
     private mutating func append(escaping byte: UInt8) {
         append(UInt8(ascii: "\\"))
         switch byte {

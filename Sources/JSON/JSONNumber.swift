@@ -1,0 +1,50 @@
+/// A JSON number, stored as its text so that it is passed on unchanged.
+///
+/// Equality compares the text, so 1, 1.0 and 1e0 are three different numbers.
+public struct JSONNumber: Hashable, Sendable {
+    /// The number's JSON text.
+    public let text: String
+
+    /// Creates a number from `text`, which must be a valid JSON number.
+    package init(validated text: String) {
+        self.text = text
+    }
+
+    /// Creates a whole number.
+    public init(_ integer: some BinaryInteger) {
+        text = String(integer)
+    }
+
+    /// Creates a number with the shortest text that reads back as `double`; nil if `double` is not
+    /// finite.
+    public init?(_ double: Double) {
+        guard double.isFinite else { return nil }
+        text = double.description
+    }
+
+    /// The number as an `Int`; nil if it has a fraction or an exponent, or does not fit.
+    public var integer: Int? {
+        // `Int(text)` is generic, and takes several times as long. The digits are added up as a
+        // negative number, because `Int.min` has no positive counterpart.
+        var negated = 0
+        for byte in text.utf8 where byte != UInt8(ascii: "-") {
+            // Any other byte, such as `.` or `e`, gives 10 or more.
+            let digit = Int(byte &- UInt8(ascii: "0"))
+            guard digit < 10 else { return nil }
+
+            let (shifted, didShiftOverflow) = negated.multipliedReportingOverflow(by: 10)
+            let (next, didDigitOverflow) = shifted.subtractingReportingOverflow(digit)
+            if didShiftOverflow || didDigitOverflow { return nil }
+            negated = next
+        }
+
+        if text.utf8.first == UInt8(ascii: "-") { return negated }
+        return negated == .min ? nil : -negated
+    }
+
+    /// True if the number has neither a fraction nor an exponent. It may be too large for an `Int`.
+    package var isWhole: Bool {
+        // Setting the bit 0x20 turns `E` into `e`.
+        text.utf8.allSatisfy { $0 != UInt8(ascii: ".") && ($0 | 0x20) != UInt8(ascii: "e") }
+    }
+}

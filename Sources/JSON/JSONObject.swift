@@ -1,0 +1,74 @@
+/// A JSON object that preserves the order of its members, such as `{"type":"read","msg_id":1}`.
+///
+/// Equality ignores the order. Duplicate keys are preserved too; the subscript returns the value of
+/// the last one, as most parsers do.
+public struct JSONObject: Sendable {
+    /// A key and its value.
+    public struct Member: Sendable {
+        /// The key, with its escapes decoded.
+        public let key: String
+        /// The value of the key.
+        public let value: JSONValue
+    }
+
+    /// The members in order.
+    public private(set) var members: [Member] = []
+
+    /// Creates an empty object.
+    public init() {}
+
+    /// Creates an object with `members` in their order.
+    public init(_ members: some Sequence<(String, JSONValue)>) {
+        self.members = members.map(Member.init)
+    }
+
+    /// The value of `key`; nil if there is none. O(members).
+    ///
+    /// Setting a value replaces that of the last member with this key, or appends a new member.
+    /// Setting nil removes all members with this key.
+    public subscript(key: String) -> JSONValue? {
+        get { members.last { $0.key.isName(key) }?.value }
+        set {
+            guard let newValue else { return members.removeAll { $0.key.isName(key) } }
+
+            let member = Member(key: key, value: newValue)
+            if let index = members.lastIndex(where: { $0.key.isName(key) }) {
+                members[index] = member
+            } else {
+                members.append(member)
+            }
+        }
+    }
+
+    /// Adds a member at the end, even if its key already exists.
+    public mutating func append(_ key: String, _ value: JSONValue) {
+        members.append(Member(key: key, value: value))
+    }
+
+    mutating func reserveCapacity(_ count: Int) { members.reserveCapacity(count) }
+
+    /// The members sorted by key. Members with the same key keep their order, since sorting is
+    /// stable.
+    package var sortedMembers: [Member] {
+        members.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
+    }
+}
+
+extension JSONObject: Hashable {
+    /// Returns true if both objects have the same members in any order.
+    public static func == (left: JSONObject, right: JSONObject) -> Bool {
+        JSONValue.object(left) == .object(right)
+    }
+
+    /// Hashes the members in the order of their keys.
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(JSONValue.object(self))
+    }
+}
+
+extension JSONObject: ExpressibleByDictionaryLiteral {
+    /// Creates an object with its members in the order written.
+    public init(dictionaryLiteral members: (String, JSONValue)...) {
+        self.init(members)
+    }
+}
