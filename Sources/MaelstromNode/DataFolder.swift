@@ -2,8 +2,11 @@ import Files
 import Maelstrom
 import Synchronization
 
-/// A directory with a file for each durable node, named after the node, so that all nodes of a
-/// cluster can have the same command line.
+/// The folder of `--data-dir`, in which a node keeps its clients' values so that they survive a
+/// crash.
+///
+/// Each node has a file named after it, such as `n0.values`, so that all nodes of a cluster can
+/// have the same command line. A process opens only the file of its own node.
 final class DataFolder: ServiceStorage {
     private let folder: String
     /// The file of this process's node, which is locked as long as the process lives.
@@ -13,7 +16,9 @@ final class DataFolder: ServiceStorage {
     init(path: String) throws(SystemFailure) {
         folder = path
         try Folder.create(path)
-        // A new directory survives a power failure only if its parent is synced too.
+
+        // A new directory survives a power failure only if its parent is synced too. Each component
+        // of the path may be new, so go up once for each.
         var ancestor = path
         for _ in path.split(separator: "/") {
             ancestor += "/.."
@@ -23,7 +28,8 @@ final class DataFolder: ServiceStorage {
 
     func path(of node: String) -> String { "\(folder)/\(Self.fileName(of: node))" }
 
-    /// Returns a file name that no other node has, even if the file system ignores case.
+    /// Returns a file name that no other node has, even if the file system ignores case. Capitals
+    /// and special characters are percent-encoded: the file of `N/1` is `%4e%2f1.values`.
     private static func fileName(of node: String) -> String {
         let name = node.utf8.map { byte in
             switch byte {
@@ -41,6 +47,7 @@ final class DataFolder: ServiceStorage {
             // An earlier attempt may still hold the file open.
             file = nil
             file = try LockedFile(appendingTo: path(of: node))
+
             // A new file survives a power failure only if its directory is synced too.
             Folder.synchronize(folder)
             return try file?.readRest() ?? []

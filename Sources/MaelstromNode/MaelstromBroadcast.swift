@@ -8,6 +8,9 @@ import Maelstrom
 package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
+///
+/// This type holds the help and parses the arguments. `NodeOptions` decides which protocol they
+/// select, and `NodeProcess` runs the node.
 struct MaelstromBroadcast: DocumentedCommand {
     static let shortHelp = ShortHelp(
         [
@@ -87,10 +90,13 @@ struct MaelstromBroadcast: DocumentedCommand {
             valueName: "folder"),
         completion: .directory)
     var dataDir: String?
+
     @OptionGroup(title: "Protocol") var options: ScenarioOptions
 
+    /// Runs the command, and exits.
     static func main() {
         guard CommandLine.arguments.count == 1 else { runAndExit() }
+
         // Without options there is nothing to parse. The parser would treble the time to the first
         // reply.
         exit(after: { try serve(NamedScenario.defaultNode.scenario, with: NodeOptions()) })
@@ -98,6 +104,8 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     private var nodeOptions: NodeOptions { NodeOptions(given: options.given, dataFolder: dataDir) }
 
+    /// Turns each word without an option into its option, such as `tree4` into `--topology tree4`,
+    /// and then checks all options.
     mutating func validate() throws {
         let challenges = words.filter(isChallenge)
         for word in words where !challenges.contains(word) {
@@ -112,11 +120,12 @@ struct MaelstromBroadcast: DocumentedCommand {
         words = []
 
         try nodeOptions.validate()
+        // A challenge is refused last, because its error suggests a command with the other options.
         if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
-    /// Returns true if `word` can only mean a challenge. `3d` is also a topology, unless the
-    /// command has another.
+    /// Returns true if `word` can only mean a challenge, such as `3c`. The word `3d` is also the
+    /// name of a topology, and counts as the topology unless the command names another.
     private func isChallenge(_ word: String) -> Bool {
         guard BroadcastChallenge.named(word) != nil else { return false }
         let hasOtherTopology =
@@ -133,6 +142,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         try Self.serve(scenario, with: nodeOptions)
     }
 
+    /// Runs the node until its input ends.
     private static func serve(_ scenario: Scenario, with options: NodeOptions) throws {
         let settings = options.settings(in: scenario)
         var process = NodeProcess(
@@ -145,6 +155,7 @@ struct MaelstromBroadcast: DocumentedCommand {
         }
     }
 
+    /// Opens the folder of `--data-dir`, and creates it if necessary.
     private static func folder(at path: String) throws -> DataFolder {
         do {
             return try DataFolder(path: path)

@@ -5,9 +5,17 @@ import Maelstrom
 import Platform
 import SystemPackage
 
-/// Runs a service on the process's standard streams, in one thread, until its input ends.
+/// The event loop of `maelstrom-broadcast`. It runs a `BroadcastService`, which does no I/O itself,
+/// on the process's standard streams, in one thread, until the input ends.
+///
+/// Each turn waits for input or the next timer, serves the lines that have arrived, fires the
+/// timers that are due, and writes the output.
 struct NodeProcess {
+    /// The most bytes that one turn reads from stdin.
+    private static let readSize = 256 << 10
+
     private var service: BroadcastService
+    /// The first lines of the log on stderr.
     private let introduction: [String]
     private var splitter = LineSplitter(limit: Packet.lineLimit)
     /// The time before which no timer fires, because it is reserved for input.
@@ -29,7 +37,8 @@ struct NodeProcess {
         // A write to a closed pipe then fails with EPIPE instead of ending the process.
         _ = signal(SIGPIPE, SIG_IGN)
         for line in introduction { service.output.report(line) }
-        var buffer = [UInt8](repeating: 0, count: 256 << 10)
+
+        var buffer = [UInt8](repeating: 0, count: Self.readSize)
         while true {
             if FileDescriptor.standardInput.wait(for: POLLIN, atMost: millisecondsToDeadline) {
                 guard let count = try read(into: &buffer) else { continue }
@@ -37,6 +46,7 @@ struct NodeProcess {
                 splitter.append(buffer[..<count])
                 while let line = splitter.next() { serve(line) }
             }
+
             // Serve pending input before timers. Otherwise a node that wakes up late would send its
             // batch without the values that have arrived meanwhile.
             fireTimers()
@@ -55,6 +65,7 @@ struct NodeProcess {
         }
     }
 
+    /// Serves a last line that has no line break, stops the node, and writes the remaining output.
     private mutating func finish() throws {
         if let line = splitter.takeRest() { serve(line) }
         service.stop(at: now)
@@ -97,7 +108,8 @@ struct NodeProcess {
     /// The time until the next timer may fire, rounded up; nil if none is set.
     private var millisecondsToDeadline: Int32? {
         guard let deadline = service.nextDeadline else { return nil }
-        let microseconds = max(0, (max(deadline, endOfBackoff) - now).microseconds)
+        let earliestFiring = max(deadline, endOfBackoff)
+        let microseconds = max(0, (earliestFiring - now).microseconds)
         return Int32(clamping: (microseconds + 999) / 1_000)
     }
 }

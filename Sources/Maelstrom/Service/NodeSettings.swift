@@ -4,21 +4,26 @@ public import Engine
 public struct NodeSettings: Hashable, Sendable {
     /// The protocol by which the node spreads values.
     public var broadcastProtocol: BroadcastProtocol
+
     /// The topology of the cluster. If nil, the node uses the neighbours that Maelstrom suggests,
     /// and all other nodes until then.
     public var clusterTopology: ClusterTopology? {
         get { overlay.map(ClusterTopology.init) }
         set { overlay = newValue?.overlay }
     }
-    /// The same as `clusterTopology`, but also nil for a topology that the enum lacks.
+
+    /// The same as `clusterTopology`, as the older enum `Topology`. It is also nil for a topology
+    /// that the enum has no case for.
     public var topology: Topology? {
         get { overlay.flatMap(Topology.init) }
         set { overlay = newValue?.overlay }
     }
+
     /// The seed of the node's random numbers, which also depend on its index in the cluster.
     public var seed: UInt64
 
-    /// The storage of `clusterTopology` and `topology`.
+    /// The topology in the engine's own form. `clusterTopology` and `topology` are two public views
+    /// of it.
     package var overlay: Overlay?
 
     /// Creates settings; by default with the neighbours that Maelstrom suggests.

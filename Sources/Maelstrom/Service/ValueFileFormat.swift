@@ -1,12 +1,28 @@
 /// The format of the append-only log in which a durable node keeps the values of its clients.
 ///
-/// The first line is `firstLine`. Every other line is a value: the CRC-32 of its JSON text in eight
-/// hexadecimal digits, a space, and the text. Blank lines divide the values into segments.
+///     values of maelstrom-broadcast, format 1
+///     83dcefb7 1
+///     1ad5be0d 2
+///
+///     be7f3b4a "three"
+///
+/// The first line is `firstLine`. Each further line is a value: the CRC-32 of its JSON text in
+/// eight hexadecimal digits, a space, and the text. Blank lines divide the values into segments,
+/// from which `ValueStore` computes sequence numbers.
+///
+/// A crash may leave the last line incomplete. Such a torn write is dropped. A damaged line
+/// anywhere else is an error, because its value may have been acknowledged.
 enum ValueFileFormat {
     static let firstLine = "values of maelstrom-broadcast, format 1"
+    static let lineBreak = UInt8(ascii: "\n")
+    /// The number of hexadecimal digits of a checksum.
+    private static let checksumLength = 8
+    /// The offset of the JSON text in a line: after the checksum and the space.
+    private static let textOffset = checksumLength + 1
 
     /// A file that cannot be read without losing values.
     enum Corruption: Error, Hashable {
+        /// The file does not begin with `firstLine`.
         case otherFormat
         /// The line with this number, counted from 1, is corrupt.
         case wrong(line: Int)
@@ -15,30 +31,39 @@ enum ValueFileFormat {
     /// Appends the line for the value with this JSON text.
     static func append(_ text: [UInt8], to file: inout [UInt8]) {
         let digits = String(checksum(of: text), radix: 16)
-        file += repeatElement(UInt8(ascii: "0"), count: 8 - digits.utf8.count)
+        file += repeatElement(UInt8(ascii: "0"), count: checksumLength - digits.utf8.count)
         file += digits.utf8
         file.append(UInt8(ascii: " "))
         file += text
         file.append(lineBreak)
     }
 
-    /// The values in a file, and the state needed to append to it.
+    // MARK: Reading
+
+    /// The values in a file, and the state needed to append to it. The defaults describe a new
+    /// file.
     struct Contents {
         /// The values, by segment. The last segment is empty unless a value ends the file.
         var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
-        var length = 0
-        /// The bytes that must come before the next line.
-        var missing = Array("\(firstLine)\n".utf8)
+        var validLength = 0
+        /// The bytes that must come before the next line: the header, a line break, or nothing.
+        var missingBytes = Array("\(firstLine)\n".utf8)
 
         /// Adds the value of a line or, if the line has none, begins a new segment.
-        fileprivate mutating func add(_ values: [JSONValue]) {
-            if values.isEmpty {
-                segments.append([])
-            } else {
-                segments[segments.count - 1] += values
+        fileprivate mutating func add(_ line: Line) {
+            switch line {
+            case .value(let value): segments[segments.count - 1].append(value)
+            case .separator: segments.append([])
             }
         }
+    }
+
+    /// An intact line.
+    fileprivate enum Line {
+        case value(JSONValue)
+        /// A blank line or a header line. Concatenated files have several header lines.
+        case separator
     }
 
     /// Reads a file.
@@ -49,61 +74,73 @@ enum ValueFileFormat {
         // After a power failure, bytes that were not synced may read as zeros.
         let end = file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0
         var lines = file[..<end].split(separator: lineBreak, omittingEmptySubsequences: false)
-        let rest = lines.removeLast()
-        guard trimmed(lines.first ?? rest).elementsEqual(firstLine.utf8) else {
-            guard lines.isEmpty, firstLine.utf8.starts(with: rest) else { throw .otherFormat }
+        // The text after the last line break, which is normally empty.
+        let tail = lines.removeLast()
+
+        // The header. A file that ends within it counts as new.
+        let hasHeader = trimmed(lines.first ?? tail).elementsEqual(firstLine.utf8)
+        guard hasHeader else {
+            let endsWithinHeader = lines.isEmpty && firstLine.utf8.starts(with: tail)
+            guard endsWithinHeader else { throw .otherFormat }
             return Contents()
         }
-        var contents = Contents(length: end - rest.count, missing: [])
-        for (index, line) in lines.enumerated() {
-            guard let values = values(in: line) else { throw .wrong(line: index + 1) }
-            contents.add(values)
+
+        // The complete lines, which must all be intact.
+        var contents = Contents(validLength: end - tail.count, missingBytes: [])
+        for (index, bytes) in lines.enumerated() {
+            guard let line = parse(bytes) else { throw .wrong(line: index + 1) }
+            contents.add(line)
         }
-        if let values = values(in: rest) {
-            if !rest.isEmpty { contents.add(values) }
-            contents.length = end
-            contents.missing = rest.isEmpty ? [] : [lineBreak]
-        } else if !isStart(rest) {
+        if tail.isEmpty { return contents }
+
+        // The tail is an intact line without its line break, a torn write, or damage.
+        if let line = parse(tail) {
+            contents.add(line)
+            contents.validLength = end
+            contents.missingBytes = [lineBreak]
+        } else if !isTornWrite(tail) {
             throw .wrong(line: lines.count + 1)
         }
         return contents
     }
 
-    static let lineBreak = UInt8(ascii: "\n")
+    /// Reads a line such as `83dcefb7 1`, without its line break; nil if the line is damaged.
+    private static func parse(_ bytes: ArraySlice<UInt8>) -> Line? {
+        let line = trimmed(bytes)
+        if line.isEmpty || line.elementsEqual(firstLine.utf8) { return .separator }
 
-    /// Returns the value in a line without its line break; nil if the line is damaged.
-    ///
-    /// Blank lines have no value. Neither has a header line, of which concatenated files have
-    /// several.
-    private static func values(in line: ArraySlice<UInt8>) -> [JSONValue]? {
-        let line = trimmed(line)
-        if line.isEmpty || line.elementsEqual(firstLine.utf8) { return [] }
-        let text = line.dropFirst(9)
+        // The checksum is right if writing the text gives the same line again.
+        let text = line.dropFirst(textOffset)
         var expected: [UInt8] = []
         append(Array(text), to: &expected)
         guard line.elementsEqual(expected.dropLast()) else { return nil }
-        return (try? JSONValue(parsing: text)).map { [$0] }
+
+        guard let value = try? JSONValue(parsing: text) else { return nil }
+        return .value(value)
     }
 
     /// Returns `line` without what editors add: a byte-order mark, blanks and carriage returns.
     private static func trimmed(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
         let text = line.starts(with: byteOrderMark) ? line.dropFirst(byteOrderMark.count) : line
+
         let blanks = Array(" \t\r".utf8)
         guard let last = text.lastIndex(where: { !blanks.contains($0) }) else { return [] }
         return text[...last].drop { blanks.contains($0) }
     }
 
-    /// Returns true if `rest`, whose checksum is wrong, is a possible prefix of a line.
-    private static func isStart(_ rest: ArraySlice<UInt8>) -> Bool {
-        let digits = rest.prefix(8)
-        guard digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }),
-            rest.count <= 8 || rest[digits.endIndex] == UInt8(ascii: " ")
-        else { return false }
+    /// Returns true if `tail`, which is not an intact line, is a possible prefix of a line, such as
+    /// `be7f` or `be7f3b4a "thr`.
+    private static func isTornWrite(_ tail: ArraySlice<UInt8>) -> Bool {
+        let digits = tail.prefix(checksumLength)
+        guard digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }) else { return false }
+        if tail.count > checksumLength, tail[digits.endIndex] != UInt8(ascii: " ") { return false }
+
         // The line is complete, and only its line break is damaged.
-        if values(in: rest.dropLast())?.isEmpty == false { return false }
+        if case .value? = parse(tail.dropLast()) { return false }
+
         // A prefix of a number may be a valid number. That is not true of any other JSON value.
-        return switch try? JSONValue(parsing: rest.dropFirst(9)) {
+        return switch try? JSONValue(parsing: tail.dropFirst(textOffset)) {
         case nil, .number: true
         default: false
         }
@@ -113,13 +150,25 @@ enum ValueFileFormat {
 
     /// Returns the CRC-32 of `bytes`, as in zip files.
     static func checksum(of bytes: [UInt8]) -> UInt32 {
-        ~bytes.reduce(~0) { rest, byte in
-            rest >> 8 ^ remainders[Int(UInt8(truncatingIfNeeded: rest) ^ byte)]
+        var remainder = UInt32.max
+        for byte in bytes {
+            let index = UInt8(truncatingIfNeeded: remainder) ^ byte
+            remainder = (remainder >> 8) ^ remainders[Int(index)]
         }
+        return ~remainder
     }
 
+    /// The generator polynomial of CRC-32, with its bits in reverse order.
+    private static let polynomial: UInt32 = 0xEDB8_8320
+
     /// The CRC lookup table: the remainder of each byte.
-    private static let remainders: [UInt32] = (0..<256).map { byte in
-        (0..<8).reduce(byte) { rest, _ in rest & 1 == 1 ? rest >> 1 ^ 0xEDB8_8320 : rest >> 1 }
+    private static let remainders: [UInt32] = (0..<256).map { (byte: UInt32) in
+        var remainder = byte
+        for _ in 0..<8 {
+            let isLowestBitSet = remainder & 1 == 1
+            remainder >>= 1
+            if isLowestBitSet { remainder ^= polynomial }
+        }
+        return remainder
     }
 }

@@ -1,5 +1,8 @@
-/// Searches in long texts. They scan a block at a time in loops without an early exit, which the
-/// compiler vectorizes (SIMD). That is over ten times as fast as `firstIndex(of:)`.
+/// Searches in long texts, such as the search for the end of a line in `LineSplitter`.
+///
+/// Each search first skips whole blocks, and then looks at single bytes. The loop over a block has
+/// no early exit, so the compiler vectorizes it (SIMD). That is over ten times as fast as
+/// `firstIndex(of:)`.
 extension Array where Element == UInt8 {
     private static var blockLength: Int { 256 }
 
@@ -7,6 +10,7 @@ extension Array where Element == UInt8 {
     package func firstIndex(of byte: UInt8, from start: Int) -> Int? {
         var start = start
         while count - start >= Self.blockLength {
+            // The XOR of equal bytes is 0, so the minimum is 0 if the block contains `byte`.
             var least = UInt8.max
             for index in start..<start + Self.blockLength {
                 least = Swift.min(least, self[index] ^ byte)
@@ -14,6 +18,7 @@ extension Array where Element == UInt8 {
             if least == 0 { break }
             start += Self.blockLength
         }
+
         return self[start...].firstIndex(of: byte)
     }
 
@@ -22,6 +27,7 @@ extension Array where Element == UInt8 {
         let end = Swift.min(count, other.count)
         var start = 0
         while end - start >= Self.blockLength {
+            // This stays 0 if the two blocks are equal.
             var difference: UInt8 = 0
             for index in start..<start + Self.blockLength {
                 difference |= self[index] ^ other[index]
@@ -29,6 +35,7 @@ extension Array where Element == UInt8 {
             if difference != 0 { break }
             start += Self.blockLength
         }
+
         while start < end, self[start] == other[start] { start += 1 }
         return start
     }

@@ -1,9 +1,12 @@
 import Engine
 
-/// A message between nodes: `{"type": "gossip", "messages": [...]}`.
+/// A message between nodes, with JSON values. The engine's form of the same message is
+/// `Message.Content`, in which a `MessageInterner` has replaced each value with its number.
 ///
-/// Without other keys, `messages` are new values being disseminated. Anti-entropy adds a
-/// key:
+///     {"src":"n1","dest":"n2","body":{"type":"gossip","messages":[7,8]}}
+///
+/// Without other keys, `messages` are new values being disseminated. Anti-entropy, the periodic
+/// exchange that repairs losses, adds a key:
 ///
 /// | key | meaning |
 /// |---|---|
@@ -37,9 +40,13 @@ public struct Gossip: Hashable, Sendable {
 
     /// A control message, with JSON values in place of value IDs.
     package struct ControlMessage: Hashable, Sendable {
+        /// The value of `says`.
         let verb: String
+        /// The values in `about`.
         let named: [JSONValue]
         let numbers: [Int]
+        /// The extra data of a protocol file (a protocol written in Python); empty if there is
+        /// none.
         var data = ""
     }
 
@@ -58,6 +65,8 @@ public struct Gossip: Hashable, Sendable {
     }
 }
 
+// MARK: Receiving
+
 extension Gossip {
     /// Returns the gossip as a message for the engine's node. Adds new values to `interner`.
     func message(_ interner: inout MessageInterner) -> Message.Content {
@@ -68,6 +77,7 @@ extension Gossip {
             case .repair: .repair
             case .pull, .digest, .wanted: .request
             }
+
         if let controlMessage {
             let named = controlMessage.named.map { interner.number(of: $0) }
             return Message.Content(
@@ -76,6 +86,7 @@ extension Gossip {
                     controlMessage.verb, naming: named, numbers: controlMessage.numbers,
                     data: Array(controlMessage.data.utf8)))
         }
+
         switch purpose {
         case .dissemination, .repair, .pull:
             return Message.Content(kind: kind, payload: .batch(values))
@@ -89,6 +100,12 @@ extension Gossip {
     }
 }
 
+// MARK: Sending
+
+/// A line is written from the engine's message as bytes, without building JSON values:
+///
+///     {"src":"n1","dest":"n2","body":{"type":"gossip","messages":[7,8],"repair":true}}
+///     └─── lineStart ───┘    └─────────── bodyStart ─────────────┘└─── writeRest ────┘
 extension Gossip {
     /// The part of a line between the name of its receiver and the first value.
     static let bodyStart = #","body":{"type":"gossip","messages":["#
@@ -105,7 +122,7 @@ extension Gossip {
         return line
     }
 
-    /// Appends the rest of a line from the first value on.
+    /// Appends the rest of a line from the first value on, with its line break.
     static func writeRest(
         of message: Message.Content, _ interner: MessageInterner, into line: inout [UInt8]
     ) {
@@ -115,6 +132,8 @@ extension Gossip {
         case .batch(let values), .difference(let values, _): interner.write(values, into: &line)
         case .digest: break
         }
+
+        // The members are the keys after `messages`, such as `repair` and `digest`.
         let members = message.members
         if members.isEmpty {
             line += "]}}\n".utf8
@@ -133,50 +152,6 @@ extension Gossip {
             }
         }
         line += "}}\n".utf8
-    }
-}
-
-extension Message.Content {
-    /// The message split in two, to be sent in this order; nil for a single value, and if it has a
-    /// control message.
-    ///
-    /// The second half asks for the reply. The halves of a digest are answered separately, each as
-    /// if it were complete. So the sender gets some redundant values, but none is lost.
-    var halves: (Message.Content, Message.Content)? {
-        if controlMessage != nil { return nil }
-        switch payload {
-        case .one: return nil
-        case .batch, .all:
-            let first = kind == .dissemination ? kind : .repair
-            return Self.halves(of: values).map {
-                (Self(kind: first, payload: .batch($0)), Self(kind: kind, payload: .batch($1)))
-            }
-        case .digest(let held):
-            return Self.halves(of: Array(held)).map {
-                (
-                    Self(kind: kind, payload: .digest(ValueSet($0))),
-                    Self(kind: kind, payload: .digest(ValueSet($1)))
-                )
-            }
-        case .difference(let values, let wanted) where !values.isEmpty:
-            return (
-                Self(kind: .repair, payload: .batch(values)),
-                Self(kind: kind, payload: .difference([], wanted: wanted))
-            )
-        case .difference(_, let wanted):
-            return Self.halves(of: Array(wanted)).map {
-                (
-                    Self(kind: kind, payload: .difference([], wanted: ValueSet($0))),
-                    Self(kind: kind, payload: .difference([], wanted: ValueSet($1)))
-                )
-            }
-        }
-    }
-
-    private static func halves(of values: [ValueID]) -> ([ValueID], [ValueID])? {
-        guard values.count > 1 else { return nil }
-        let middle = values.count / 2
-        return (Array(values[..<middle]), Array(values[middle...]))
     }
 }
 

@@ -2,6 +2,12 @@
 ///
 /// Each byte is examined once, and kept until its line is taken. A line longer than the limit is
 /// not kept: it is skipped and reported.
+///
+/// After each `append`, call `next` until it returns nil. At the end of the stream, call
+/// `takeRest`.
+///
+///     bytes   {"a":1}\n{"b":2}\n{"c":3, ... }\n{"d"
+///             └── lines taken ─┘^ start     ^ scanned
 package struct LineSplitter: Sendable {
     /// A line of the stream.
     package enum Line: Hashable {
@@ -30,9 +36,11 @@ package struct LineSplitter: Sendable {
     /// Release earlier lines first: if a slice of them still exists, this copies all remaining
     /// bytes.
     package mutating func append(_ piece: ArraySlice<UInt8>) {
+        // Drop the lines that have been taken.
         bytes.removeSubrange(..<start)
         scanned -= start
         start = 0
+
         bytes.append(contentsOf: piece)
     }
 
@@ -43,6 +51,7 @@ package struct LineSplitter: Sendable {
             skipIfTooLong()
             return nil
         }
+
         defer {
             start = end + 1
             scanned = start
@@ -68,15 +77,18 @@ package struct LineSplitter: Sendable {
         bytes[start...].prefix(count)
     }
 
+    /// Returns the current line, which ends before the index `end`.
     private mutating func take(upTo end: Int) -> Line {
         let count = skipped + end - start
         skipped = 0
         return count > limit ? .tooLong(byteCount: count) : .whole(bytes[start..<end])
     }
 
+    /// Drops the bytes of the unfinished line if it is over the limit, and only counts them.
     private mutating func skipIfTooLong() {
         let count = bytes.count - start
         guard skipped + count > limit else { return }
+
         skipped += count
         bytes.removeAll()
         start = 0

@@ -1,8 +1,16 @@
 public import Engine
 
-/// A two-way mapping between values and the consecutive numbers that the engine uses for them.
+/// A two-way mapping between the JSON values that clients broadcast (Maelstrom calls them messages)
+/// and the consecutive numbers that the engine uses for them.
 ///
-/// Equal values share a number, which maps back to the spelling that was added first.
+/// Equal values share a number, which maps back to the spelling that was added first. After the
+/// values `70`, `"a"` and `[1]`, which get the numbers 0, 1 and 2:
+///
+///     texts    70,"a",[1],
+///     bounds   0  3   7   11
+///
+/// The number of a value is found in one of three tables, depending on the kind of the value:
+/// `smallIntegers`, `integers` or `others`.
 public struct MessageInterner: Sendable {
     /// The JSON texts of all values in the order of their numbers, each followed by a comma. So the
     /// text of a list is usually one contiguous slice, and replying to a read is mostly a copy.
@@ -29,11 +37,14 @@ public struct MessageInterner: Sendable {
         if let integer = message.integer, message != Self.negativeZero {
             return number(of: integer)
         }
+
+        // Linear probing: after a collision, try the next key.
         var key = message.hashValue
         while let known = others[key] {
             if self.message(known) == message { return known }
             key &+= 1
         }
+
         message.write(into: &texts)
         let number = finishText()
         others[key] = number
@@ -50,6 +61,7 @@ public struct MessageInterner: Sendable {
             integers[integer] = number
             return number
         }
+
         if integer >= smallIntegers.count {
             smallIntegers += repeatElement(-1, count: integer + 1 - smallIntegers.count)
         }
@@ -57,6 +69,7 @@ public struct MessageInterner: Sendable {
         return ValueID(Int(smallIntegers[integer]))
     }
 
+    /// Stores the text of a new integer, and returns its number.
     private mutating func add(_ integer: Int) -> ValueID {
         texts.append(decimal: integer)
         return finishText()
@@ -78,6 +91,7 @@ public struct MessageInterner: Sendable {
         }
     }
 
+    /// Returns a value's JSON text without its comma.
     private func text(_ number: ValueID) -> ArraySlice<UInt8> {
         texts[bounds[number.index]..<(bounds[number.index + 1] - 1)]
     }
@@ -88,18 +102,20 @@ public struct MessageInterner: Sendable {
     /// Appends the JSON text of a value.
     func write(_ number: ValueID, into line: inout [UInt8]) { line += text(number) }
 
-    /// Appends the JSON texts of values with commas between them.
+    /// Appends the JSON texts of values with commas between them: `70,"a",[1]`.
     func write(_ numbers: some Sequence<ValueID>, into line: inout [UInt8]) {
-        // Adjacent texts are copied together.
-        var piece = 0..<0
+        // Adjacent texts are copied together. `pending` is the range that is still to be copied.
+        var pending = 0..<0
         for number in numbers {
             let start = bounds[number.index]
-            if start != piece.upperBound {
-                line += texts[piece]
-                piece = start..<start
+            if start != pending.upperBound {
+                line += texts[pending]
+                pending = start..<start
             }
-            piece = piece.lowerBound..<bounds[number.index + 1]
+            pending = pending.lowerBound..<bounds[number.index + 1]
         }
-        if !piece.isEmpty { line += texts[piece.lowerBound..<(piece.upperBound - 1)] }
+
+        // Leave out the comma after the last value.
+        if !pending.isEmpty { line += texts[pending.lowerBound..<(pending.upperBound - 1)] }
     }
 }

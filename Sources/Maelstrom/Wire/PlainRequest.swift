@@ -1,5 +1,12 @@
 /// The fast path for requests in their usual form, read without building JSON values. Nearly every
-/// line that a node reads is a broadcast, a read, or gossip of integers.
+/// line that a node reads is a broadcast, a read, or gossip of integers:
+///
+///     {"id":4,"src":"c1","dest":"n0","body":{"type":"broadcast","msg_id":1,"message":7}}
+///     {"id":5,"src":"c1","dest":"n0","body":{"type":"read","msg_id":2}}
+///     {"id":6,"src":"n1","dest":"n0","body":{"type":"gossip","messages":[7,8],"repair":true}}
+///
+/// The work is done by three types below: `PlainFields` knows the keys, `PlainReader` reads the
+/// tokens, and `PlainName` makes the comparison of a key cheap.
 ///
 /// Reading fails at anything unusual, such as an unknown or duplicate key, an escape, or an error.
 /// `Packet` and `Request` then read the line, and they alone decide if it is valid. A differential
@@ -32,17 +39,19 @@ struct PlainRequest {
     var sender: Packet.Sender? { messageID.map { Packet.Sender(name: source, messageID: $0) } }
 }
 
-/// The keys of a packet and of its body, each nil until it is read.
+/// A parser for a packet and its body, with a field for each key, which is nil until it is read.
+///
+/// Each method that returns a Boolean returns false at anything unusual.
 private struct PlainFields {
     private var reader: PlainReader
-    /// The range of the sender's name in the line.
+    /// The ranges of the sender's and the receiver's names in the line.
     private(set) var source: Range<Int>?
     private(set) var destination: Range<Int>?
     private(set) var messageID: Int?
     private var type: PlainName?
     private var message: Int?
     private var messages: [Int]?
-    /// Only true is read.
+    /// True after `"repair":true`. It is never false: `"repair":false` counts as unusual.
     private var repair: Bool?
 
     init(_ line: ArraySlice<UInt8>) {
@@ -60,7 +69,7 @@ private struct PlainFields {
         }
     }
 
-    /// Reads the whole line. Returns false at anything unusual.
+    /// Reads the whole line: `{"src":"c1","dest":"n0","body":{...}}`.
     mutating func readPacket() -> Bool {
         guard reader.take("{") else { return false }
         repeat {
@@ -71,16 +80,19 @@ private struct PlainFields {
         return reader.take("}") && reader.takeEnd()
     }
 
+    /// Reads the value of one of the packet's own keys. The value of `id` is not needed.
     private mutating func readValue(of key: PlainName) -> Bool {
         switch key {
         case .id: reader.readInteger() != nil
-        case .source: Self.set(&source, reader.readString())
-        case .destination: Self.set(&destination, reader.readString())
+        case .source: Self.setOnce(&source, reader.readString())
+        case .destination: Self.setOnce(&destination, reader.readString())
+        // A body always sets `type`, so this refuses a second body.
         case .body: type == nil && readBody()
         default: false
         }
     }
 
+    /// Reads a body, which must have a type: `{"type":"read","msg_id":2}`.
     private mutating func readBody() -> Bool {
         guard reader.take("{") else { return false }
         repeat {
@@ -93,15 +105,16 @@ private struct PlainFields {
 
     private mutating func readBodyValue(of key: PlainName) -> Bool {
         switch key {
-        case .type: Self.set(&type, reader.readName())
-        case .messageID: Self.set(&messageID, reader.readInteger())
-        case .message: Self.set(&message, reader.readInteger())
-        case .messages: Self.set(&messages, readIntegers())
-        case .repair: Self.set(&repair, reader.takeTrue() ? true : nil)
+        case .type: Self.setOnce(&type, reader.readName())
+        case .messageID: Self.setOnce(&messageID, reader.readInteger())
+        case .message: Self.setOnce(&message, reader.readInteger())
+        case .messages: Self.setOnce(&messages, readIntegers())
+        case .repair: Self.setOnce(&repair, reader.takeTrue() ? true : nil)
         default: false
         }
     }
 
+    /// Reads an array of whole numbers: `[7,8]`.
     private mutating func readIntegers() -> [Int]? {
         guard reader.take("[") else { return nil }
         var integers: [Int] = []
@@ -113,14 +126,16 @@ private struct PlainFields {
         return reader.take("]") ? integers : nil
     }
 
-    /// Returns false if the key had a value before, or has none now.
-    private static func set<Value>(_ field: inout Value?, _ value: Value?) -> Bool {
+    /// Stores `value` in `field`. Returns false if the key is a duplicate, or if `value` is nil
+    /// because it could not be read.
+    private static func setOnce<Value>(_ field: inout Value?, _ value: Value?) -> Bool {
         guard field == nil, let value else { return false }
         field = value
         return true
     }
 }
 
+/// The keys and the request types that the fast path knows.
 extension PlainName {
     fileprivate static let id = PlainName("id")
     fileprivate static let source = PlainName("src")
@@ -176,7 +191,8 @@ struct PlainReader {
         return true
     }
 
-    /// Reads a string of ASCII characters without escapes. Returns the range of its characters.
+    /// Reads a string of printable ASCII characters without escapes, such as `"n1"`. Returns the
+    /// range between its quotation marks.
     mutating func readString() -> Range<Int>? {
         guard take("\"") else { return nil }
         let start = position
@@ -187,7 +203,7 @@ struct PlainReader {
         return nil
     }
 
-    /// Reads a string of at most 15 bytes, to be compared with known names.
+    /// Reads a string of at most 15 bytes, such as `"msg_id"`, to be compared with known names.
     ///
     /// The string is not validated: an invalid string differs from every name.
     mutating func readName() -> PlainName? {
@@ -207,11 +223,13 @@ struct PlainReader {
         return nil
     }
 
-    /// Reads a whole number of at most 18 digits, whose spelling is that of `Int.description`.
+    /// Reads a whole number such as `-42`, whose spelling is that of `Int.description`. It may have
+    /// at most 18 digits, so that it is sure to fit in an `Int`.
     mutating func readInteger() -> Int? {
         skipWhitespace()
         let isNegative = next == UInt8(ascii: "-")
         let start = isNegative ? position + 1 : position
+
         var index = start
         var number = 0
         while index < end {
@@ -222,6 +240,7 @@ struct PlainReader {
             index += 1
         }
         position = index
+
         let length = index - start
         guard length > 0, length <= 18 else { return nil }
         // Refuses -0 and leading zeros.
@@ -232,6 +251,7 @@ struct PlainReader {
     /// The byte at `position`; nil at the end.
     private var next: UInt8? { position < end ? bytes[position] : nil }
 
+    /// Skips spaces, line feeds, carriage returns and tabs.
     private mutating func skipWhitespace() {
         while let byte = next, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
             position += 1
@@ -243,8 +263,8 @@ struct PlainReader {
 struct PlainName: Equatable {
     static let maxLength = 15
 
-    /// A sentinel 1, followed by the bytes with the last in the lowest bits. The sentinel makes
-    /// leading zeros significant.
+    /// A sentinel 1, followed by the bytes with the last in the lowest bits: `id` is 0x01_69_64.
+    /// Without the sentinel, zero bytes at the start of a string would make no difference.
     private var packed: UInt128 = 1
 
     init() {}
@@ -253,5 +273,5 @@ struct PlainName: Equatable {
         for byte in text.utf8 { append(byte) }
     }
 
-    mutating func append(_ byte: UInt8) { packed = packed << 8 | UInt128(byte) }
+    mutating func append(_ byte: UInt8) { packed = (packed << 8) | UInt128(byte) }
 }

@@ -1,7 +1,10 @@
-/// A message that a node printed, read as Maelstrom reads it.
+/// A message that a node printed, read as Maelstrom reads it. The tester, which takes Maelstrom's
+/// place, reads the output of the nodes with it.
 ///
-/// Maelstrom is strict about the envelope, which must have exactly `src`, `dest`, `body` and
-/// perhaps `id`, and does not look at the body.
+///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
+///
+/// Maelstrom is strict about the envelope (the outer object), which must have exactly `src`,
+/// `dest`, `body` and perhaps `id`. It does not look inside the body.
 package struct PrintedMessage: Sendable {
     /// The address of the sender, as the node gave it.
     package let source: String
@@ -12,7 +15,7 @@ package struct PrintedMessage: Sendable {
     package let hasRest: Bool
 
     /// The keys of an envelope.
-    private static let keys = ["src", "dest", "body", "id"]
+    private static let envelopeKeys = ["src", "dest", "body", "id"]
 
     /// Reads the message from a line without its line break.
     package init(parsing line: ArraySlice<UInt8>) throws(PrintedLineError) {
@@ -20,6 +23,7 @@ package struct PrintedMessage: Sendable {
         guard case .object(let members) = value else {
             throw .malformed("it is \(value.summary), not an object")
         }
+
         source = try Self.address("src", in: members)
         destination = try Self.address("dest", in: members)
         switch members["body"] {
@@ -28,26 +32,36 @@ package struct PrintedMessage: Sendable {
         case nil: throw .malformed("'body' is missing")
         case let other?: throw .malformed("'body' is \(other.summary), not an object")
         }
+
         if let id = members["id"], !id.isWholeNumber {
             throw .malformed("'id' is \(id.summary), not a whole number")
         }
-        if let other = members.members.first(where: { !Self.keys.contains($0.key) }) {
+        if let other = members.members.first(where: { !Self.envelopeKeys.contains($0.key) }) {
             let key = JSONValue.string(other.key).summary
             throw .malformed("\(key) stands beside 'body', and belongs inside it")
         }
+
         hasRest = !rest.isEmpty
     }
 
-    /// Returns the first value of the line. Bytes that are not UTF-8 are replaced, as in Java.
+    /// Returns the first value of the line, and the text after it. Bytes that are not UTF-8 are
+    /// replaced, as in Java, on which Maelstrom runs.
     private static func firstValue(
         in line: ArraySlice<UInt8>
-    ) throws(PrintedLineError) -> (JSONValue, ArraySlice<UInt8>) {
-        if line.allSatisfy({ $0 == 0x20 || $0 == 0x09 || $0 == 0x0D }) { throw .blank }
+    ) throws(PrintedLineError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
+        let isBlank = line.allSatisfy {
+            $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") || $0 == UInt8(ascii: "\r")
+        }
+        if isBlank { throw .blank }
+
         do throws(JSONSyntaxError) {
             return try JSONValue.first(in: line)
         } catch {
+            // Decoding replaces the invalid bytes. If there were any, try again.
             let text = String(decoding: line, as: UTF8.self)
-            guard !text.utf8.elementsEqual(line) else { throw .notJSON(error) }
+            let wasValidUTF8 = text.utf8.elementsEqual(line)
+            if wasValidUTF8 { throw .notJSON(error) }
+
             do throws(JSONSyntaxError) {
                 return try JSONValue.first(in: Array(text.utf8)[...])
             } catch {
@@ -67,6 +81,8 @@ package struct PrintedMessage: Sendable {
     }
 
     /// Returns the line that delivers a message to a node. `body` is its JSON text.
+    ///
+    ///     {"id":4,"src":"c1","dest":"n0","body":{"type":"read","msg_id":2}}
     package static func line(
         number: Int, from source: String, to destination: String, body: [UInt8]
     ) -> [UInt8] {

@@ -1,4 +1,12 @@
-/// A request to a node.
+/// A request to a node, read from the body of a `Packet`. There is one case for each `type`:
+///
+///     {"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}
+///     {"type":"topology","msg_id":2,"topology":{"n0":["n1"],"n1":["n0"]}}
+///     {"type":"broadcast","msg_id":3,"message":7}
+///     {"type":"read","msg_id":4}
+///     {"type":"gossip","messages":[7,8]}
+///
+/// The first four are Maelstrom's. Nodes send the last to each other.
 public enum Request: Hashable, Sendable {
     /// Tells the node its name, and the names of all nodes including its own.
     case initialize(nodeName: String, nodeNames: [String])
@@ -66,169 +74,24 @@ public enum Request: Hashable, Sendable {
 
     /// Throws if a value in the request is longer than `sizeLimit` bytes.
     func checkValues(sizeLimit: Int) throws(RequestError) {
-        let (name, values): (String, [JSONValue]) =
+        // `subject` begins the sentence of the error.
+        let (subject, values): (String, [JSONValue]) =
             switch self {
             case .initialize, .topology, .read: ("", [])
             case .broadcast(let message): ("broadcast: message", [message])
             case .gossip(let gossip): ("gossip: each value", gossip.allValues)
             }
+
         var text: [UInt8] = []
         for value in values {
             text.removeAll(keepingCapacity: true)
             value.write(into: &text)
             guard text.count <= sizeLimit else {
                 throw .malformed(
-                    "\(name) must be at most \(sizeLimit) bytes long, not \(text.count), to fit in a "
-                        + "line between nodes")
+                    "\(subject) must be at most \(sizeLimit) bytes long, not \(text.count), to fit "
+                        + "in a line between nodes")
             }
         }
-    }
-}
-
-/// Typed access to the keys of a request's body.
-///
-/// Errors name the request, the key, the value found and the type expected.
-struct RequestFields {
-    let body: JSONObject
-
-    var kind: Request.Kind {
-        get throws(RequestError) {
-            let type = body["type"] ?? nil
-            if let kind = Request.Kind(type) { return kind }
-            guard case .string = type else {
-                throw .malformed("type must be a string, not \(type.summary)")
-            }
-            let known = Request.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            throw RequestError(
-                code: .notSupported, text: "the type \(type.summary) is not one of \(known)")
-        }
-    }
-
-    func value(_ key: String) throws(RequestError) -> JSONValue {
-        guard let value = body[key] else { throw malformed(key, "any JSON value", nil) }
-        return value
-    }
-
-    func string(_ key: String) throws(RequestError) -> String {
-        guard case .string(let string) = body[key] else {
-            throw malformed(key, "a string", body[key])
-        }
-        return string
-    }
-
-    func array(_ key: String) throws(RequestError) -> [JSONValue] {
-        guard case .array(let elements) = body[key] else {
-            throw malformed(key, "an array", body[key])
-        }
-        return elements
-    }
-
-    func strings(_ key: String) throws(RequestError) -> [String] {
-        try strings(in: body[key], of: key)
-    }
-
-    /// Nil when the key is absent.
-    func optionalArray(_ key: String) throws(RequestError) -> [JSONValue]? {
-        body[key] == nil ? nil : try array(key)
-    }
-
-    /// Nil when the key is absent.
-    func optionalBool(_ key: String) throws(RequestError) -> Bool? {
-        switch body[key] {
-        case nil: return nil
-        case .bool(let bool): return bool
-        case let other: throw malformed(key, "true or false", other)
-        }
-    }
-
-    func neighborLists(_ key: String) throws(RequestError) -> [Request.NeighborList] {
-        guard case .object(let lists) = body[key] else {
-            throw malformed(key, "an object from each node to its neighbours", body[key])
-        }
-        var result: [Request.NeighborList] = []
-        for list in lists.members {
-            let name = JSONValue.string(list.key).summary
-            let neighbors = try strings(in: list.value, of: "\(key)[\(name)]")
-            result.append(Request.NeighborList(node: list.key, neighbors: neighbors))
-        }
-        return result
-    }
-
-    private func strings(
-        in value: JSONValue?, of key: String
-    ) throws(RequestError) -> [String] {
-        guard case .array(let elements) = value else {
-            throw malformed(key, "an array of strings", value)
-        }
-        var strings: [String] = []
-        for element in elements {
-            guard case .string(let string) = element else {
-                throw malformed(
-                    key, "an array of strings", found: "an array with \(element.summary)")
-            }
-            strings.append(string)
-        }
-        return strings
-    }
-
-    var gossip: Gossip {
-        get throws(RequestError) {
-            let messages = try array("messages")
-            let repairs = try optionalBool("repair") ?? false
-            let pulls = try optionalBool("pull") ?? false
-            switch (try optionalArray("digest"), try optionalArray("wanted")) {
-            case (nil, nil):
-                let plain: Gossip.Purpose = repairs ? .repair : .dissemination
-                return Gossip(
-                    messages: messages, purpose: pulls ? .pull : plain,
-                    controlMessage: try controlMessage)
-            case (let digest?, nil) where !pulls:
-                guard messages.isEmpty else {
-                    throw .malformed(
-                        "gossip: messages must be empty if there is a digest, "
-                            + "not \(messages.count) long")
-                }
-                return Gossip(messages: [], purpose: .digest(digest))
-            case (nil, let wanted?) where !pulls:
-                return Gossip(messages: messages, purpose: .wanted(wanted))
-            default:
-                throw .malformed("gossip: a request may have only one of pull, digest and wanted")
-            }
-        }
-    }
-
-    /// The protocol's control message, if any.
-    private var controlMessage: Gossip.ControlMessage? {
-        get throws(RequestError) {
-            if body["says"] == nil { return nil }
-            var numbers: [Int] = []
-            for element in try optionalArray("numbers") ?? [] {
-                guard let number = element.integer else {
-                    throw malformed(
-                        "numbers", "an array of whole numbers",
-                        found: "an array with \(element.summary)")
-                }
-                numbers.append(number)
-            }
-            return Gossip.ControlMessage(
-                verb: try string("says"), named: try optionalArray("about") ?? [],
-                numbers: numbers, data: body["data"] == nil ? "" : try string("data"))
-        }
-    }
-
-    private func malformed(
-        _ key: String, _ expected: String, _ found: JSONValue?
-    ) -> RequestError {
-        malformed(key, expected, found: found?.summary)
-    }
-
-    /// Returns the error that the value of `key` is `found` (nil if it is missing) instead of what
-    /// was `expected`.
-    private func malformed(_ key: String, _ expected: String, found: String?) -> RequestError {
-        let request = (try? kind)?.rawValue ?? "request"
-        let mistake = found.map { "must be \(expected), not \($0)" }
-        return .malformed(
-            "\(request): \(key) \(mistake ?? "is missing; it must be \(expected)")")
     }
 }
 

@@ -1,0 +1,173 @@
+/// Typed access to the keys of a request's body, for `Request.init(body:)`.
+///
+/// A method throws if its key has another type or, unless the method is called `optional…`, is
+/// missing. The error names the request, the key, the type expected and the value found. For
+/// `{"type":"init","node_id":5}`, it is
+///
+///     init: node_id must be a string, not 5
+struct RequestFields {
+    let body: JSONObject
+
+    /// The kind of request that the key `type` names.
+    var kind: Request.Kind {
+        get throws(RequestError) {
+            let type: JSONValue = body["type"] ?? .null
+            if let kind = Request.Kind(type) { return kind }
+
+            guard case .string = type else {
+                throw .malformed("type must be a string, not \(type.summary)")
+            }
+            let known = Request.Kind.allCases.map(\.rawValue).joined(separator: ", ")
+            throw RequestError(
+                code: .notSupported, text: "the type \(type.summary) is not one of \(known)")
+        }
+    }
+
+    func value(_ key: String) throws(RequestError) -> JSONValue {
+        guard let value = body[key] else { throw malformed(key, "any JSON value", nil) }
+        return value
+    }
+
+    func string(_ key: String) throws(RequestError) -> String {
+        guard case .string(let string) = body[key] else {
+            throw malformed(key, "a string", body[key])
+        }
+        return string
+    }
+
+    func array(_ key: String) throws(RequestError) -> [JSONValue] {
+        guard case .array(let elements) = body[key] else {
+            throw malformed(key, "an array", body[key])
+        }
+        return elements
+    }
+
+    func strings(_ key: String) throws(RequestError) -> [String] {
+        try strings(in: body[key], of: key)
+    }
+
+    /// Returns the array at `key`; nil if the key is absent.
+    func optionalArray(_ key: String) throws(RequestError) -> [JSONValue]? {
+        body[key] == nil ? nil : try array(key)
+    }
+
+    /// Returns the Boolean at `key`; nil if the key is absent.
+    func optionalBool(_ key: String) throws(RequestError) -> Bool? {
+        switch body[key] {
+        case nil: return nil
+        case .bool(let bool): return bool
+        case let other: throw malformed(key, "true or false", other)
+        }
+    }
+
+    /// Reads a topology such as `{"n0":["n1"],"n1":["n0"]}`.
+    func neighborLists(_ key: String) throws(RequestError) -> [Request.NeighborList] {
+        guard case .object(let lists) = body[key] else {
+            throw malformed(key, "an object from each node to its neighbours", body[key])
+        }
+
+        var result: [Request.NeighborList] = []
+        for list in lists.members {
+            let name = JSONValue.string(list.key).summary
+            let neighbors = try strings(in: list.value, of: "\(key)[\(name)]")
+            result.append(Request.NeighborList(node: list.key, neighbors: neighbors))
+        }
+        return result
+    }
+
+    /// Returns the strings in the array `value`. Errors call it `key`.
+    private func strings(
+        in value: JSONValue?, of key: String
+    ) throws(RequestError) -> [String] {
+        guard case .array(let elements) = value else {
+            throw malformed(key, "an array of strings", value)
+        }
+
+        var strings: [String] = []
+        for element in elements {
+            guard case .string(let string) = element else {
+                throw malformed(
+                    key, "an array of strings", found: "an array with \(element.summary)")
+            }
+            strings.append(string)
+        }
+        return strings
+    }
+
+    // MARK: Gossip
+
+    /// The body as gossip. It may have at most one of the keys that ask for a reply:
+    ///
+    ///     {"type":"gossip","messages":[7,8],"repair":true,"pull":true}
+    ///     {"type":"gossip","messages":[],"repair":true,"digest":[7,8]}
+    ///     {"type":"gossip","messages":[9],"repair":true,"wanted":[7]}
+    var gossip: Gossip {
+        get throws(RequestError) {
+            let messages = try array("messages")
+            let isRepair = try optionalBool("repair") ?? false
+            let isPull = try optionalBool("pull") ?? false
+            let digest = try optionalArray("digest")
+            let wanted = try optionalArray("wanted")
+
+            switch (digest, wanted) {
+            case (nil, nil):
+                let plain: Gossip.Purpose = isRepair ? .repair : .dissemination
+                return Gossip(
+                    messages: messages, purpose: isPull ? .pull : plain,
+                    controlMessage: try controlMessage)
+            case (let digest?, nil) where !isPull:
+                guard messages.isEmpty else {
+                    throw .malformed(
+                        "gossip: messages must be empty if there is a digest, "
+                            + "not \(messages.count) long")
+                }
+                return Gossip(messages: [], purpose: .digest(digest))
+            case (nil, let wanted?) where !isPull:
+                return Gossip(messages: messages, purpose: .wanted(wanted))
+            default:
+                throw .malformed("gossip: a request may have only one of pull, digest and wanted")
+            }
+        }
+    }
+
+    /// The protocol's control message; nil if the body has no `says`. The other keys are optional:
+    ///
+    ///     {"type":"gossip","messages":[],"says":"graft","about":[7],"numbers":[2]}
+    private var controlMessage: Gossip.ControlMessage? {
+        get throws(RequestError) {
+            if body["says"] == nil { return nil }
+
+            var numbers: [Int] = []
+            for element in try optionalArray("numbers") ?? [] {
+                guard let number = element.integer else {
+                    throw malformed(
+                        "numbers", "an array of whole numbers",
+                        found: "an array with \(element.summary)")
+                }
+                numbers.append(number)
+            }
+
+            return Gossip.ControlMessage(
+                verb: try string("says"), named: try optionalArray("about") ?? [],
+                numbers: numbers, data: body["data"] == nil ? "" : try string("data"))
+        }
+    }
+
+    // MARK: Errors
+
+    private func malformed(
+        _ key: String, _ expected: String, _ found: JSONValue?
+    ) -> RequestError {
+        malformed(key, expected, found: found?.summary)
+    }
+
+    /// Returns the error that the value of `key` is `found` (nil if it is missing) instead of what
+    /// was `expected`.
+    private func malformed(_ key: String, _ expected: String, found: String?) -> RequestError {
+        let request = (try? kind)?.rawValue ?? "request"
+        guard let found else {
+            return .malformed("\(request): \(key) is missing; it must be \(expected)")
+        }
+        return .malformed("\(request): \(key) must be \(expected), not \(found)")
+    }
+}
