@@ -6,6 +6,15 @@ import Formats
 
 /// The user's defaults and keys from the configuration file; nil for settings that are not in it.
 ///
+///     theme = "high-contrast"
+///     fps = 30
+///
+///     [keys]
+///     pause = "p"
+///     partition = ["P", "Ctrl-P"]
+///
+/// `ConfigurationLine` reads the syntax, and this type gives the lines their meaning.
+///
 /// The file is TOML, because people edit it by hand and want comments. Any error in it stops the
 /// program before it touches the terminal, because an ignored setting looks like a bug.
 struct Configuration: Hashable {
@@ -18,11 +27,13 @@ struct Configuration: Hashable {
     var hasIntro = false
     /// The scenario that replaces the opening scenario.
     var scenario: DefaultScenario?
+    /// The key bindings, with the changes from the table `[keys]`.
     var keys = KeyMap.standard
-    /// True to show a run's outcome in large letters; only an option sets it.
+    /// True to show a run's outcome in large letters; only a command-line option sets it.
     var isForProjector = false
+    /// The view to open with; only a command-line option sets it.
     var view: ViewKind?
-    /// The challenge in which runs are judged; only an option sets it.
+    /// The challenge in which runs are judged; only a command-line option sets it.
     var challenge: BroadcastChallenge?
 }
 
@@ -39,7 +50,7 @@ struct ConfigurationError: Error, Hashable, CustomStringConvertible {
 
 /// Parsing. Every error is a `ConfigurationError` that describes the first problem.
 extension Configuration {
-    private static let names = ["theme", "glyphs", "speed", "fps", "intro", "scenario"]
+    private static let settingNames = ["theme", "glyphs", "speed", "fps", "intro", "scenario"]
     /// The keys that a terminal or a multiplexer may take, to stop the program or its output.
     private static let terminalKeys: [Key] = [.control("q"), .control("s"), .control("z")]
 
@@ -62,19 +73,22 @@ extension Configuration {
         try self.init(ConfigurationLine.lines(of: text, file: path))
     }
 
+    /// Creates a configuration from the lines of a file.
     init(_ lines: [ConfigurationLine]) throws {
         self.init()
         for line in lines { try read(line) }
-        // At least one of the two actions is in the file, because the default keys have no
-        // conflicts.
-        guard let (key, owners) = keys.conflict,
-            let line = lines.last(where: { owners.contains($0.actionName) })
+
+        // Conflicts are checked last, because a later line may move one of the actions to another
+        // key. At least one of the two actions is in the file, as the default keys do not conflict.
+        guard let (key, actions) = keys.conflict,
+            let line = lines.last(where: { actions.contains($0.actionName) })
         else { return }
         throw line.error(
-            "the key \(key.name) has two actions, '\(owners[0])' and '\(owners[1])': "
+            "the key \(key.name) has two actions, '\(actions[0])' and '\(actions[1])': "
                 + "give one of them another key")
     }
 
+    /// Applies one line.
     private mutating func read(_ line: ConfigurationLine) throws {
         switch line.name {
         case "theme": theme = try line.value(Self.choice)
@@ -85,10 +99,10 @@ extension Configuration {
         case "scenario": scenario = try line.value(DefaultScenario.init(line:))
         case let name where name.hasPrefix("keys."): try bind(line)
         case let name:
-            let right =
-                name.nearest(among: Self.names).map { "did you mean '\($0)'?" }
-                ?? "there are \(Self.names.joined(separator: ", ")) and the table [keys]"
-            throw line.error("there is no '\(name.brief)' in a configuration: \(right)")
+            let advice =
+                name.nearest(among: Self.settingNames).map { "did you mean '\($0)'?" }
+                ?? "there are \(Self.settingNames.joined(separator: ", ")) and the table [keys]"
+            throw line.error("there is no '\(name.brief)' in a configuration: \(advice)")
         }
     }
 
@@ -97,9 +111,11 @@ extension Configuration {
         return boolean
     }
 
+    /// Returns the case of an enum whose raw value is `text`. The error lists all cases.
     private static func choice<Choice>(_ text: String) throws -> Choice
     where Choice: CaseIterable & RawRepresentable<String> {
         if let choice = Choice(rawValue: text) { return choice }
+
         let all = Choice.allCases.map(\.rawValue)
         let suggestion = text.nearest(among: all).map { "; did you mean \"\($0)\"?" } ?? ""
         throw ValidationError(
@@ -108,35 +124,40 @@ extension Configuration {
 
     // MARK: Keys
 
-    /// Replaces the keys of an action with the keys in `line`.
+    /// Replaces the keys of an action with the keys in `line`, such as `pause = "p"`.
     private mutating func bind(_ line: ConfigurationLine) throws {
         let name = line.actionName
+        // `watching` holds the key bindings of the main screen.
         guard let action = keys.watching.first(where: { $0.name == name })?.action else {
             let all = keys.watching.compactMap(\.name)
-            let right =
+            let advice =
                 name.nearest(among: all).map { "did you mean '\($0)'?" }
                 ?? "there are \(all.joined(separator: ", "))"
-            throw line.error("there is no action '\(name.brief)': \(right)")
+            throw line.error("there is no action '\(name.brief)': \(advice)")
         }
         guard !line.values.isEmpty else {
             throw line.error(
                 "'\(name)' has no key: it must be the name of a key, such as \"p\", or a list")
         }
+
         keys.bind(name, to: try line.values.map { try Self.key($0, for: action, in: line) })
     }
 
+    /// Returns the key called `text`, such as `p` or `Ctrl-P`. Throws if there is no such key, or
+    /// if it is reserved for another use.
     private static func key(_ text: String, for action: Action, in line: ConfigurationLine) throws
         -> Key
     {
         let name = line.actionName
         guard let key = Key(name: text) else {
             let names = Key.named.map(\.name)
-            let right =
+            let advice =
                 text.nearest(among: names).map { "did you mean \"\($0)\"?" }
                 ?? "it must be a single character, \(names.joined(separator: ", ")), or Ctrl- and "
                 + "a letter"
-            throw line.error("there is no key \"\(text.brief)\" for '\(name)': \(right)")
+            throw line.error("there is no key \"\(text.brief)\" for '\(name)': \(advice)")
         }
+
         if let fixed = KeyMap.fixed.first(where: { $0.key == key }), fixed.action != action {
             let use = fixed.action == .quit ? "quits" : "closes what is open"
             throw line.error("\(key.name) always \(use): give '\(name)' another key")

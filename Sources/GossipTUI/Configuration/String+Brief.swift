@@ -1,4 +1,4 @@
 extension String {
-    /// The text, shortened for an error message.
+    /// The text, cut after 60 characters, for quoting it in an error about the configuration file.
     var brief: String { count > 60 ? "\(prefix(60))…" : self }
 }

@@ -3,10 +3,22 @@ import Files
 import Formats
 import JSON
 
-/// A recording in asciicast format, version 2: a line of JSON with the size of the screen, then one
-/// line for each change, with its time and the output for the terminal.
+/// An encoder of screens for a recording in asciicast format, version 2, which asciinema plays.
+///
+/// The first line has the size of the screen. Each further line is an event, with its time in
+/// seconds: output for the terminal, or a new size.
+///
+///     {"version":2,"width":80,"height":24,"title":"GossipTUI"}
+///     [0.0,"o","\u001b[?25l\u001b[0m\u001b[2J..."]
+///     [1.5,"r","100x30"]
+///
+/// The encoder remembers the previous screen, so that an event usually holds only what has changed.
 struct Asciicast {
+    /// The pattern by which an earlier recording is recognized, so that it may be replaced.
     static let kind = FileKind(start: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
+
+    /// The escape sequences that hide the cursor, reset the colours and clear the screen.
+    private static let clearScreen = "\u{1b}[?25l\u{1b}[0m\u{1b}[2J"
 
     /// The current picture of the player; nil before the first one.
     private var shown: (canvas: Canvas, theme: Theme)?
@@ -21,10 +33,12 @@ struct Asciicast {
         ).description
     }
 
+    /// One line of a recording, after the header.
     struct Event: Hashable {
         let time: Double
         /// `o` for output, `r` for a new size.
         let kind: String
+        /// The output, or the size as in `100x30`.
         let data: String
 
         /// Returns the line for the event, without its line break. `start` is the beginning of the
@@ -39,22 +53,29 @@ struct Asciicast {
     /// Returns the events that make the player show `canvas`; empty if it does already. `time` is
     /// in seconds.
     mutating func events(showing canvas: Canvas, in theme: Theme, at time: Double) -> [Event] {
-        let before = shown?.canvas
-        let previous = shown?.theme == theme ? before : nil
-        guard canvas != previous else { return [] }
+        let previous = shown?.canvas
+        let isSameTheme = shown?.theme == theme
+        if isSameTheme, canvas == previous { return [] }
         shown = (canvas, theme)
+
         var events: [Event] = []
-        let isSameSize = before?.columns == canvas.columns && before?.rows == canvas.rows
-        if before != nil && !isSameSize {
+        let isSameSize = previous?.columns == canvas.columns && previous?.rows == canvas.rows
+        if previous != nil && !isSameSize {
             events.append(Event(time: time, kind: "r", data: "\(canvas.columns)x\(canvas.rows)"))
         }
-        let kept = isSameSize ? previous : nil
-        let start = kept == nil ? "\u{1b}[?25l\u{1b}[0m\u{1b}[2J" : ""
-        let output = canvas.output(since: kept, in: theme)
-        return events + [Event(time: time, kind: "o", data: start + output)]
+
+        // The first screen is drawn in full, and so is a screen with a new size or theme.
+        let output =
+            if isSameSize && isSameTheme {
+                canvas.output(since: previous, in: theme)
+            } else {
+                Self.clearScreen + canvas.output(since: nil, in: theme)
+            }
+        return events + [Event(time: time, kind: "o", data: output)]
     }
 
-    /// Returns the same as lines without line breaks; for the first screen, after the header.
+    /// Returns the same events as lines without line breaks. For the first screen, the header comes
+    /// before them.
     mutating func lines(showing canvas: Canvas, in theme: Theme, at time: Double) -> [String] {
         let header = shown == nil ? [Self.header(columns: canvas.columns, rows: canvas.rows)] : []
         return header + events(showing: canvas, in: theme, at: time).map { $0.line() }

@@ -4,23 +4,31 @@ import Files
 import Formats
 import JSON
 
-/// The files that the dashboard can export.
+/// The files that the dashboard can export, with everything that goes into them.
+///
+/// `write(to:)` writes one file, and `writeAll()` writes every `Kind`, as `gossip-1.json`,
+/// `gossip-1.csv` and so on. Neither throws: the `Receipt` tells the user what happened.
+///
+/// A session is the scenario and the user's commands, from which a run can be repeated. In a race,
+/// several clusters run side by side.
 struct Exports {
     let screen: Canvas
     /// The session and the report of the cluster; in a race, of the first cluster.
     let session: Session
     let report: RunReport
+    /// The statistics, for the CSV file.
     let table: MetricsTable
-    /// The recorded numbers, which are written beside the `table`; nil if there are none.
+    /// The numbers that a protocol file has recorded, which are written beside the `table`; nil if
+    /// there are none.
     var curves: CurveTable?
     /// The name of the first cluster of a race; nil if there is no race.
     var contender: String?
     /// The folder of a run of real nodes, which has no session; nil for a simulated cluster.
     var store: String?
     let theme: Theme
-    /// The recording of the last minute; nil without one.
+    /// The recording of the last minute, in asciicast format; nil if there is none.
     let cast: String?
-    /// The files that this session wrote, which may be replaced unless they have changed since.
+    /// The files that earlier exports wrote, which may be replaced unless they have changed since.
     var ownFiles: Set<FileVersion> = []
 
     /// The notice for the user, and the written files.
@@ -28,6 +36,7 @@ struct Exports {
         let notice: String
         var files: [String] = []
 
+        /// The present versions of the files, for the `ownFiles` of later exports.
         var versions: [FileVersion] { files.compactMap(FileVersion.init(path:)) }
     }
 
@@ -35,15 +44,17 @@ struct Exports {
     enum Kind: String, CaseIterable {
         /// The session with its statistics.
         case json
-        /// The statistics, a line for each stretch of the run.
+        /// The statistics, with a line for each stretch of the run between two changes.
         case csv
-        /// The screen as text, and as a picture.
+        /// The screen as text.
         case txt
+        /// The screen as a picture.
         case svg
         /// The last minute of the screen.
         case cast
 
-        /// The files that an export of this kind replaces.
+        /// The patterns of the existing files that an export of this kind may replace. They keep it
+        /// from overwriting a file that our programs did not write.
         var replaced: [FileKind] {
             switch self {
             case .json: Self.sessions
@@ -54,14 +65,16 @@ struct Exports {
             }
         }
 
-        /// Sessions with and without an engine. A report begins alike, but has no commands.
+        /// The pattern of a session, with and without the line `"engine"`. A report begins in the
+        /// same way, but has no commands.
         private static let sessions = ["  \"engine\": %,\n", ""].map { engine in
             FileKind(start: "{\n  \"version\": \"%\",\n\(engine)  \"scenario\": {\n") {
                 $0.contains("\n  \"commands\": [")
             }
         }
 
-        /// Screens, whose header ends with the clock or with the value of a race.
+        /// The pattern of a screen, whose first line ends with the clock, such as `0:12.50`, or in
+        /// a race with the number of a value, such as `value 3`.
         private static let screen = FileKind(start: " GossipTUI  ") {
             $0.prefixMatch(of: /.*  ([0-9:]+\.[0-9]{2}|value [0-9]+) *\n/) != nil
         }
@@ -83,21 +96,26 @@ struct Exports {
             let kinds = Kind.allCases.map { ".\($0.rawValue)" }.joined(separator: ", ")
             return Receipt(notice: "'\(path)' must end in \(kinds)")
         }
+
         if kind == .json, let store {
             return Receipt(notice: "real nodes have no session, but a log: \(store)/log.ndjson")
         }
+
         do throws(SystemFailure) {
             try write(kind, to: path)
         } catch {
             return Receipt(notice: "'\(path)' cannot be written: \(error)")
         }
-        let part = kind == .json ? contender.map { " with \($0) only" } : nil
-        let addition = kind == .csv ? writeCurves(beside: path) : Receipt(notice: "")
-        return Receipt(
-            notice: "wrote \(path)\(part ?? "")\(addition.notice)", files: [path] + addition.files)
+
+        if kind == .json, let contender {
+            return Receipt(notice: "wrote \(path) with \(contender) only", files: [path])
+        }
+        let curves = kind == .csv ? writeCurves(beside: path) : Receipt(notice: "")
+        return Receipt(notice: "wrote \(path)\(curves.notice)", files: [path] + curves.files)
     }
 
-    /// Writes the `curves`, if there are any. The notice continues a list of written files.
+    /// Writes the `curves`, if there are any. The notice continues a sentence that lists written
+    /// files, as in ` and run-curves.csv`.
     private func writeCurves(beside path: String) -> Receipt {
         guard let curves else { return Receipt(notice: "") }
         let path = CurveTable.path(beside: path)
@@ -109,34 +127,48 @@ struct Exports {
         return Receipt(notice: " and \(path)", files: [path])
     }
 
-    /// Writes all kinds, to the first free names.
+    /// Writes all kinds under the first free name: `gossip-1`, `gossip-2` and so on.
     func writeAll() -> Receipt {
-        let maxFiles = 999
-        let isFree = { (number: Int) in
-            !Kind.allCases.contains { LineFile.exists(at: "gossip-\(number).\($0.rawValue)") }
-                && !LineFile.exists(at: CurveTable.path(beside: "gossip-\(number).csv"))
-        }
-        guard let number = (1...maxFiles).first(where: isFree) else {
+        let maxNumber = 999
+        guard let number = (1...maxNumber).first(where: { Self.isFree("gossip-\($0)") }) else {
             return Receipt(
-                notice: "gossip-1 to gossip-\(maxFiles) exist already: use :export with a name")
+                notice: "gossip-1 to gossip-\(maxNumber) exist already: use :export with a name")
         }
-        let kinds = Kind.allCases.filter { $0 != .json || store == nil }
-        let files = kinds.map { "gossip-\(number).\($0.rawValue)" }
+        let name = "gossip-\(number)"
+
+        let hasSession = store == nil
+        let kinds = Kind.allCases.filter { $0 != .json || hasSession }
+        let files = kinds.map { "\(name).\($0.rawValue)" }
         do throws(SystemFailure) {
             for (kind, file) in zip(kinds, files) { try write(kind, to: file) }
         } catch {
-            return Receipt(notice: "gossip-\(number) cannot be written here: \(error)")
+            return Receipt(notice: "\(name) cannot be written here: \(error)")
         }
+        let curves = writeCurves(beside: "\(name).csv")
+
         let endings = kinds.map { ".\($0.rawValue)" }.joined(separator: " ")
-        let file = session.scenario.protocolFile.map { " --protocol \($0.path.shellWord)" } ?? ""
-        let use =
-            if let contender { "the session has \(contender) only" } else if let store {
-                "--replay \(store.shellWord) shows the run again"
-            } else { "--scenario gossip-\(number).json\(file) opens it again" }
-        let addition = writeCurves(beside: "gossip-\(number).csv")
+        let remark = remark(onSessionAt: "\(name).json")
         return Receipt(
-            notice: "wrote gossip-\(number) \(endings)\(addition.notice); \(use)",
-            files: files + addition.files)
+            notice: "wrote \(name) \(endings)\(curves.notice); \(remark)",
+            files: files + curves.files)
+    }
+
+    /// Returns true if none of the files exists that `writeAll` could write under `name`.
+    private static func isFree(_ name: String) -> Bool {
+        !Kind.allCases.contains { LineFile.exists(at: "\(name).\($0.rawValue)") }
+            && !LineFile.exists(at: CurveTable.path(beside: "\(name).csv"))
+    }
+
+    /// Returns the end of the notice of `writeAll`: how to see the run again or, after a race,
+    /// which cluster the session has.
+    private func remark(onSessionAt path: String) -> String {
+        if let contender { return "the session has \(contender) only" }
+        if let store { return "--replay \(store.shellWord) shows the run again" }
+
+        let protocolOption = session.scenario.protocolFile.map {
+            " --protocol \($0.path.shellWord)"
+        }
+        return "--scenario \(path)\(protocolOption ?? "") opens it again"
     }
 
     private func write(_ kind: Kind, to path: String) throws(SystemFailure) {

@@ -1,14 +1,19 @@
 import Drawing
 import Files
 
-/// Records the whole session: as an animated SVG if the file's name ends in `.svg`, and for
-/// asciinema otherwise. The file is renamed into place when it is complete.
+/// The recorder of `--record`, which keeps everything that the dashboard shows: as an animated SVG
+/// (`ScreenSVG`) if the file's name ends in `.svg`, and for asciinema (`Asciicast`) if it ends in
+/// `.cast`.
+///
+/// Call `record` for each screen, and `finish` at the end, which renames the file into place. An
+/// asciicast is written as it grows; an SVG is written only by `finish`.
 struct Recorder: ~Copyable {
     /// The size at which an animated SVG ends, in bytes. It is in memory until then.
     private static let maxBytes = 30_000_000
 
     private var file: AtomicFile
-    private let isPicture: Bool
+    private let isSVG: Bool
+    /// The encoder of an asciicast; unused for an SVG.
     private var encoder = Asciicast()
     /// The animated SVG; nil before the first screen, and in other recordings.
     private var picture: ScreenSVG?
@@ -16,24 +21,25 @@ struct Recorder: ~Copyable {
     private(set) var failure: SystemFailure?
 
     init(path: String) throws(SystemFailure) {
-        let isPicture: Bool = path.hasSuffix(".svg")
-        guard isPicture || path.hasSuffix(".cast") else {
+        let isSVG: Bool = path.hasSuffix(".svg")
+        guard isSVG || path.hasSuffix(".cast") else {
             throw SystemFailure("its name must end in .svg or .cast")
         }
         let file: AtomicFile = try AtomicFile(
-            path: path, inPlaceOf: [isPicture ? ScreenSVG.kind : Asciicast.kind])
-        self.init(file, isPicture: isPicture)
+            path: path, inPlaceOf: [isSVG ? ScreenSVG.kind : Asciicast.kind])
+        self.init(file, isSVG: isSVG)
     }
 
-    private init(_ file: consuming AtomicFile, isPicture: Bool) {
+    private init(_ file: consuming AtomicFile, isSVG: Bool) {
         self.file = file
-        self.isPicture = isPicture
+        self.isSVG = isSVG
     }
 
     /// Records a screen. `time` is in seconds since the start.
     mutating func record(_ canvas: Canvas, in theme: Theme, at time: Double) {
         guard failure == nil else { return }
-        if isPicture { return addToPicture(canvas, in: theme, at: time) }
+        if isSVG { return addToPicture(canvas, in: theme, at: time) }
+
         let lines = encoder.lines(showing: canvas, in: theme, at: time)
         guard !lines.isEmpty else { return }
         do {
@@ -44,15 +50,20 @@ struct Recorder: ~Copyable {
     }
 
     private mutating func addToPicture(_ canvas: Canvas, in theme: Theme, at time: Double) {
-        picture?.add(canvas, in: theme, at: time)
-        if picture == nil { picture = ScreenSVG(canvas, in: theme, at: time) }
-        if picture?.byteCount ?? 0 > Self.maxBytes {
+        if picture == nil {
+            picture = ScreenSVG(canvas, in: theme, at: time)
+        } else {
+            picture?.add(canvas, in: theme, at: time)
+        }
+
+        let byteCount = picture?.byteCount ?? 0
+        if byteCount > Self.maxBytes {
             failure = SystemFailure("an animated SVG is limited to \(Self.maxBytes / 1_000_000) MB")
         }
     }
 
-    /// Completes the file. Returns the end of a sentence about it if it is missing or incomplete;
-    /// nil otherwise.
+    /// Completes the file. Returns nil on success, and otherwise the end of a sentence about the
+    /// file, such as "was not written: …".
     consuming func finish() -> String? {
         do throws(SystemFailure) {
             if let picture { try file.write(picture.text + "\n") }

@@ -1,16 +1,22 @@
 import Drawing
 
-/// The screens of the last minute, for a recording.
+/// The dashboard's screens of the last minute, which the user can export as an asciicast recording.
+///
+/// An event holds only the changes since the previous screen, so old events cannot simply be
+/// dropped. The events are therefore kept in parts of about five seconds, each of which begins with
+/// a full screen (a keyframe). The oldest part is dropped as a whole, and the recording then begins
+/// at the next keyframe.
 struct ReplayBuffer {
-    /// Five seconds of screens.
+    /// A keyframe, and the events until the next keyframe.
     private struct Part {
+        /// The time of the keyframe, in seconds.
         let start: Double
-        let first: Canvas
+        let keyframe: Canvas
         let theme: Theme
-        /// The changes up to the last screen, including those that led to the first one.
+        /// The changes up to the part's last screen, beginning with those that led to the keyframe.
         var events: [Asciicast.Event] = []
-        /// The number of events that led to the first screen.
-        var firstCount = 0
+        /// The number of events that led to the keyframe.
+        var keyframeEventCount = 0
 
         var byteCount: Int { events.reduce(0) { $0 + $1.data.utf8.count } }
     }
@@ -22,7 +28,9 @@ struct ReplayBuffer {
     private static let maxBytes = 20_000_000
 
     private var encoder = Asciicast()
+    /// The parts, oldest first.
     private var parts: [Part] = []
+    /// The time of the latest screen that was recorded, in seconds.
     private var lastTime = -Double.infinity
 
     /// The time between recorded frames. Diffing every frame would be too slow.
@@ -42,23 +50,33 @@ struct ReplayBuffer {
         lastTime = time
         let events = encoder.events(showing: canvas, in: theme, at: time)
         guard !events.isEmpty else { return }
-        if parts.last.map({ time - $0.start >= Self.partSeconds }) ?? true {
-            parts.append(Part(start: time, first: canvas, theme: theme, firstCount: events.count))
-            while parts.count > Self.maxParts || isTooLarge, parts.count > 1 {
-                parts.removeFirst()
-            }
+
+        let needsNewPart = parts.last.map { time - $0.start >= Self.partSeconds } ?? true
+        if needsNewPart {
+            parts.append(
+                Part(start: time, keyframe: canvas, theme: theme, keyframeEventCount: events.count))
+            dropOldParts()
         }
         parts[parts.count - 1].events += events
     }
 
+    /// Drops the oldest parts until both limits are met, but keeps the newest part.
+    private mutating func dropOldParts() {
+        while parts.count > 1, parts.count > Self.maxParts || isTooLarge {
+            parts.removeFirst()
+        }
+    }
+
     private var isTooLarge: Bool { parts.reduce(0) { $0 + $1.byteCount } > Self.maxBytes }
 
-    /// The recording from the oldest screen kept; nil before the first one.
+    /// The text of the asciicast file, from the oldest keyframe on; nil before the first screen.
     var cast: String? {
-        guard let first = parts.first else { return nil }
-        var opening = Asciicast()
-        let start = opening.lines(showing: first.first, in: first.theme, at: 0)
-        let events = parts.flatMap(\.events).dropFirst(first.firstCount)
-        return (start + events.map { $0.line(since: first.start) }).joined(separator: "\n")
+        guard let oldest = parts.first else { return nil }
+
+        // A new encoder draws the keyframe in full, in place of the events that led to it.
+        var newEncoder = Asciicast()
+        let opening = newEncoder.lines(showing: oldest.keyframe, in: oldest.theme, at: 0)
+        let events = parts.flatMap(\.events).dropFirst(oldest.keyframeEventCount)
+        return (opening + events.map { $0.line(since: oldest.start) }).joined(separator: "\n")
     }
 }

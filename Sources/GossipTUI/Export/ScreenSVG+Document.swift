@@ -1,0 +1,119 @@
+import Charts
+import Drawing
+import Text
+
+/// The text of the SVG document. After a dark rectangle, it has one line for each range of frames.
+/// The animation switches the opacity of that line's group on and off:
+///
+///     <g opacity="0"><animate attributeName="opacity" values="0;1;0" keyTimes="0;0.2500;0.5000"
+///       calcMode="discrete" dur="8.00s" repeatCount="indefinite"/><text x="0" y="13">a</text></g>
+///
+/// Here, the `a` is visible from a quarter to half of a loop of eight seconds.
+extension ScreenSVG {
+    /// The margin around the screen, in pixels.
+    private static let margin = 10
+    /// At this size, a character of DejaVu Sans Mono or Menlo is exactly as wide as a cell.
+    private static let fontSize = 14.95
+    private static let background = "#14161b"
+    /// The colour of plain text.
+    private static let ink = "#d8dade"
+
+    /// The time for which the last frame stays before the loop starts again.
+    private static let lastFrameSeconds = 2.0
+
+    /// Returns the document that shows `layers`.
+    func document(of layers: [LayerKey: Layer]) -> String {
+        // A dictionary has no fixed order, so both the ranges and their layers are sorted.
+        let groups = Dictionary(grouping: layers) { $0.key.frames }
+            .sorted { ($0.key.first, $0.key.end) < ($1.key.first, $1.key.end) }
+            .map { frames, layers in
+                let texts = layers.map { Self.elements(of: $0.value, in: $0.key.look) }
+                return group(texts.sorted().joined(), in: frames)
+            }
+
+        let width = size.columns * Self.cell.width + 2 * Self.margin
+        let height = size.rows * Self.cell.height + 2 * Self.margin
+        return """
+            <svg xmlns="http://www.w3.org/2000/svg" \
+            viewBox="\(-Self.margin) \(-Self.margin) \(width) \(height)" width="\(width)" \
+            height="\(height)" fill="\(Self.ink)" stroke-width="\(Self.cell.height)" \
+            shape-rendering="crispEdges" \
+            font-size="\(Self.fontSize)" \
+            font-family="DejaVu Sans Mono, Menlo, Consolas, monospace">
+            <title>\(title.escapedForXML)</title>
+            <rect x="\(-Self.margin)" y="\(-Self.margin)" width="\(width)" height="\(height)" \
+            rx="8" shape-rendering="auto" fill="\(Self.background)"/>
+            \(groups.joined(separator: "\n"))
+            </svg>
+            """
+    }
+
+    /// Returns `elements` as a group that only these frames show. A viewer without animations shows
+    /// the last frame.
+    private func group(_ elements: String, in frames: FrameRange) -> String {
+        let isFirst = frames.first == 0
+        let isLast = frames.end == times.count
+        if isFirst && isLast { return elements }
+
+        // A key time is a fraction of the loop. The opacity takes the matching value at that time.
+        let duration = times[times.count - 1] - times[0] + Self.lastFrameSeconds
+        let keyTime = { (frame: Int) in ((times[frame] - times[0]) / duration).fixed(4) }
+        var values = isFirst ? "1" : "0;1"
+        var keyTimes = isFirst ? "0" : "0;\(keyTime(frames.first))"
+        if !isLast {
+            values += ";0"
+            keyTimes += ";\(keyTime(frames.end))"
+        }
+
+        return """
+            <g opacity="\(isLast ? 1 : 0)"><animate attributeName="opacity" values="\(values)" \
+            keyTimes="\(keyTimes)" calcMode="discrete" dur="\(duration.fixed(2))s" \
+            repeatCount="indefinite"/>\(elements)</g>
+            """
+    }
+
+    /// Returns the SVG elements of a layer: the path of its backgrounds, and then its text.
+    private static func elements(of layer: Layer, in look: Appearance) -> String {
+        let background =
+            layer.backgroundPath.isEmpty
+            ? "" : #"<path stroke="\#(color(of: look))" d="\#(layer.backgroundPath)"/>"#
+
+        // Several runs share their attributes through a group.
+        let runs = layer.runs
+        let attributes = textAttributes(of: look)
+        if runs.count <= 1 || attributes.isEmpty {
+            return background + runs.map { $0.element(with: attributes) }.joined()
+        }
+        return background + "<g\(attributes)>\(runs.map { $0.element() }.joined())</g>"
+    }
+
+    /// Returns the attributes of text, each after a space: ` fill="#35b779" font-weight="bold"`.
+    private static func textAttributes(of look: Appearance) -> String {
+        var attributes = ""
+        if let color = look.background {
+            attributes += #" fill="\#(ArrivalColor.hexadecimal(color.ink))""#
+        } else if look.attributes.contains(.reverse) {
+            attributes += #" fill="\#(background)""#
+        } else if look.color != nil {
+            attributes += #" fill="\#(color(of: look))""#
+        }
+
+        if look.attributes.contains(.bold) { attributes += #" font-weight="bold""# }
+        if look.attributes.contains(.dim) { attributes += #" fill-opacity=".5""# }
+        if look.attributes.contains(.underline) { attributes += #" text-decoration="underline""# }
+        return attributes
+    }
+
+    /// Returns the background colour of `look` if it has one, and otherwise its text colour.
+    private static func color(of look: Appearance) -> String {
+        if let color = look.background { return color.hexadecimal }
+        return switch look.color {
+        case nil: ink
+        case .red: "#f0616b"
+        case .green: "#35b779"
+        case .yellow: "#e0b83c"
+        case .magenta: "#cf7ae0"
+        case .cyan: "#2fa8d5"
+        }
+    }
+}
