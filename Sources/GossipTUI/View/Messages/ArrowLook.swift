@@ -2,11 +2,19 @@ import Charts
 import Drawing
 import Engine
 
-/// The glyphs of an arrow, which tell its fate without colour.
+/// The glyphs and the style of a message's arrow in a `SequenceChart`. The glyphs tell the fate of
+/// the message even without colour:
+///
+/// ```
+/// ━━▶ new values   ──▶ nothing new   ··▷ in flight   ──✗ lost   ──# cut   ──» duplicated
+/// ```
 struct ArrowLook {
+    /// The glyph that is repeated along the shaft.
     var line: Unicode.Scalar = "─"
-    var left: Unicode.Scalar = "◀"
-    var right: Unicode.Scalar = "▶"
+    /// The head of an arrow that points to the left.
+    var leftHead: Unicode.Scalar = "◀"
+    /// The head of an arrow that points to the right.
+    var rightHead: Unicode.Scalar = "▶"
     /// The sign for a message from a node to itself.
     var loop: Unicode.Scalar
     var style: Style
@@ -14,6 +22,7 @@ struct ArrowLook {
     /// The style for the time that a slow message takes: the yellow of a delay.
     static let slowStyle = Style.lagging
 
+    /// The kinds of arrows. The raw values are the words of the legend.
     private enum Kind: String, CaseIterable {
         case useful = "new values"
         case plain = "nothing new"
@@ -25,19 +34,32 @@ struct ArrowLook {
 
     private init(_ kind: Kind, glyphs: GlyphSet) {
         let isASCII = glyphs == .ascii
-        (loop, style) = (glyphs == .braille ? "↺" : "@", .redundant)
+        loop = glyphs == .braille ? "↺" : "@"
+        style = .redundant
+
         switch kind {
         case .plain: break
-        case .useful: (line, style) = ("━", .useful)
+        case .useful:
+            line = "━"
+            style = .useful
         case .inFlight:
             line = isASCII ? "." : "·"
-            (left, right) = glyphs == .braille ? ("◁", "▷") : ("(", ")")
-        case .lost: (left, right, loop, style) = ("✗", "✗", "✗", .cut)
-        case .cut: (left, right, loop, style) = ("#", "#", "#", .cut)
+            leftHead = glyphs == .braille ? "◁" : "("
+            rightHead = glyphs == .braille ? "▷" : ")"
+        case .lost: markAsDropped(with: "✗")
+        case .cut: markAsDropped(with: "#")
         case .duplicated:
-            (left, right) = isASCII ? ("2", "2") : ("«", "»")
+            leftHead = isASCII ? "2" : "«"
+            rightHead = isASCII ? "2" : "»"
             style = .warning
         }
+    }
+
+    private mutating func markAsDropped(with sign: Unicode.Scalar) {
+        leftHead = sign
+        rightHead = sign
+        loop = sign
+        style = .cut
     }
 
     /// Creates the look of `record`. `role` is its usefulness while it is in flight, if known.
@@ -47,15 +69,27 @@ struct ArrowLook {
         case .dropped, .timedOut: self.init(.lost, glyphs: glyphs)
         case .inFlight:
             self.init(.inFlight, glyphs: glyphs)
-            style = role == .useful ? .useful : role == .repair ? .repair : .label
+            switch role {
+            case .useful: style = .useful
+            case .repair: style = .repair
+            case .redundant, nil: style = .label
+            }
+        case .delivered where record.wasUseful:
+            self.init(.useful, glyphs: glyphs)
+            if record.content.purpose() == .repair { style = .repair }
         case .delivered:
-            self.init(record.wasUseful ? .useful : .plain, glyphs: glyphs)
-            if !record.wasUseful && record.outcome != .redundant { style = .plain }
-            if record.wasUseful && record.content.purpose() == .repair { style = .repair }
+            self.init(.plain, glyphs: glyphs)
+            // Some messages, such as those of clients, are neither useful nor redundant.
+            if record.outcome != .redundant { style = .plain }
         }
-        guard record.duplicateCount > 0, style != .cut else { return }
-        let twice = ArrowLook(.duplicated, glyphs: glyphs)
-        (left, right, style) = (twice.left, twice.right, twice.style)
+
+        // A duplicated message keeps its shaft, but gets other heads unless it was dropped.
+        let isDropped = style == .cut
+        guard record.duplicateCount > 0, !isDropped else { return }
+        let duplicated = ArrowLook(.duplicated, glyphs: glyphs)
+        leftHead = duplicated.leftHead
+        rightHead = duplicated.rightHead
+        style = duplicated.style
     }
 
     /// Returns an example of each kind of arrow, with its meaning.
@@ -63,7 +97,7 @@ struct ArrowLook {
         let slow = StyledText("──╮", slowStyle) + .label(" slow")
         return Kind.allCases.map { kind in
             let look = ArrowLook(kind, glyphs: glyphs)
-            return .sign(look.line, look.style, count: 2) + .sign(look.right, look.style)
+            return .sign(look.line, look.style, count: 2) + .sign(look.rightHead, look.style)
                 + .label(" \(kind.rawValue)")
         } + [slow]
     }

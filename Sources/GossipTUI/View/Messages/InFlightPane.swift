@@ -11,18 +11,25 @@ import Text
 ///  ◆ n12→n3  all {0-811}           ▰▱▱▱▱▱▱▱▱▱   90 ms
 ///  ‖ n9→n8   {1236}                           blocked
 /// ```
+///
+/// A line has a sign for the message's use or fate, its route, its values, its progress, and the
+/// time until it arrives or the reason why it will not. `MessagesView` shows this pane in other
+/// views than its own, and `NodePane` draws it with the messages of one node.
 struct InFlightPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
 
-    var title: String { snapshot.messages.isEmpty ? "in flight" : "in flight ── \(count)" }
+    /// The fewest columns that the progress bar and the time must leave to the payload.
+    private static let minPayloadColumns = 6
+
+    var title: String { snapshot.messages.isEmpty ? "in flight" : "in flight ── \(countText)" }
 
     func summary(within columns: Int) -> StyledText {
         guard !snapshot.messages.isEmpty else { return .faint("nothing") }
         let next = snapshot.messages.first { $0.fate == .arrives }.map {
             StyledText.label("next arrives in \(timeLeft(of: $0))")
         }
-        return .joining([.metric(count), next ?? .label("none will arrive")], within: columns)
+        return .joining([.metric(countText), next ?? .label("none will arrive")], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -34,29 +41,44 @@ struct InFlightPane: Pane {
     }
 
     private func line(for message: InFlightMessage, columns: Int) -> StyledText {
-        let (signs, names) = (ClusterGlyphs(glyphs), snapshot.names)
+        let signs = ClusterGlyphs(glyphs)
         let dropReason = message.fate.dropReason(in: signs)
         let sign = dropReason?.sign ?? message.sign(in: signs)
-        let route = names[message.source] + glyphs.arrow + names[message.destination]
-        let longestName = names[NodeID(max(0, snapshot.scenario.nodeCount - 1))]
-        let routeColumns = 2 * longestName.columns + glyphs.arrow.columns
-        let head =
-            StyledText.sign(sign.glyph, sign.style) + .label(" \(route.padded(to: routeColumns))  ")
+        let head = StyledText.sign(sign.glyph, sign.style) + .label(" \(route(of: message))  ")
 
-        let isWaiting = message.fate == .waits
-        let time = message.departure > snapshot.now ? "queued" : timeLeft(of: message)
-        let cells = columns >= 70 ? 20 : columns >= 36 ? 10 : 0
-        let done = Int(message.progress(at: snapshot.now) * Double(cells))
+        let isBlocked = message.fate == .waits
+        let cellCount = Self.barColumns(inLineOf: columns)
+        let filledCount = Int(message.progress(at: snapshot.now) * Double(cellCount))
         let bar: StyledText =
-            isWaiting
-            ? .sign(" ", .label, count: cells) : .bar(done, of: cells, sign.style, isThin: true)
+            isBlocked
+            ? .sign(" ", .label, count: cellCount)
+            : .bar(filledCount, of: cellCount, sign.style, isThin: true)
+        let isInUplink = message.departure > snapshot.now
+        let time = isInUplink ? "queued" : timeLeft(of: message)
         var tail = bar + .metric((dropReason?.word ?? time).rightAligned(to: 8))
-        // If space is tight, the payload takes priority over the progress bar.
-        if columns - head.columns - tail.columns - 1 < 6 { tail = .empty }
-        let end = columns - tail.columns
-        let payload = Self.text(of: message.content, columns: max(0, end - head.columns - 1))
-        let start = head + StyledText(payload, isWaiting ? .label : sign.style)
-        return start.padded(to: end, style: .plain) + tail
+        // If space is tight, the payload takes priority over the progress bar and the time.
+        if columns - head.columns - tail.columns - 1 < Self.minPayloadColumns { tail = .empty }
+
+        let tailColumn = columns - tail.columns
+        let payload = Self.text(of: message.content, columns: max(0, tailColumn - head.columns - 1))
+        let start = head + StyledText(payload, isBlocked ? .label : sign.style)
+        return start.padded(to: tailColumn, style: .plain) + tail
+    }
+
+    /// Returns the route, such as `n1→n6`, padded as if both ends had the name of the last node.
+    private func route(of message: InFlightMessage) -> String {
+        let names = snapshot.names
+        let route = names[message.source] + glyphs.arrow + names[message.destination]
+        let lastName = names[NodeID(max(0, snapshot.scenario.nodeCount - 1))]
+        return route.padded(to: 2 * lastName.columns + glyphs.arrow.columns)
+    }
+
+    private static func barColumns(inLineOf columns: Int) -> Int {
+        switch columns {
+        case 70...: 20
+        case 36...: 10
+        default: 0
+        }
     }
 
     /// Returns the messages to list. Blocked messages come last, since they may wait indefinitely.
@@ -71,18 +93,24 @@ struct InFlightPane: Pane {
         guard let controlMessage = content.controlMessage else {
             return payload(content.payload, columns: columns)
         }
-        if let words = controlMessage.words?.label {
-            let rest = max(0, columns - words.columns - 1)
+
+        // A control message with a label of its own shows that label instead of its verb.
+        if let label = controlMessage.words?.label {
+            let rest = max(0, columns - label.columns - 1)
             let values =
                 content.valueCount == 0 ? "" : " " + payload(content.payload, columns: rest)
-            return (words + values).shortened(to: columns)
+            return (label + values).shortened(to: columns)
         }
-        let values = controlMessage.named.isEmpty ? content.payload : .batch(controlMessage.named)
-        if controlMessage.named.isEmpty, content.valueCount == 0, content.purpose() == .control {
-            return controlMessage.verb.shortened(to: columns)
-        }
-        let list = payload(values, columns: max(0, columns - controlMessage.verb.columns - 1))
-        return "\(controlMessage.verb) \(list)".shortened(to: columns)
+
+        // A control message can name values without carrying them. It then shows those values.
+        let verb = controlMessage.verb
+        let namesValues = !controlMessage.named.isEmpty
+        let values = namesValues ? .batch(controlMessage.named) : content.payload
+        let isOnlyVerb = !namesValues && content.valueCount == 0 && content.purpose() == .control
+        if isOnlyVerb { return verb.shortened(to: columns) }
+
+        let list = payload(values, columns: max(0, columns - verb.columns - 1))
+        return "\(verb) \(list)".shortened(to: columns)
     }
 
     /// Returns the carried values in at most `columns`.
@@ -90,7 +118,9 @@ struct InFlightPane: Pane {
         payload.text(within: columns).shortened(to: columns)
     }
 
-    private var count: String {
+    /// The numbers of messages and values, such as `4 messages, 9 values`. If the snapshot has only
+    /// a sample of the messages, the text gives the share of that sample instead of the values.
+    private var countText: String {
         let messages = snapshot.messages.count + snapshot.omittedMessageCount
         guard snapshot.omittedMessageCount == 0 else {
             return "\(messages.grouped) messages, 1 of "

@@ -1,8 +1,14 @@
 import Drawing
 import Engine
 
-/// The selected message on the map, in a box that hides no node: over the panes beside the map,
-/// or else below the picture.
+/// A box with the `MessageDetails` of the selected message, for screens that show the map but no
+/// sequence diagram. `Screen` draws the box on top of the panes.
+///
+/// The box must hide no node of the map, so it takes the first of these places that has room:
+///
+/// 1. The panes to the right of the map.
+/// 2. The rows below the map's frame.
+/// 3. The rows below the picture of the nodes, where the box covers the map's caption.
 struct MessageBox {
     let details: MessageDetails
     let area: Rect
@@ -13,6 +19,9 @@ struct MessageBox {
     private static let smallest = (columns: 24, rows: 5)
     /// The number of lines that the box has room for, if the screen allows.
     private static let lineCount = 8
+    /// The rows of the border, and the columns of the border with its padding.
+    private static let borderRows = 2
+    private static let borderColumns = 4
 
     /// Creates the box; nil if no message is selected, if the diagram shows it, or if there is no
     /// room.
@@ -25,20 +34,24 @@ struct MessageBox {
             let map = layout.frame(of: .cluster), map.columns >= Self.smallest.columns
         else { return nil }
         self.details = details
+
         if let beside = Self.area(for: details, beside: map, in: layout) {
-            (area, hasBorder) = (beside, true)
+            area = beside
+            hasBorder = true
             return
         }
-        let end = layout.footerRow ?? layout.rows
-        let below = { (row: Int) in
-            Rect(column: map.column, row: row, columns: map.columns, rows: max(0, end - row))
+
+        let endRow = layout.footerRow ?? layout.rows
+        let areaBelow = { (row: Int) in
+            Rect(column: map.column, row: row, columns: map.columns, rows: max(0, endRow - row))
         }
-        let free = below(ClusterPane.pictureArea(in: map.inner).endRow)
-        hasBorder = free.rows >= Self.smallest.rows + 1
-        // The caption stays visible if the box has room below the map's frame.
-        let room = below(map.endRow).rows >= Self.lineCount ? below(map.endRow) : free
-        let lines = details.lines(columns: room.columns - 4, rows: Self.lineCount)
-        area = room.highest(lines.count + (hasBorder ? 2 : 0))
+        let belowPicture = areaBelow(ClusterPane.pictureArea(in: map.inner).endRow)
+        let belowFrame = areaBelow(map.endRow)
+        let room = belowFrame.rows >= Self.lineCount ? belowFrame : belowPicture
+
+        hasBorder = belowPicture.rows >= Self.smallest.rows + 1
+        let lines = details.lines(columns: room.columns - Self.borderColumns, rows: Self.lineCount)
+        area = room.highest(lines.count + (hasBorder ? Self.borderRows : 0))
     }
 
     /// Returns the area of the first pane beside the map that has room for `details`, or else of
@@ -47,13 +60,17 @@ struct MessageBox {
         -> Rect?
     {
         let frames = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
-        guard var all = frames.first, let last = frames.last, all.columns >= smallest.columns
+        guard let top = frames.first, let bottom = frames.last, top.columns >= smallest.columns
         else { return nil }
-        all.rows = last.endRow - all.row
-        // The lower edge belongs to the next pane as well.
-        let areas = (frames + [all]).map { $0.highest($0.rows - 1) }
-        let rows = details.lines(columns: all.columns - 4, rows: lineCount).count + 2
-        return areas.first { $0.rows >= rows } ?? areas.last { $0.rows >= smallest.rows }
+        var wholeColumn = top
+        wholeColumn.rows = bottom.endRow - top.row
+
+        // The lower edge of a frame stays uncovered, since it belongs to the next pane as well.
+        let candidates = (frames + [wholeColumn]).map { $0.highest($0.rows - 1) }
+        let lines = details.lines(columns: wholeColumn.columns - borderColumns, rows: lineCount)
+        let neededRows = lines.count + borderRows
+        return candidates.first { $0.rows >= neededRows }
+            ?? candidates.last { $0.rows >= smallest.rows }
     }
 
     func draw(on canvas: inout Canvas) {

@@ -1,10 +1,10 @@
 import Charts
 import Drawing
 import Engine
-import JSON
 import Text
 
-/// An opened message: its times, its fate, its new values and its JSON.
+/// The text about the selected message: its times, its fate, its new values and its JSON.
+/// `MessagesPane` shows it below the sequence diagram, and `MessageBox` beside the map.
 ///
 /// ```
 /// message 17  n1 → n4  sent at 0.100 s, arrived after 100 ms
@@ -15,25 +15,33 @@ struct MessageDetails {
     let record: MessageRecord
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
+    /// The time for which the sender had the message's oldest value before it sent the message; nil
+    /// if that is unknown, or if the message does not disseminate values.
     var batchWait: TimeSpan?
-    /// True for real nodes, whose messages have no wire form of ours.
+    /// True if the nodes are real programs. Their JSON is shown only as it was recorded, whereas
+    /// that of simulated nodes is made up from the message's content.
     var isReal = false
-
-    /// The number of values in a list of the JSON; more fit on no screen.
-    private static let maxListed = 500
 
     /// Returns at most `rows` lines. Words are wrapped, and the JSON gets the remaining rows.
     func lines(columns: Int, rows: Int) -> [StyledText] {
         guard columns > 0, rows > 0 else { return [] }
+
         let heading = StyledText("\(name)  \(route)  ", .title)
-        var lines = [heading + .label(times)]
-        var facts = facts(within: columns / 3)
-        if lines[0].columns > columns { (lines, facts) = ([heading], [times] + facts) }
-        lines += facts.joined(separator: "; ").wrapped(to: columns, style: .label)
-        lines = lines.abridged(toRows: max(1, rows - 1))
-        let json = Self.pieces(of: json, columns: columns, rows: rows - lines.count)
-        return lines + json.map { StyledText($0, .plain) }
+        var firstLine = heading + .label(timesAndFate)
+        var facts = facts(setColumns: columns / 3)
+        if firstLine.columns > columns {
+            firstLine = heading
+            facts = [timesAndFate] + facts
+        }
+        let factLines = facts.joined(separator: "; ").wrapped(to: columns, style: .label)
+
+        // The words leave at least one row to the JSON, unless there is only one.
+        let words = ([firstLine] + factLines).abridged(toRows: max(1, rows - 1))
+        let jsonLines = jsonLines(columns: columns, rows: rows - words.count)
+        return words + jsonLines.map { StyledText($0, .plain) }
     }
+
+    // MARK: The heading
 
     private var name: String {
         switch record.kind {
@@ -48,13 +56,16 @@ struct MessageDetails {
             .joined(separator: " \(glyphs.arrow) ")
     }
 
+    private var sourceName: String { snapshot.names[record.source] }
+
     private var receiver: String { record.receiver.name(in: snapshot.names) }
 
+    /// The state of the message in flight; nil if the snapshot does not list it.
     private var inFlight: InFlightMessage? {
         snapshot.messages.first { $0.number == record.number }
     }
 
-    private var times: String {
+    private var timesAndFate: String {
         let sent = "sent at \(record.sentAt.timestamp) s"
         let took = Self.text((record.endedAt ?? snapshot.now) - record.sentAt)
         switch record.fate {
@@ -77,141 +88,105 @@ struct MessageDetails {
         }
     }
 
-    private func facts(within columns: Int) -> [String] {
+    // MARK: The facts
+
+    /// Returns the clauses that follow the heading. A set of values in them is shortened to
+    /// `setColumns`.
+    private func facts(setColumns: Int) -> [String] {
+        var facts: [String] = []
+        if let details = record.content.controlMessage?.words?.details { facts.append(details) }
+
+        // The values in a message of a computation only ride along, so they do not make the
+        // message redundant. They are mentioned only if one of them was new.
         let rule = snapshot.scenario.broadcastProtocol.rule
-        var facts = record.content.controlMessage?.words?.details.map { [$0] } ?? []
-        // Values that only ride along do not make a message redundant.
         if record.wasUseful || record.content.purpose(under: rule) != .computation {
-            facts += values(within: columns)
+            facts += valueFacts(setColumns: setColumns)
         }
-        let mayRepeat = isReal || rule.roundInterval != nil || snapshot.runsProtocolFile
-        if mayRepeat, let batchWait, batchWait >= .milliseconds(1) {
-            // The message may be an acknowledgement or a repetition, which has not waited at all.
-            let value = record.content.valueCount > 1 ? "the first value" : "the value"
-            facts.append(
-                "\(snapshot.names[record.source]) got \(value) \(Self.text(batchWait)) before sending"
-            )
-        } else if let batchWait, batchWait >= .milliseconds(1) {
-            let hasBatches = snapshot.scenario.broadcastProtocol.batching != .eager
-            let place = hasBatches ? "for its batch" : "at \(snapshot.names[record.source])"
-            let subject = record.content.valueCount > 1 ? "its first value waited" : "waited"
-            facts.append("\(subject) \(Self.text(batchWait)) \(place)")
-        }
-        facts += transmission
+
+        if let batchWaitFact { facts.append(batchWaitFact) }
+        facts += transmissionFacts
         if let since = record.waitingSince {
             let span = Self.text((record.endedAt ?? snapshot.now) - since)
             facts.append("waited \(span) while \(receiver) was paused")
         }
+
         if record.delay > .zero { facts.append("delayed by \(Self.text(record.delay))") }
         if record.duplicateCount > 0 {
-            let isOnItsWay = record.fate == .delivered && record.copiesInFlight > 0
+            let isCopyOnItsWay = record.fate == .delivered && record.copiesInFlight > 0
             facts.append(
                 "duplicated \(Int(record.duplicateCount).times)"
-                    + (isOnItsWay ? ", a copy is in flight" : ""))
+                    + (isCopyOnItsWay ? ", a copy is in flight" : ""))
         }
         return facts
     }
 
-    /// The times in the sender's uplink and on the link; empty if they are too short to matter.
-    private var transmission: [String] {
-        let (queue, upload) = (record.transmission.queue, record.transmission.upload)
+    /// Returns the values of the message and their use to the receiver; empty for a client's
+    /// message, and for a message without values.
+    private func valueFacts(setColumns: Int) -> [String] {
+        guard record.number != nil, record.content.valueCount > 0 else { return [] }
+        let values = record.content.values
+
+        guard record.fate == .delivered else {
+            let carried = "carries \(values.setNotation(within: setColumns))"
+            guard record.fate == .inFlight, let role = inFlight?.role else { return [carried] }
+            let use =
+                if role == .redundant {
+                    values.count == 1 ? "has it" : "has them all"
+                } else {
+                    values.count == 1 ? "lacks it" : "lacks some"
+                }
+            return [carried, "\(receiver) \(use)"]
+        }
+
+        let new = record.newValues
+        let newSet = Set(new)
+        let known = values.filter { !newSet.contains($0) }
+        if record.outcome == .redundant {
+            return ["redundant: \(receiver) had \(known.setNotation(within: setColumns))"]
+        }
+        return ["new to \(receiver): \(new.setNotation(within: setColumns))"]
+            + (known.isEmpty ? [] : ["it had \(known.setNotation(within: setColumns))"])
+    }
+
+    /// The clause about `batchWait`; nil if there is none, or if it is less than a millisecond.
+    private var batchWaitFact: String? {
+        guard let batchWait, batchWait >= .milliseconds(1) else { return nil }
+        let broadcastProtocol = snapshot.scenario.broadcastProtocol
+        let hasSeveralValues = record.content.valueCount > 1
+
+        // With these nodes, the message may be an acknowledgement or a repetition, which has not
+        // waited at all. So the clause only says when the sender got the value.
+        let mayRepeat =
+            isReal || broadcastProtocol.rule.roundInterval != nil || snapshot.runsProtocolFile
+        if mayRepeat {
+            let value = hasSeveralValues ? "the first value" : "the value"
+            return "\(sourceName) got \(value) \(Self.text(batchWait)) before sending"
+        }
+
+        let subject = hasSeveralValues ? "its first value waited" : "waited"
+        let place = broadcastProtocol.batching != .eager ? "for its batch" : "at \(sourceName)"
+        return "\(subject) \(Self.text(batchWait)) \(place)"
+    }
+
+    /// The times in the sender's uplink, where messages queue under a bandwidth limit, and on the
+    /// link; empty if they are too short to matter.
+    private var transmissionFacts: [String] {
+        let queue = record.transmission.queue
+        let upload = record.transmission.upload
         guard queue + upload >= .microseconds(500) else { return [] }
+
         var parts = ["queue \(Self.text(queue))", "upload \(Self.text(upload))"]
+        // The flight ends at the receiver, even if the message then waits there during a pause.
         if record.fate == .delivered, let end = record.waitingSince ?? record.endedAt {
             parts.append("flight \(Self.text(max(.zero, end - record.sentAt - queue - upload)))")
         }
-        let isQueued = record.fate == .inFlight && snapshot.now < record.sentAt + queue
-        return (isQueued ? ["waits in the uplink of \(snapshot.names[record.source])"] : [])
-            + [parts.joined(separator: ", ")]
-    }
+        let times = parts.joined(separator: ", ")
 
-    private func values(within columns: Int) -> [String] {
-        guard record.number != nil, record.content.valueCount > 0 else { return [] }
-        let values = record.content.values
-        guard record.fate == .delivered else {
-            let role = record.fate == .inFlight ? inFlight?.role : nil
-            let outlook = role.map {
-                $0 == .redundant ? "\(receiver) has them all" : "\(receiver) lacks some"
-            }
-            let single = role.map { "\(receiver) \($0 == .redundant ? "has" : "lacks") it" }
-            return ["carries \(values.setNotation(within: columns))"]
-                + [values.count == 1 ? single : outlook].compactMap(\.self)
-        }
-        let new = record.newValues
-        let isNew = Set(new)
-        let known = values.filter { !isNew.contains($0) }
-        if record.outcome == .redundant {
-            return ["redundant: \(receiver) had \(known.setNotation(within: columns))"]
-        }
-        return ["new to \(receiver): \(new.setNotation(within: columns))"]
-            + (known.isEmpty ? [] : ["it had \(known.setNotation(within: columns))"])
+        let isQueued = record.fate == .inFlight && snapshot.now < record.sentAt + queue
+        return isQueued ? ["waits in the uplink of \(sourceName)", times] : [times]
     }
 
     private static func text(_ span: TimeSpan) -> String { "\(span.wholeMilliseconds) ms" }
-
-    // MARK: JSON
-
-    /// The message as a line of Maelstrom's protocol. The trace does not have the names of clients,
-    /// so their messages lack that end.
-    var json: String {
-        guard record.fate != .timedOut else { return "" }
-        let ends = [("src", record.sender), ("dest", record.receiver)].filter { $1 != .clients }
-            .map { "\"\($0)\":\(JSONValue.string($1.name(in: snapshot.names)))" }
-        let start = "{\(ends.joined(separator: ",")),\"body\":"
-        if let body = record.body { return start + body.text + (body.isTruncated ? "…" : "}") }
-        return isReal ? "" : start + simulatedBody + "}"
-    }
-
-    private var simulatedBody: String {
-        let type = record.label(within: 0)
-        switch record.kind {
-        case .request:
-            let value = record.content.values.first.map { #","message":\#($0)"# } ?? ""
-            return #"{"type":"\#(type)"\#(value)}"#
-        case .reply(let operation, let failure):
-            let hasList = operation.action == .read && failure == nil
-            return #"{"type":"\#(type)"\#(hasList ? #","messages":[…]"# : "")}"#
-        case .message:
-            let members = record.content.members.map { key, member -> String in
-                let text =
-                    switch member {
-                    case .flag: "true"
-                    case .text(let text): JSONValue.string(text).description
-                    case .values(let values): Self.list(values.lazy.map(\.index))
-                    case .list(let values): Self.list(values.map(\.index))
-                    case .numbers(let numbers): Self.list(numbers)
-                    }
-                return ",\"\(key)\":\(text)"
-            }
-            let values = Self.list(record.content.values.lazy.map(\.index))
-            return #"{"type":"gossip","messages":\#(values)\#(members.joined())}"#
-        }
-    }
-
-    private static func list(_ numbers: some Sequence<Int>) -> String {
-        "[\(Array(numbers.prefix(maxListed + 1)).listed(atMost: maxListed, separator: ","))]"
-    }
-
-    /// Returns `json` in at most `rows` lines, broken after commas where possible. The last line
-    /// ends in an ellipsis if there is more.
-    private static func pieces(of json: String, columns: Int, rows: Int) -> [String] {
-        var rest = json.visible[...]
-        var lines: [String] = []
-        while !rest.isEmpty, lines.count < rows {
-            var width = 0
-            var line = rest.prefix { character in
-                width += String(character).columns
-                return width <= columns
-            }
-            let isLast = lines.count == rows - 1
-            let isCut = line.endIndex < rest.endIndex
-            if isCut && isLast { line = line.dropLast() }
-            if isCut, let comma = line.lastIndex(of: ",") { line = line[...comma] }
-            lines.append(line + (isCut && isLast ? "…" : ""))
-            rest = rest[line.endIndex...]
-        }
-        return lines
-    }
 }
 
 extension MessageDetails {

@@ -12,7 +12,24 @@ import Text
 ///         │     │       ├──{1}──✗   n1→n2 {1} lost
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
+///
+/// The model has already fetched the messages that fit, as a `MessageWindow`. This pane divides its
+/// area into `Parts`, has a `SequenceChart` draw the diagram, and writes the `MessageDetails` of
+/// the selected message, or else a legend.
 struct MessagesPane: Pane {
+    /// The areas of the pane, from top to bottom.
+    struct Parts {
+        /// The names above the lifelines.
+        let names: Rect
+        /// The arrows, one in each row.
+        let rows: Rect
+        /// A separating line, and below it the selected message or the legend.
+        let details: Rect
+    }
+
+    /// The most nodes that get a lifeline without having a message.
+    private static let maxIdleLifelines = 100
+
     let cluster: ClusterState
     let selected: MessageRecord?
     let mode: Mode
@@ -35,26 +52,40 @@ struct MessagesPane: Pane {
 
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
-    static func parts(of area: Rect, in mode: Mode) -> (names: Rect, rows: Rect, details: Rect) {
-        let room = area.rows >= 28 ? 7 : area.rows >= 15 ? 5 : area.rows >= 9 ? 4 : 0
-        let details = mode.traits.selectsMessages ? room : 0
-        let names = area.rows >= 6 ? 2 : area.rows >= 2 ? 1 : 0
-        return (
-            area.highest(names), area.droppingRows(names).highest(area.rows - names - details),
-            area.lowest(details)
-        )
+    static func parts(of area: Rect, in mode: Mode) -> Parts {
+        let detailRowsIfShown =
+            switch area.rows {
+            case 28...: 7
+            case 15...: 5
+            case 9...: 4
+            default: 0
+            }
+        let detailRows = mode.traits.selectsMessages ? detailRowsIfShown : 0
+        let nameRows =
+            switch area.rows {
+            case 6...: 2
+            case 2...: 1
+            default: 0
+            }
+        return Parts(
+            names: area.highest(nameRows),
+            rows: area.droppingRows(nameRows).highest(area.rows - nameRows - detailRows),
+            details: area.lowest(detailRows))
     }
 
     /// The reason why there are no rows, and the way to get some.
-    private var absence: String {
+    private var emptyDiagramText: String {
         if case .value(let value) = window.filter, window.hasForgottenMessages,
-            let start = cluster.snapshot.spread(of: value)?.acceptedAt,
-            case let second = start.microseconds / 1_000_000 + 2,
-            Instant.zero + .seconds(second) < cluster.now
+            let acceptedAt = cluster.snapshot.spread(of: value)?.acceptedAt
         {
-            return
-                "The messages of value \(value) are too old to be kept. Rewind with :seek \(second)."
+            // The suggestion is a whole second, one to two seconds after the value's broadcast.
+            let second = acceptedAt.microseconds / 1_000_000 + 2
+            if Instant.zero + .seconds(second) < cluster.now {
+                return "The messages of value \(value) are too old to be kept. "
+                    + "Rewind with :seek \(second)."
+            }
         }
+
         let key = preferences.keys.label(for: .view(.filterLog(nil)))
         return "No such messages at this moment. \(key) changes the filter."
     }
@@ -62,10 +93,13 @@ struct MessagesPane: Pane {
     func draw(on canvas: inout Canvas, in area: Rect) {
         let parts = Self.parts(of: area, in: mode)
         drawDetails(on: &canvas, in: parts.details)
+
+        // Beside the text of a lesson, an empty diagram still shows its lifelines.
         let records = Array(window.rows.prefix(parts.rows.rows))
         guard !records.isEmpty || mode.traits.isNarrated else {
-            return canvas.write(absence, wrappedIn: area)
+            return canvas.write(emptyDiagramText, wrappedIn: area)
         }
+
         // The picture is clipped to the pane, however many lifelines it has.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)
         var chart = SequenceChart(
@@ -80,40 +114,53 @@ struct MessagesPane: Pane {
     /// The lifelines that are drawn even without a message, so that they do not move.
     private var lifelines: [SequenceDiagram.Participant] {
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
-            return [.clients] + nodes.prefix(100).map { .node($0) }
+            return [.clients] + nodes.prefix(Self.maxIdleLifelines).map { .node($0) }
         }
-        let count = cluster.snapshot.scenario.nodeCount
-        let hasClients =
+
+        let nodeCount = cluster.snapshot.scenario.nodeCount
+        guard nodeCount <= Self.maxIdleLifelines else { return [] }
+        // A lesson leaves out the clients if they have nothing to do.
+        let showsClients =
             !mode.traits.isNarrated || cluster.snapshot.scenario.workload.rate > 0
             || cluster.snapshot.valueCount > 0
-        return count > 100
-            ? [] : (hasClients ? [.clients] : []) + (0..<count).map { .node(NodeID($0)) }
+        return (showsClients ? [.clients] : []) + (0..<nodeCount).map { .node(NodeID($0)) }
     }
 
     private func drawDetails(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0 else { return }
-        canvas.fill(area.line(0), with: Cell(glyph: "─", style: .frame))
-        let more = [(window.hasEarlier, "↑ earlier"), (window.hasLater, "↓ later")]
-            .filter(\.0).map { " \($0.1) " }.joined()
-        if more.columns < area.columns {
-            let column = area.endColumn - more.columns - 1
-            canvas.write(more, column: column, row: area.row, style: .label)
-        }
+        drawSeparator(on: &canvas, atTopOf: area)
+
         let rest = area.droppingRows(1)
         if let details = MessageDetails(of: selected, in: cluster, glyphs: preferences.glyphs) {
             return canvas.write(details.lines(columns: rest.columns, rows: rest.rows), in: rest)
         }
+
+        let hint = "Times are seconds. Select a message to see its JSON, its times and its fate."
+        let legend = legendLines(within: rest.columns)
+        canvas.write(legend + hint.wrapped(to: rest.columns, style: .faint), in: rest)
+    }
+
+    /// Draws a line whose right end tells whether there are messages above or below the diagram.
+    private func drawSeparator(on canvas: inout Canvas, atTopOf area: Rect) {
+        canvas.fill(area.line(0), with: Cell(glyph: "─", style: .frame))
+
+        let more = (window.hasEarlier ? " ↑ earlier " : "") + (window.hasLater ? " ↓ later " : "")
+        guard more.columns < area.columns else { return }
+        canvas.write(more, column: area.endColumn - more.columns - 1, row: area.row, style: .label)
+    }
+
+    /// Returns the legend of the arrows, with as many entries in each line as fit.
+    private func legendLines(within columns: Int) -> [StyledText] {
         var lines = [StyledText.empty]
         for entry in ArrowLook.legend(in: preferences.glyphs) {
-            let joined = StyledText.joining([lines[lines.count - 1], entry], by: "   ")
-            if joined.columns <= rest.columns {
-                lines[lines.count - 1] = joined
+            let extended = StyledText.joining([lines[lines.count - 1], entry], by: "   ")
+            if extended.columns <= columns {
+                lines[lines.count - 1] = extended
             } else {
                 lines.append(entry)
             }
         }
-        let hint = "Times are seconds. Select a message to see its JSON, its times and its fate."
-        canvas.write(lines + hint.wrapped(to: rest.columns, style: .faint), in: rest)
+        return lines
     }
 }
 

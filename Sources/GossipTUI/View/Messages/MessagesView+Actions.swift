@@ -1,7 +1,8 @@
 import Drawing
 import Engine
 
-/// The effects of actions about messages on the screen. The model has the messages themselves.
+/// Carries out a `MessageAction` as far as the state of the screen allows. Only `DashboardModel`
+/// has the messages of the run, so most actions end in an effect (`.perform`) for the model.
 extension MessagesView {
     /// Returns the area of the diagram's pane; nil if it is not on the screen.
     static func area(in state: DashboardState) -> Rect? {
@@ -14,6 +15,7 @@ extension MessagesView {
         area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).rows.rows } ?? 0
     }
 
+    /// Applies `action` to `state`, and returns the effect or the notice that follows from it.
     static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {
         switch action {
         case .filter(let given):
@@ -25,11 +27,15 @@ extension MessagesView {
             return .perform(
                 .message(.fetch),
                 notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
-        case .move(let step) where area(in: state) == nil: return selectOnMap(step, in: state.run)
-        case .move(let step): return .perform(.message(.move(step)))
+        case .move(let step):
+            let showsDiagram = area(in: state) != nil
+            guard showsDiagram else { return selectOnMap(step, in: state.run) }
+            return .perform(.message(.move(step)))
         case .page(let count):
-            return apply(.move(count * max(1, rowCount(in: state) - 1)), in: &state)
+            let rowsPerPage = max(1, rowCount(in: state) - 1)
+            return apply(.move(count * rowsPerPage), in: &state)
         case .alter(let effect, nil):
+            // Without a target, the action applies to the selected message.
             guard let selected = state.run.selectedMessage else {
                 let key = state.keys.label(for: .message(.move(1)))
                 return .notice("no message is selected: press \(key), or click one")
@@ -46,38 +52,49 @@ extension MessagesView {
         }
     }
 
+    /// Returns the next filter in the cycle: the followed value, all messages, the selected node,
+    /// the messages in flight. Workloads without values skip the second.
     private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
-        switch run.views.messages.scope {
-        case .followedValue where run.cluster.snapshot.answers == nil: .all
+        let broadcastsValues = run.cluster.snapshot.answers == nil
+        return switch run.views.messages.scope {
+        case .followedValue where broadcastsValues: .all
         case .followedValue, .all: .nodes(NodeSet([run.selection.node]))
         case .nodes: .inFlight
         case .inFlight: .followedValue
         }
     }
 
-    /// Selects another message in flight, in the order of sending. The first selection prefers a
-    /// useful message of the followed value.
+    /// Selects the next message in flight in the order of sending if `step` is positive, or else
+    /// the previous one. The selection wraps around at both ends.
     private static func selectOnMap(_ step: Int, in run: RunState) -> ActionResult {
         let numbers = run.cluster.snapshot.messages.map(\.number).sorted()
         guard let first = numbers.first, let last = numbers.last else {
             return .notice("no message is in flight; the messages view has the earlier ones")
         }
 
-        guard let current = run.selectedMessage?.number else {
-            let useful = run.cluster.snapshot.messages.filter {
-                $0.role != .redundant && run.selection.value.map($0.content.carries) ?? true
-            }.map(\.number)
-            return .perform(
-                .message(.selectNumber(step > 0 ? useful.min() ?? first : useful.max() ?? last)))
+        let candidates: [Int]
+        if let current = run.selectedMessage?.number {
+            candidates = numbers.filter { step > 0 ? $0 > current : $0 < current }
+        } else {
+            candidates = numbersOfUsefulMessages(in: run)
         }
-
-        let next =
-            step > 0
-            ? numbers.first { $0 > current } ?? first : numbers.last { $0 < current } ?? last
+        let next = step > 0 ? (candidates.min() ?? first) : (candidates.max() ?? last)
         return .perform(.message(.selectNumber(next)))
+    }
+
+    /// Returns the messages that the first selection prefers: those in flight that are not
+    /// redundant, and that carry the followed value if there is one.
+    private static func numbersOfUsefulMessages(in run: RunState) -> [Int] {
+        run.cluster.snapshot.messages.filter { message in
+            guard message.role != .redundant else { return false }
+            guard let followed = run.selection.value else { return true }
+            return message.content.carries(followed)
+        }.map(\.number)
     }
 }
 
+/// Fetches messages for the screen. A message is identified by the number of the event that sent
+/// it, which also orders the messages.
 extension WatchedRun {
     /// Returns the rows of the diagram, if it is open, and the selected message.
     func messageWindow(for state: DashboardState) -> MessageWindow {
@@ -85,6 +102,7 @@ extension WatchedRun {
         window.selected = state.run.views.messages.selection.flatMap(message(event:))
         window.batchWait = window.selected.flatMap(batchWait)
         window.hasForgottenMessages = hasForgottenMessages
+
         let count = MessagesView.rowCount(in: state)
         guard count > 0 else { return window }
         window.rows = messages(count, near: state.run.firstMessageRow, window.filter)
@@ -102,6 +120,7 @@ extension WatchedRun {
         return following.count == count ? following : messages(count, before: .max, filter)
     }
 
+    /// Returns the message that `event` sent; nil if there is none, or if it is no longer kept.
     func message(event: Int) -> MessageRecord? {
         messages(1, from: event, .all).first { $0.event == event }
     }

@@ -1,13 +1,19 @@
 import Drawing
 import Engine
 
-/// The sequence diagram, beside a small map on a wide screen.
+/// The view `messages`: the sequence diagram, beside a small map on a wide screen.
+///
+/// This file has the view's pane, layout and footer, and translates general keys and the mouse into
+/// a `MessageAction`. MessagesView+Actions.swift carries out such an action.
 enum MessagesView: DashboardView {
     static let kind = ViewKind.messages
+
+    private static let rowsPerWheelStep = 3
 
     static let panes = [
         PaneSource(.messages) { state, _ in
             let run = state.run
+            // Other views show a list of the messages in flight instead of the diagram.
             guard run.views.current == .messages else {
                 return InFlightPane(snapshot: run.cluster.snapshot, glyphs: state.glyphs)
             }
@@ -23,7 +29,8 @@ enum MessagesView: DashboardView {
 
     static func footer(in state: DashboardState) -> FooterKeys {
         var actions: [Action] = [.view(.next), .message(.move(1))]
-        // The actions on a message need a selection, and the diagram scrolls until it is paused.
+        // Without a selection, pausing and filtering come before the commands for a message. These
+        // commands need a selection, and the diagram scrolls until it is paused.
         if state.run.selectedMessage == nil {
             actions += [.time(.togglePause), .view(.filterLog(nil))]
         }
@@ -32,9 +39,10 @@ enum MessagesView: DashboardView {
         return FooterKeys(actions: actions)
     }
 
-    /// While the diagram is on the screen, general actions apply to it.
+    /// Applies a general action, such as an arrow key or a click, to the diagram. Returns nil if
+    /// the action has no meaning there, or if the diagram is not on the screen.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
-        let meaning: MessageAction? =
+        let messageAction: MessageAction? =
             switch action {
             case .selection(.move(.up)): .move(-1)
             case .selection(.move(.down)): .move(1)
@@ -42,21 +50,22 @@ enum MessagesView: DashboardView {
             case .view(.filterLog(nil)): .filter(nil)
             case .output(.export(nil)): .export(nil)
             case .point(let mouse) where !state.input.popup.isOpen:
-                Self.meaning(of: mouse, in: state)
+                Self.messageAction(for: mouse, in: state)
             case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
                 .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil
             }
-        guard let meaning, area(in: state) != nil else { return nil }
-        return apply(meaning, in: &state)
+        guard let messageAction, area(in: state) != nil else { return nil }
+        return apply(messageAction, in: &state)
     }
 
     /// Returns the action of a click or of the wheel in the diagram; nil if there is none.
-    private static func meaning(of mouse: Mouse, in state: DashboardState) -> MessageAction? {
+    private static func messageAction(for mouse: Mouse, in state: DashboardState) -> MessageAction?
+    {
         guard let area = area(in: state), area.contains(mouse.point) else { return nil }
         switch mouse.action {
-        case .wheelUp: return .move(-3)
-        case .wheelDown: return .move(3)
+        case .wheelUp: return .move(-rowsPerWheelStep)
+        case .wheelDown: return .move(rowsPerWheelStep)
         case .drag, .release: return nil
         case .press:
             let rows = MessagesPane.parts(of: area, in: state.run.mode).rows

@@ -1,0 +1,86 @@
+import Charts
+import Drawing
+import Engine
+import JSON
+import Text
+
+/// The last lines of a message's details: the message as JSON in the protocol of Maelstrom, the
+/// test bench for distributed systems.
+///
+/// ```
+/// {"src":"n1","dest":"n4","body":{"type":"gossip","messages":[1,2,3]}}
+/// ```
+extension MessageDetails {
+    /// The most values that a list in the JSON shows; more fit on no screen.
+    private static let maxListed = 500
+
+    /// The message as one line; empty for a reply that never came, and for a real node's message
+    /// whose body was not recorded.
+    var json: String {
+        guard record.fate != .timedOut else { return "" }
+
+        // The trace does not have the names of clients, so their messages lack that end.
+        let ends = [(key: "src", end: record.sender), (key: "dest", end: record.receiver)]
+            .filter { $0.end != .clients }
+            .map { key, end in "\"\(key)\":\(JSONValue.string(end.name(in: snapshot.names)))" }
+        let start = "{\(ends.joined(separator: ",")),\"body\":"
+
+        if let body = record.body { return start + body.text + (body.isTruncated ? "…" : "}") }
+        return isReal ? "" : start + simulatedBody + "}"
+    }
+
+    /// Returns `json` in at most `rows` lines, broken after commas where possible. The last line
+    /// ends in an ellipsis if there is more.
+    func jsonLines(columns: Int, rows: Int) -> [String] {
+        var rest = json.visible[...]
+        var lines: [String] = []
+        while !rest.isEmpty, lines.count < rows {
+            var width = 0
+            var line = rest.prefix { character in
+                width += String(character).columns
+                return width <= columns
+            }
+
+            let hasMore = line.endIndex < rest.endIndex
+            let needsEllipsis = hasMore && lines.count == rows - 1
+            if needsEllipsis { line = line.dropLast() }
+            if hasMore, let comma = line.lastIndex(of: ",") { line = line[...comma] }
+
+            lines.append(line + (needsEllipsis ? "…" : ""))
+            rest = rest[line.endIndex...]
+        }
+        return lines
+    }
+
+    /// A body that is made up from the message's content, since simulated nodes exchange no JSON.
+    private var simulatedBody: String {
+        // With a width of 0, the label of a client's message is only its type.
+        let type = record.label(within: 0)
+        switch record.kind {
+        case .request:
+            let value = record.content.values.first.map { #","message":\#($0)"# } ?? ""
+            return #"{"type":"\#(type)"\#(value)}"#
+        case .reply(let operation, let failure):
+            let hasList = operation.action == .read && failure == nil
+            return #"{"type":"\#(type)"\#(hasList ? #","messages":[…]"# : "")}"#
+        case .message:
+            let members = record.content.members.map { key, member -> String in
+                let text =
+                    switch member {
+                    case .flag: "true"
+                    case .text(let text): JSONValue.string(text).description
+                    case .values(let values): Self.list(values.lazy.map(\.index))
+                    case .list(let values): Self.list(values.map(\.index))
+                    case .numbers(let numbers): Self.list(numbers)
+                    }
+                return ",\"\(key)\":\(text)"
+            }
+            let values = Self.list(record.content.values.lazy.map(\.index))
+            return #"{"type":"gossip","messages":\#(values)\#(members.joined())}"#
+        }
+    }
+
+    private static func list(_ numbers: some Sequence<Int>) -> String {
+        "[\(Array(numbers.prefix(maxListed + 1)).listed(atMost: maxListed, separator: ","))]"
+    }
+}

@@ -1,0 +1,122 @@
+import Charts
+import Drawing
+import Engine
+import Text
+
+/// The two ways in which a sequence diagram shows latencies.
+///
+/// If there is room, each message has a bar at the right. A slow message, as `MessageLatencies`
+/// defines it, also has a *descent*: its arrow runs down its receiver's lifeline, past the messages
+/// that were sent before it arrived.
+///
+/// ```
+///  ├━━━━━━━╮       │     ▰▰▰▰▰▰▰
+///  │       ║       │
+///  │       ▼       │
+/// ```
+extension SequenceChart {
+    /// The range of the width of the bars, and the width that they leave to the notes.
+    private static let barColumns = 7...16
+    private static let usualNoteColumns = 24
+
+    // MARK: Bars
+
+    /// Returns the columns of the bars; none if the notes at `noteColumn` leave no room.
+    func barArea(on canvas: Canvas, after noteColumn: Int) -> Rect {
+        let room = canvas.columns - noteColumn - 1
+        let spare = min(room - Self.usualNoteColumns, Self.barColumns.upperBound)
+        let columns = Self.barColumns.contains(spare) ? spare : 0
+        return canvas.bounds.droppingColumns(canvas.columns - columns)
+    }
+
+    /// Draws a bar for each latency, hollow for the time that is left, and the scale above `area`.
+    func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
+        guard area.columns > 0 else { return }
+
+        // A cell stands for the least round number of microseconds with which the longest latency
+        // fits, and also twice the median.
+        let longest = latencies.values.compactMap(\.self).reduce(latencies.median * 2, max)
+        guard longest > .zero,
+            let cellMicroseconds = Int64.roundNumbers.first(where: {
+                $0 * Int64(area.columns) >= longest.microseconds
+            })
+        else { return }
+        drawScale(cellTime: .microseconds(cellMicroseconds), above: area, on: &canvas)
+
+        let cellCount = { (span: TimeSpan) in
+            // Jitter must not make equal latencies look different.
+            let steady = RaceCourse.areTied(span, latencies.median) ? latencies.median : span
+            return Int((steady.microseconds + cellMicroseconds / 2) / cellMicroseconds)
+        }
+        for (offset, record) in diagram.records.enumerated() {
+            guard let latency = latencies.values[offset], latency > .zero else { continue }
+            let length = max(1, cellCount(latency))
+            let elapsed = snapshot.now - record.sentAt
+            let filled = elapsed < latency ? cellCount(elapsed) : length
+            let style = latencies.isSlow[offset] ? ArrowLook.slowStyle : .label
+            canvas.writeLine(.bar(filled, of: length, style, isThin: true), in: area.line(offset))
+        }
+    }
+
+    /// Writes `latency`, and below it the time for which a cell stands, such as `▰ 20 ms`.
+    private func drawScale(cellTime: TimeSpan, above area: Rect, on canvas: inout Canvas) {
+        let cell = StyledText.bar(1, of: 1, .label, isThin: true)
+        let scale = cell + .label(" \(cellTime.spaced)")
+        for (row, line) in [(area.row - 2, StyledText.label("latency")), (area.row - 1, scale)] {
+            let column = min(area.column, area.endColumn - line.columns)
+            canvas.write(line, column: column, row: row, width: line.columns)
+        }
+    }
+
+    // MARK: Descents
+
+    /// Draws the descents of the slow messages, except for duplicated messages and those from a
+    /// node to itself. `firstRow` is the row of the first message.
+    func drawDescents(
+        of latencies: MessageLatencies, lifelineIndices: [SequenceDiagram.Participant: Int],
+        firstRow: Int, on canvas: inout Canvas
+    ) {
+        for (offset, record) in diagram.records.enumerated() {
+            guard latencies.isSlow[offset], record.duplicateCount == 0,
+                let latency = latencies.values[offset], record.sender != record.receiver
+            else { continue }
+
+            let receiverColumn = column(ofLifeline: lifelineIndices[record.receiver] ?? 0)
+            let arrowHead = Point(column: receiverColumn, row: firstRow + offset)
+            let passedCount = diagram.records[(offset + 1)...].count {
+                $0.sentAt < record.sentAt + latency
+            }
+            drawDescent(of: record, from: arrowHead, past: passedCount, on: &canvas)
+        }
+    }
+
+    /// Continues the arrow that ends at `start` downward, past `count` other messages and into the
+    /// row after them. It passes behind their ends and labels.
+    private func drawDescent(
+        of record: MessageRecord, from start: Point, past count: Int, on canvas: inout Canvas
+    ) {
+        let isInFlight = record.fate == .inFlight
+        let (line, head): (Unicode.Scalar, Unicode.Scalar) =
+            switch (isInFlight, glyphs) {
+            case (false, .ascii): ("!", "v")
+            case (true, .ascii): (":", "v")
+            case (false, _): ("║", "▼")
+            case (true, .blocks): (":", "v")
+            case (true, .braille): ("┊", "▽")
+            }
+
+        // A descent may cover lifelines, the shafts of arrows, and the lines of other descents.
+        let coverable = (glyphs == .ascii ? "│─━.!:" : "│─━·║┊:").unicodeScalars
+        let rows = (start.row + 1..<start.row + count + 2).filter {
+            $0 < canvas.rows && coverable.contains(canvas[start.column, $0].glyph)
+        }
+        guard let lastRow = rows.last else { return }
+
+        let pointsRight = record.receiver > record.sender
+        canvas[start].glyph = pointsRight ? "╮" : "╭"
+        for row in rows {
+            canvas[start.column, row] = Cell(
+                glyph: row == lastRow ? head : line, style: ArrowLook.slowStyle)
+        }
+    }
+}
