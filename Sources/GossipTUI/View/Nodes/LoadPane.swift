@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The messages that each node sends and receives.
+/// A bar chart of the messages that each node sends and receives, which shows how evenly the
+/// protocol spreads its load. It is a pane of `NodesView`.
 ///
 /// ```
 ///  n0 412 · mean 231 · max/mean 1.78      █ sent ░ received
@@ -32,17 +33,21 @@ struct LoadPane: Pane {
         }
         canvas.writeLine(headline, in: area)
         guard area.rows >= 4 else { return }
-        let step = (loads.count + area.columns - 1) / area.columns
-        let key = key(nodesPerBar: step)
-        let isBeside = headline.columns + 2 + key.columns <= area.columns
-        let keyRows = isBeside || area.rows < 6 ? 0 : 1
-        if isBeside || keyRows > 0 {
+
+        // The legend is right-aligned: beside the headline, or else below it if a row is spare.
+        let nodesPerBar = (loads.count + area.columns - 1) / area.columns
+        let legend = legend(nodesPerBar: nodesPerBar)
+        let isLegendBeside = headline.columns + 2 + legend.columns <= area.columns
+        let isLegendBelow = !isLegendBeside && area.rows >= 6
+        if isLegendBeside || isLegendBelow {
+            let line = area.line(isLegendBelow ? 1 : 0)
             canvas.writeLine(
-                key, in: area.line(keyRows).droppingColumns(max(0, area.columns - key.columns)))
+                legend, in: line.droppingColumns(max(0, area.columns - legend.columns)))
         }
-        drawBars(
-            nodesPerBar: step, on: &canvas,
-            in: area.highest(area.rows - 1).droppingRows(1 + keyRows))
+
+        // The last row is left for the names of the nodes.
+        let plot = area.highest(area.rows - 1).droppingRows(isLegendBelow ? 2 : 1)
+        drawBars(nodesPerBar: nodesPerBar, on: &canvas, in: plot)
     }
 
     /// The busiest node, the mean, and their ratio; nil before the first message.
@@ -57,31 +62,36 @@ struct LoadPane: Pane {
             + .label(" · max/mean ") + .metric((Double(most) / mean).withTwoDecimals)
     }
 
-    /// Draws the busiest node of each column, and names below `plot`.
-    private func drawBars(nodesPerBar step: Int, on canvas: inout Canvas, in plot: Rect) {
-        let bars = stride(from: 0, to: loads.count, by: step).compactMap { first in
-            loads[first...].prefix(step).max { $0.messageCount < $1.messageCount }
+    /// Draws a bar for the busiest of every `nodesPerBar` nodes, and names below `plot`.
+    private func drawBars(nodesPerBar: Int, on canvas: inout Canvas, in plot: Rect) {
+        let bars = stride(from: 0, to: loads.count, by: nodesPerBar).compactMap { first in
+            loads[first...].prefix(nodesPerBar).max { $0.messageCount < $1.messageCount }
         }
-        let width = max(1, min(4, plot.columns / bars.count))
-        let (all, gap) = (bars.map(\.messageCount), width > 1 ? 1 : 0)
-        ColumnChart(heights: all, peak: all.max() ?? 0, barColumns: width, gap: gap)
+        let barColumns = max(1, min(4, plot.columns / bars.count))
+        let gap = barColumns > 1 ? 1 : 0
+
+        // The sent messages are drawn over the totals, so the light rest is the received messages.
+        let totals = bars.map(\.messageCount)
+        let peak = totals.max() ?? 0
+        ColumnChart(heights: totals, peak: peak, barColumns: barColumns, gap: gap)
             .draw(on: &canvas, in: plot, style: .redundant, glyph: "░")
-        ColumnChart(
-            heights: bars.map(\.sentCount), peak: all.max() ?? 0, barColumns: width, gap: gap
-        )
-        .draw(on: &canvas, in: plot, style: .bar)
-        var free = 0
+        ColumnChart(heights: bars.map(\.sentCount), peak: peak, barColumns: barColumns, gap: gap)
+            .draw(on: &canvas, in: plot, style: .bar)
+
+        // A bar gets the name of its first node, unless that would touch the previous name.
+        var firstFreeColumn = 0
         for bar in bars.indices {
-            let (name, column) = (snapshot.names[NodeID(bar * step)], bar * width)
-            guard column >= free, column + name.columns <= plot.columns else { continue }
+            let name = snapshot.names[NodeID(bar * nodesPerBar)]
+            let column = bar * barColumns
+            guard column >= firstFreeColumn, column + name.columns <= plot.columns else { continue }
             canvas.write(name, column: plot.column + column, row: plot.endRow, style: .label)
-            free = column + name.columns + 1
+            firstFreeColumn = column + name.columns + 1
         }
     }
 
     /// Returns the legend for the two shades.
-    private func key(nodesPerBar step: Int) -> StyledText {
+    private func legend(nodesPerBar: Int) -> StyledText {
         StyledText("█", .bar) + .label(" sent ") + StyledText("░", .redundant)
-            + .label(" received") + .label(step > 1 ? ", 1 of \(step) nodes" : "")
+            + .label(" received") + .label(nodesPerBar > 1 ? ", 1 of \(nodesPerBar) nodes" : "")
     }
 }

@@ -2,21 +2,33 @@ import Drawing
 import Engine
 import Text
 
-/// The matrix of the status that each node gives each other node, and a sentence about it.
+/// The pane of `NodesView` for protocols with a failure detector. It shows the status (alive,
+/// suspect or dead) that each node, the *observer*, gives each other node, the *subject*.
+///
+/// ```
+///     n0      n4
+///  n0 ■ ■ ■ ✗ ✗
+///  n1 ■ ■ ? ✗ ✗
+/// ```
+///
+/// `MembershipChart` draws this matrix. The pane orders the nodes, and adds a legend and a sentence
+/// about the matrix.
 struct MembershipPane: Pane {
     let matrix: MembershipMatrix
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
+    /// The node that the matrix marks; nil for none.
     var selectedNode: NodeID?
 
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
         let order = Array(sides.joined())
-        let sorting = order == order.sorted() ? "" : ", by side"
+        let isReordered = order != order.sorted()
+        let sorting = isReordered ? ", by side" : ""
         let notes = [
             "observers in rows, subjects in columns\(sorting)", "observers in rows\(sorting)",
-            sorting.isEmpty ? "views by row" : "by side",
+            isReordered ? "by side" : "views by row",
         ]
         return notes.map { "membership ── \($0)" }.first { $0.columns <= columns } ?? "membership"
     }
@@ -26,33 +38,48 @@ struct MembershipPane: Pane {
         return StyledText(text.abridged(to: columns), style)
     }
 
-    /// The nodes by their side of a split brain or a partition, so that each side is a block.
+    /// The nodes, grouped so that each side of a fault is a block of the matrix. The groups are in
+    /// the order of their first nodes.
     private var sides: [[NodeID]] {
-        var sides = snapshot.sides
+        // Start with the sides of the network's partition. A split brain, in which groups of nodes
+        // have declared each other dead, overrides the sides of its nodes.
+        var sideOfNode = snapshot.sides
         for (side, nodes) in matrix.sides.enumerated() {
-            for node in nodes { sides[node.index] = side }
+            for node in nodes { sideOfNode[node.index] = side }
         }
-        let groups = Dictionary(grouping: matrix.rows.indices.map(NodeID.init)) { sides[$0.index] }
+
+        let nodes = matrix.rows.indices.map(NodeID.init)
+        let groups = Dictionary(grouping: nodes) { sideOfNode[$0.index] }
         return groups.values.sorted { $0[0] < $1[0] }
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        let (text, style) = matrix.finding(in: snapshot)
-        let sentence = text.wrapped(to: area.columns, style: style)
         // The rows are reserved, so that the matrix keeps its size when the sentence changes.
-        var textRows = area.columns >= 56 ? 1 : 2
-        let count = matrix.rows.count
-        // The legend takes a row only if the matrix loses no detail by it.
-        let rows = max(1, area.rows - textRows - 1)
-        let hasLegend = rows > 1 && (count + rows - 1) / rows == (count + rows - 2) / (rows - 1)
-        if hasLegend { textRows += 1 }
+        let sentenceRows = area.columns >= 56 ? 1 : 2
+        let hasLegend = canSpareRow(ofChartRows: area.rows - sentenceRows)
+        let chartRows = area.rows - sentenceRows - (hasLegend ? 1 : 0)
+
         let chart = MembershipChart(
             matrix, sides: sides, names: snapshot.names, glyphs: glyphs,
-            in: area.highest(area.rows - textRows))
+            in: area.highest(chartRows))
         chart.draw(on: &canvas, selected: selectedNode)
+
+        // The text follows the chart directly, even if the chart leaves some of its rows unused.
         let legend = hasLegend ? [StyledText.joining(chart.legend, within: area.columns)] : []
-        let top = max(0, min(chart.rowCount, area.rows - textRows))
-        canvas.write(legend + sentence, in: area.droppingRows(top))
+        let (text, style) = matrix.finding(in: snapshot)
+        let sentence = text.wrapped(to: area.columns, style: style)
+        let usedRows = max(0, min(chart.rowCount, chartRows))
+        canvas.write(legend + sentence, in: area.droppingRows(usedRows))
+    }
+
+    /// Returns true if the chart loses no detail with one row less. A chart with too few rows
+    /// merges several observers into each row.
+    private func canSpareRow(ofChartRows chartRows: Int) -> Bool {
+        // One row has the names of the subjects.
+        let observerRows = chartRows - 1
+        guard observerRows > 1 else { return false }
+        let observersPerRow = { (rows: Int) in (matrix.rows.count + rows - 1) / rows }
+        return observersPerRow(observerRows) == observersPerRow(observerRows - 1)
     }
 }
 

@@ -3,11 +3,12 @@ import Engine
 import Formats
 import Text
 
-/// One node: its state, values, neighbours and messages in flight. For a real node, the pane also
-/// shows its mistakes and standard error.
+/// The pane of `NodesView` about the selected node: its state, values, neighbours and messages in
+/// flight. Where they apply, it also shows the protocol's fields, the node's opinion of other
+/// members, and the mistakes and standard error of a real node (a program under test).
 ///
 /// ```
-///  running  knows 58 of the newest 60, lacks {1238-1239}
+///  running  has 1,239 of 1,241 values, lacks {1238-1239}
 ///  sends to n7, n11, n13, n17
 ///
 ///  • n11→n12  {1240}             ▰▰▰▰▰▰▰▱▱▱   31 ms
@@ -33,24 +34,29 @@ struct NodePane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
+        let columns = area.columns
+        let statusLine = state + .label("  ") + holdings(within: columns - state.columns - 2)
+        let linkLines = meshLines(within: columns) ?? [neighborLine(within: columns)]
+
+        // Each `append` writes at the top of `rest`, and removes those rows from it.
         var rest = area
-        let first = state + .label("  ") + holdings(within: area.columns - state.columns - 2)
-        let links = meshLines(within: area.columns) ?? [neighborLine(within: area.columns)]
-        canvas.append([first] + links, to: &rest)
-        canvas.append(fields(within: area.columns), to: &rest)
+        canvas.append([statusLine] + linkLines, to: &rest)
+        canvas.append(fieldLines(within: columns), to: &rest)
         canvas.append(
-            beliefs(within: area.columns) + notes(within: area.columns) + [.empty], to: &rest)
-        var own = snapshot
-        own.messages.removeAll { $0.source != node && $0.destination != node }
-        InFlightPane(snapshot: own, glyphs: glyphs).draw(on: &canvas, in: rest)
+            membershipLines(within: columns) + realNodeLines(within: columns) + [.empty], to: &rest)
+
+        var withOwnMessages = snapshot
+        withOwnMessages.messages.removeAll { $0.source != node && $0.destination != node }
+        InFlightPane(snapshot: withOwnMessages, glyphs: glyphs).draw(on: &canvas, in: rest)
     }
 
     /// Returns the protocol's fields, as many in each line as fit.
-    private func fields(within columns: Int) -> [StyledText] {
+    private func fieldLines(within columns: Int) -> [StyledText] {
         var lines: [StyledText] = []
         for field in report?.fields ?? [] {
             // The line of the neighbours already lists them.
             if snapshot.hasChosenLinks, case .nodes = field.value { continue }
+
             let name = StyledText.label("\(field.name) ")
             let room = max(0, columns - name.columns)
             let text = name + .metric(field.text(names: snapshot.names).shortened(to: room))
@@ -63,20 +69,18 @@ struct NodePane: Pane {
         return lines
     }
 
-    /// Returns the members that the node suspects or has declared dead, its Lifeguard local health,
-    /// and its probe target.
-    private func beliefs(within columns: Int) -> [StyledText] {
+    /// Returns the state of the node's failure detector: the members that it suspects or has
+    /// declared dead, its local health (from SWIM's extension Lifeguard), and its probe target.
+    private func membershipLines(within columns: Int) -> [StyledText] {
         guard let memberView else { return [] }
-        let others = [
-            (MemberStatus.suspect, "suspects ", Style.warning), (.dead, "declared dead ", .crashed),
-        ].compactMap { status, words, style -> StyledText? in
-            let names = memberView.entries.filter { $0.status == status }
-                .map { snapshot.names[$0.node] + ($0.isForgotten ? " (forgotten)" : "") }
-            return names.isEmpty
-                ? nil : .label(words) + StyledText(names.joined(separator: " "), style)
-        }
-        let list =
-            others.isEmpty ? StyledText("considers all others alive", .pass) : .joining(others)
+
+        let doubted = [
+            members(.suspect, in: memberView, after: "suspects ", style: .warning),
+            members(.dead, in: memberView, after: "declared dead ", style: .crashed),
+        ].compactMap(\.self)
+        let opinion =
+            doubted.isEmpty ? StyledText("considers all others alive", .pass) : .joining(doubted)
+
         let health =
             memberView.healthScore == 0
             ? StyledText.label("good local health")
@@ -85,11 +89,21 @@ struct NodePane: Pane {
         let probe = memberView.probed.map {
             StyledText.label("probes ") + .metric(snapshot.names[$0])
         }
-        return [list, .joining([health, probe].compactMap(\.self), by: ", ", within: columns)]
+        return [opinion, .joining([health, probe].compactMap(\.self), by: ", ", within: columns)]
+    }
+
+    /// Returns `words` and the names of the members with this status; nil if there are none.
+    private func members(
+        _ status: MemberStatus, in memberView: MemberView, after words: String, style: Style
+    ) -> StyledText? {
+        let names = memberView.entries.filter { $0.status == status }
+            .map { snapshot.names[$0.node] + ($0.isForgotten ? " (forgotten)" : "") }
+        guard !names.isEmpty else { return nil }
+        return .label(words) + StyledText(names.joined(separator: " "), style)
     }
 
     /// Returns a real node's mistakes and its last lines on standard error.
-    private func notes(within columns: Int) -> [StyledText] {
+    private func realNodeLines(within columns: Int) -> [StyledText] {
         guard let realNodes else { return [] }
         var mistakes: [StyledText] = []
         for mistake in realNodes.mistakes where mistake.node == snapshot.names[node] {
@@ -110,63 +124,90 @@ struct NodePane: Pane {
         }
     }
 
-    /// Returns how many of the newest values the node holds, and which values it lacks.
+    /// Returns how many values the node holds, and which values it lacks. For real nodes that
+    /// broadcast no values, returns the number of the node's replies instead.
     private func holdings(within columns: Int) -> StyledText {
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
         guard snapshot.protocolState.hasValues else { return .empty }
         guard snapshot.valueCount > 0 else { return .faint("no values yet") }
-        let count = snapshot.valueStates.acceptedCount
+
+        let total = snapshot.valueStates.acceptedCount
         let isDown = snapshot.nodeStates[node.index] == .down
         let lacked = isDown ? [] : snapshot.valueStates.values(missingAt: node)
-        let known = isDown ? 0 : count - lacked.count
-        let values = count.grouped("value")
-        let start: StyledText =
-            .label("has ") + .metric(known == count ? "all" : known.grouped)
-            + .label(known < count ? " of \(values)" : count > 1 ? " \(values)" : " values")
-        let room = columns - start.columns - 8
+        let heldCount = isDown ? 0 : total - lacked.count
+
+        // "has 58 of 60 values", "has all 60 values", or for a single value "has all values".
+        let amount = heldCount == total ? "all" : heldCount.grouped
+        let ending =
+            if heldCount < total {
+                " of \(total.grouped("value"))"
+            } else if total > 1 {
+                " \(total.grouped("value"))"
+            } else {
+                " values"
+            }
+        let start: StyledText = .label("has ") + .metric(amount) + .label(ending)
+
+        let lacks = StyledText.label(", lacks ")
+        let room = columns - start.columns - lacks.columns
         guard !lacked.isEmpty, room >= 5 else { return start }
         // Values that are still on their way are no fault.
         let style: Style = snapshot.outdatedNodes.contains(node) ? .missing : .label
-        return start + .label(", lacks ")
-            + StyledText(lacked.setNotation(within: room), style)
+        return start + lacks + StyledText(lacked.setNotation(within: room), style)
     }
 
-    /// Returns the whole mesh, and the other peers in one line; nil if the node has no mesh.
+    /// Returns the node's mesh, the neighbours to which it pushes values, in up to three lines, and
+    /// its other peers in one more line. Returns nil if the node has no mesh.
     private func meshLines(within columns: Int) -> [StyledText]? {
         guard snapshot.hasMesh, let mesh = report?.links else { return nil }
         let list = { (nodes: [NodeID]) in nodes.map { snapshot.names[$0] }.joined(separator: " ") }
-        let start = StyledText.label(mesh.isEmpty ? "empty mesh" : "mesh of \(mesh.count): ")
-        let rows = list(mesh).wrapped(to: max(8, columns - start.columns), style: .metric)
-        var lines = rows.abridged(toRows: 3).enumerated().map { row, line in
-            (row == 0 ? start : .empty).padded(to: start.columns) + line
+
+        var lines: [StyledText]
+        if mesh.isEmpty {
+            lines = [.label("empty mesh")]
+        } else {
+            // Further lines are indented to the end of the heading.
+            let heading = StyledText.label("mesh of \(mesh.count): ")
+            let rows = list(mesh).wrapped(to: max(8, columns - heading.columns), style: .metric)
+            lines = rows.abridged(toRows: 3).enumerated().map { row, line in
+                (row == 0 ? heading : .empty).padded(to: heading.columns) + line
+            }
         }
-        if mesh.isEmpty { lines = [start] }
+
         let others = snapshot.neighbors(of: node, outside: mesh)
-        guard !others.isEmpty else { return lines }
-        return lines + [.label("\(others.count.grouped("other peer")): ") + .metric(list(others))]
+        if !others.isEmpty {
+            lines.append(.label("\(others.count.grouped("other peer")): ") + .metric(list(others)))
+        }
+        return lines
     }
 
+    /// Returns the nodes to which the node sends, such as `sends to n7, n11`.
     private func neighborLine(within columns: Int) -> StyledText {
+        // Implicit links are those of a complete graph that is too large to list its neighbours.
         let isRandom = snapshot.scenario.broadcastProtocol.routing == .random
-        if isRandom || snapshot.hasImplicitLinks, report?.links == nil {
-            return .label("sends to random nodes")
-        }
+        let hasNoFixedPeers = isRandom || snapshot.hasImplicitLinks
+        if hasNoFixedPeers, report?.links == nil { return .label("sends to random nodes") }
+
         let neighbors = report?.links ?? snapshot.neighbors[node.index]
         guard !neighbors.isEmpty else { return .faint("has no links") }
         let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
-        let isRunning = snapshot.nodeStates[node.index] == .running
-        var start = StyledText.label(isRunning ? "sends to " : "would send to ")
-        // A protocol file may send to only some of them, or to other nodes.
+
+        let start: StyledText
         if snapshot.runsProtocolFile {
+            // A protocol file may send to only some of these nodes, or to other nodes.
             start = .label(snapshot.hasChosenLinks ? "links " : "neighbours ")
+        } else {
+            let isRunning = snapshot.nodeStates[node.index] == .running
+            start = .label(isRunning ? "sends to " : "would send to ")
         }
         return start + .metric(names.shortened(to: max(0, columns - start.columns)))
     }
 }
 
 extension NodePane {
+    /// Creates the pane of the selected node.
     init(_ cluster: ClusterState, _ selection: Selection, glyphs: GlyphSet) {
         self.init(
             snapshot: cluster.snapshot, glyphs: glyphs, node: selection.node,

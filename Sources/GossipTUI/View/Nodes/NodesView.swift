@@ -1,7 +1,15 @@
 import Drawing
 import Engine
 
-/// The value sets, member lists and load of all nodes, and the selected node.
+/// The view `nodes`: the value sets, member lists and load of all nodes, and the selected node.
+///
+/// The pane in the place of `PaneKind.values` depends on the workload:
+///
+/// - Values are broadcast (`snapshot.answers` is nil): `ValuesPane`, or `MembershipPane` beside a
+///   map that shows the failure detector.
+/// - Clients operate on registers or lists: `RegistersPane`.
+/// - Clients append to logs: `LogsPane`.
+/// - There are neither values nor keys: `NodePane`.
 enum NodesView: DashboardView {
     static let kind = ViewKind.nodes
 
@@ -16,19 +24,28 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // Without values or keys, the pane of values would repeat the selected node.
-        let hasSets = content.answerRows == nil || content.hasKeys
-        let values = PaneClaim(.values, rows: hasSets ? 7 : 0, weight: 4)
+        // A claim of 0 rows leaves its pane out. Without values or keys, the pane of values would
+        // repeat the selected node.
+        let hasValuesOrKeys = content.answerRows == nil || content.hasKeys
+        let values = PaneClaim(.values, rows: hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
         let matrix = PaneClaim(.membership, rows: content.hasMembership ? 9 : 0, weight: 4)
-        let first = content.hasMembership ? matrix : hasSets ? values : node
-        let others = [node, values, load].filter { $0.pane != first.pane }
         let uplink = PaneClaim(
             .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
+
+        let first =
+            if content.hasMembership {
+                matrix
+            } else if hasValuesOrKeys {
+                values
+            } else {
+                node
+            }
+        let leftColumn = [first, uplink]
+        let others = [node, values, load].filter { $0.pane != first.pane }
         layout.layOutColumns(
-            layout.isWide
-                ? [[first, uplink], others, [.map]] : [[first, uplink], others + [.map]])
+            layout.isWide ? [leftColumn, others, [.map]] : [leftColumn, others + [.map]])
     }
 
     static func footer(in state: DashboardState) -> FooterKeys {
@@ -38,10 +55,11 @@ enum NodesView: DashboardView {
         return FooterKeys(actions: [.view(.next)] + FooterKeys.faults + last)
     }
 
+    /// Returns the name of the pane that replaces the value sets; nil if none does.
     private static func valuesName(in cluster: ClusterState) -> String? {
-        cluster.snapshot.answers.map {
-            !$0.haveKeys ? "node" : $0.operations.count > 0 ? "registers" : "logs"
-        }
+        guard let answers = cluster.snapshot.answers else { return nil }
+        guard answers.haveKeys else { return "node" }
+        return answers.operations.count > 0 ? "registers" : "logs"
     }
 
     /// Returns the value sets, or the membership matrix while the map shows the failure detector.
@@ -55,6 +73,7 @@ enum NodesView: DashboardView {
             }
             return valueSets(of: state, in: layout)
         }
+
         guard answers.haveKeys else { return nodePane(of: state) }
         if answers.operations.count == 0 {
             return LogsPane(
@@ -65,6 +84,7 @@ enum NodesView: DashboardView {
             isMoving: state.run.clock.playback == .playing && !state.run.cluster.isOver)
     }
 
+    /// Returns the pane of the value sets. `ScreenGeometry` also uses it, to find a clicked value.
     static func valueSets(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
@@ -95,6 +115,7 @@ extension ViewKind {
 }
 
 extension PaneKind {
+    /// The values that each node holds, or the pane that replaces them in other workloads.
     static let values = PaneKind("values", in: .nodes)
     /// The selected node.
     static let node = PaneKind("node", in: .nodes)

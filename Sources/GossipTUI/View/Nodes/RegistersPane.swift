@@ -11,8 +11,18 @@ import Text
 ///  11   │     r7  │
 ///  10   r2        w8 r8
 /// ```
+///
+/// An operation is headed by the node that carried it out, and has one or more *steps*, each of
+/// which reads (`r3`) or writes (`w3`) a key. `NodesView` shows this pane in place of the value
+/// sets.
 struct RegistersPane: Pane {
     private typealias Operation = NewestOperations.Operation
+
+    /// An operation with the width of its column, including the gap after it.
+    private struct Column {
+        let operation: Operation
+        let width: Int
+    }
 
     let operations: NewestOperations
     let names: NodeNames
@@ -31,12 +41,9 @@ struct RegistersPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let last = shown.last else { return .faint("none yet") }
-        return .joining(
-            [
-                .metric(operations.count.grouped) + .label(" operations"),
-                .label("\(names[last.node]): ")
-                    + .joining(last.steps.map { .label("\($0.key) ") + text(of: [$0]) }),
-            ], within: columns)
+        let count: StyledText = .metric(operations.count.grouped) + .label(" operations")
+        let steps = StyledText.joining(last.steps.map { .label("\($0.key) ") + text(of: [$0]) })
+        return .joining([count, .label("\(names[last.node]): ") + steps], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -44,23 +51,31 @@ struct RegistersPane: Pane {
             let text = "No operation yet. Each will be a column, and each key a row."
             return canvas.write(text, wrappedIn: area)
         }
+
+        // The heading takes a row. The legend takes another, and an empty row above it.
         let hasLegend = area.rows >= 7
         let keyRows = max(1, area.rows - (hasLegend ? 3 : 1))
-        let keyColumns = max(3, "\(shown.flatMap(\.steps).map(\.key).max() ?? 0)".count) + 2
-        let columns = columns(within: area.columns - keyColumns)
-        let keys = Set(columns.flatMap { $0.operation.steps.map(\.key) }).sorted(by: >)
-            .prefix(keyRows)
+        let highestKey = shown.flatMap(\.steps).map(\.key).max() ?? 0
+        let keyWidth = max(3, "\(highestKey)".count) + 2
+
+        // The rows are the highest keys that the visible operations use.
+        let columns = newestColumns(within: area.columns - keyWidth)
+        let usedKeys = Set(columns.flatMap { $0.operation.steps.map(\.key) })
+        let keys = Array(usedKeys.sorted(by: >).prefix(keyRows))
         canvas.write([.faint("key")] + keys.map { .label("\($0)") }, in: area)
-        var rest = area.droppingColumns(keyColumns)
-        for (operation, width) in columns {
-            canvas.write(
-                [.faint(names[operation.node])] + cells(of: operation, keys: Array(keys)), in: rest)
-            rest = rest.droppingColumns(width)
+
+        var rest = area.droppingColumns(keyWidth)
+        for column in columns {
+            let heading = StyledText.faint(names[column.operation.node])
+            canvas.write([heading] + cells(of: column.operation, keys: keys), in: rest)
+            rest = rest.droppingColumns(column.width)
         }
+
         if hasLegend { canvas.writeLine(legend(within: area.columns), in: area.lowest(1)) }
     }
 
     private func legend(within columns: Int) -> StyledText {
+        // An append, such as `+4`, shows that the keys hold lists.
         let hasLists = shown.contains { $0.steps.contains { $0.text.hasPrefix("+") } }
         let signs: [StyledText] =
             hasLists
@@ -72,27 +87,29 @@ struct RegistersPane: Pane {
         return .joining(signs + [.faint("a column is one operation")], within: columns)
     }
 
-    /// Returns the newest operations that fit, oldest first, with their widths.
-    private func columns(within room: Int) -> [(operation: Operation, columns: Int)] {
-        var left = room
-        var columns: [(operation: Operation, columns: Int)] = []
+    /// Returns the columns of the newest operations that fit in `room`, oldest first.
+    private func newestColumns(within room: Int) -> [Column] {
+        var roomLeft = room
+        var newestFirst: [Column] = []
         for operation in shown.reversed() {
-            let texts = Dictionary(grouping: operation.steps, by: \.key).values.map(text)
-            let width = max(texts.map(\.columns).max() ?? 0, names[operation.node].columns) + 2
-            left -= width
-            if left < 0 { break }
-            columns.append((operation, width))
+            let cells = Dictionary(grouping: operation.steps, by: \.key).values.map(text)
+            let width = max(cells.map(\.columns).max() ?? 0, names[operation.node].columns) + 2
+            roomLeft -= width
+            if roomLeft < 0 { break }
+            newestFirst.append(Column(operation: operation, width: width))
         }
-        return columns.reversed()
+        return newestFirst.reversed()
     }
 
     /// Returns an operation's steps for each key, with a vertical line that joins its first and
     /// last rows.
     private func cells(of operation: Operation, keys: [Int]) -> [StyledText] {
-        let steps = keys.map { key in operation.steps.filter { $0.key == key } }
-        return steps.indices.map { row in
-            let isBetween = !steps[..<row].joined().isEmpty && !steps[row...].joined().isEmpty
-            return steps[row].isEmpty && isBetween ? .faint("│") : text(of: steps[row])
+        let stepsByRow = keys.map { key in operation.steps.filter { $0.key == key } }
+        return stepsByRow.indices.map { row in
+            let hasStepAbove = stepsByRow[..<row].contains { !$0.isEmpty }
+            let hasStepBelow = stepsByRow[(row + 1)...].contains { !$0.isEmpty }
+            let isGap = stepsByRow[row].isEmpty && hasStepAbove && hasStepBelow
+            return isGap ? .faint("│") : text(of: stepsByRow[row])
         }
     }
 

@@ -10,6 +10,10 @@ import Text
 ///     31 ··■···■■■·■■■■■·■■■···■··
 ///  n12 has {0-31}
 /// ```
+///
+/// `ValueSets` prepares the data, and `ValueSetChart` chooses the form of the chart and draws it.
+/// This pane adds the title, which explains the symbols, and the set of the node. `NodesView`
+/// creates it.
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -31,11 +35,18 @@ struct ValuesPane: Pane {
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        let hasPresumed = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
+        // A holder is presumed if messages imply that a real node has a value, but no read has
+        // shown the value yet.
+        let hasPresumedHolders = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
         let presumed = ClusterGlyphs(glyphs).pick("□", "o", "o")
-        var notes = symbolNotes
-        if hasPresumed { notes = ["■ read, \(presumed) inferred", "\(presumed) inferred"] }
-        if let end { notes = ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"] }
+        let notes: [String] =
+            if let end {
+                ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"]
+            } else if hasPresumedHolders {
+                ["■ read, \(presumed) inferred", "\(presumed) inferred"]
+            } else {
+                symbolNotes
+            }
 
         // The symbols matter more than the pane's whole name.
         let titles = notes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
@@ -45,21 +56,25 @@ struct ValuesPane: Pane {
     /// The explanations of the symbols in use, longest first.
     private var symbolNotes: [String] {
         let chart = area.map { self.chart(of: sets, in: $0) }
-        guard chart?.isMatrix != false else { return ["who has each value", "who has it"] }
+        if let chart, !chart.isMatrix { return ["who has each value", "who has it"] }
 
         let lacking = ClusterGlyphs(glyphs).missingValue
         let notes =
             chart?.hasMixedRanges == true
             ? ["■ has  \(lacking) lacks  ▒ has some", "■ all ▒ some \(lacking) none"]
             : ["■ has  \(lacking) lacks", "■ has \(lacking) lacks"]
-        let down = snapshot.nodeStates.contains(.down) ? notes.map { "\($0) ─ down" } : []
-        return down + notes + ["■ has"]
+        let withDown = snapshot.nodeStates.contains(.down) ? notes.map { "\($0) ─ down" } : []
+        return withDown + notes + ["■ has"]
     }
 
+    /// The data of the chart. If a partition has two sides, the nodes are grouped by side.
     private var sets: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
-        (sets.end, sets.selected, sets.focus) = (end, selected, focus)
+        sets.end = end
+        sets.selected = selected
+        sets.focus = focus
+
         if let sides, sides.count == 2 {
             sets.gather(
                 by: sides.both[0].nodes, names: sides.both.map(\.name), arePlaces: sides.arePlaces)
@@ -69,22 +84,23 @@ struct ValuesPane: Pane {
 
     /// Returns the value at a point of the area, or the newest of a range; nil if there is none.
     func value(at point: Point, in area: Rect) -> ValueID? {
-        var nowhere = Canvas(columns: 0, rows: 0)
-        return chart(of: sets, in: area).draw(on: &nowhere).first { $0.place.contains(point) }?
-            .value
+        // Drawing returns the places of the values, so the chart is drawn on an empty canvas.
+        var emptyCanvas = Canvas(columns: 0, rows: 0)
+        let places = chart(of: sets, in: area).draw(on: &emptyCanvas)
+        return places.first { $0.place.contains(point) }?.value
     }
 
     func summary(within columns: Int) -> StyledText {
         guard snapshot.valueCount > 0 else { return .faint("none broadcast yet") }
         return .joining(
             [
-                .metric(snapshot.valueCount.grouped) + .label(" broadcast"), spread,
+                .metric(snapshot.valueCount.grouped) + .label(" broadcast"), spreadText,
                 .faint("of the newest \(snapshot.recentValues.count.grouped)"),
             ], within: columns)
     }
 
     /// The number of newest values that have not reached every node.
-    private var spread: StyledText {
+    private var spreadText: StyledText {
         let liveCount = snapshot.liveCount
         guard liveCount > 0 else { return StyledText("all nodes are down", .crashed) }
         let incomplete = snapshot.recentValues.count { $0.holderCount < liveCount }
@@ -101,6 +117,7 @@ struct ValuesPane: Pane {
             return canvas.write(text, wrappedIn: area)
         }
         chart(of: sets, in: area).draw(on: &canvas)
+
         let below = area.lowest(setRows(in: area))
         guard let node, snapshot.nodeStates.indices.contains(node.index), below.rows > 0 else {
             return
@@ -118,11 +135,15 @@ struct ValuesPane: Pane {
     /// let each node have its own.
     private func setRows(in area: Rect) -> Int {
         guard node != nil, area.rows > 2 else { return 0 }
-        let spare = area.rows - 1 - snapshot.nodeStates.count
-        if spare >= 0 { return min(3, spare) }
-        return snapshot.nodeStates.count > area.columns ? max(1, area.rows / 4) : 1
+        let nodeCount = snapshot.nodeStates.count
+        let spareRows = area.rows - 1 - nodeCount
+        if spareRows >= 0 { return min(3, spareRows) }
+
+        // There are too many nodes for a row each.
+        return nodeCount > area.columns ? max(1, area.rows / 4) : 1
     }
 
+    /// Returns the chart, which gets the rows of `area` above the selected node's set.
     private func chart(of sets: ValueSets, in area: Rect) -> ValueSetChart {
         ValueSetChart(
             sets, in: snapshot, glyphs: glyphs, selectedNode: node,

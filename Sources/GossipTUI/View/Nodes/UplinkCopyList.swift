@@ -1,0 +1,121 @@
+import Charts
+import Drawing
+import Engine
+import Formats
+import Text
+
+/// The list in `UplinkPane`, with a line for each *copy*: a message with values in a node's
+/// outgoing queue. A line has the receiver, the share of the bytes that have left, and the copy's
+/// use to the receiver.
+///
+/// ```
+///  n1  ▰▰▰▰▰▰▰▰ in flight, new
+///  n12 ▰▰▰▰▰▱▱▱ sending, new
+///  n19 ▱▱▱▱▱▱▱▱ IDONTWANT came 14 ms late
+///  n4  ▱▱▱▱▱▱▱▱ waiting, has it by now
+/// ```
+struct UplinkCopyList {
+    /// The place of a copy that has not arrived.
+    private enum Phase: String {
+        case waiting
+        case sending
+        case inFlight = "in flight"
+    }
+
+    /// The columns that the bars leave to the words after them, unless they would get too short.
+    private static let statusColumns = 27
+
+    let uplink: Uplink
+    @Indirect var snapshot: ClusterSnapshot
+
+    /// Returns a line for each copy that fits, and a last line that counts the later copies.
+    func lines(in area: Rect) -> [StyledText] {
+        // If not all copies fit, those that have left make room for the others: the list scrolls
+        // until it starts just before the copy that is being sent, or until its end is visible.
+        let copies = uplink.copies
+        let sendingIndex = copies.firstIndex { $0.end > snapshot.now } ?? 0
+        let overflowCount = max(0, copies.count + uplink.laterCount - area.rows)
+        let first = min(max(0, sendingIndex - 1), overflowCount)
+        let remainingCount = copies.count - first + uplink.laterCount
+        let shownCount = remainingCount > area.rows ? max(0, area.rows - 1) : remainingCount
+        let shown = copies[first...].prefix(shownCount)
+
+        // The values follow the receiver's name only if they tell the copies apart.
+        let haveSameContent = copies.allSatisfy { $0.message.content == copies[0].message.content }
+        let names = shown.map { copy in
+            let name = snapshot.names[copy.message.destination].shortened(to: area.columns / 4)
+            let values = InFlightPane.payload(copy.message.content.payload, columns: 8)
+            return haveSameContent ? name : "\(name) \(values)"
+        }
+        let nameColumns = (names.map(\.columns).max() ?? 0) + 1
+        let cellCount = min(max(3, area.columns - nameColumns - Self.statusColumns), 12)
+
+        let lines = zip(shown, names).map { copy, name in
+            let start = .metric(name.padded(to: nameColumns)) + bar(of: copy, cellCount: cellCount)
+            let forms = statusForms(of: copy)
+            let fitting = forms.first { start.columns + 1 + $0.columns <= area.columns }
+            return start + StyledText(" \(fitting ?? forms[forms.count - 1])", style(of: copy))
+        }
+        let hiddenCount = remainingCount - shown.count
+        return lines + (hiddenCount > 0 ? [.faint("and \(hiddenCount.grouped) more")] : [])
+    }
+
+    /// Returns the share of the copy that has left. The first cell is filled as soon as sending
+    /// starts, and the last cell only once the last byte has left.
+    private func bar(of copy: Uplink.Copy, cellCount: Int) -> StyledText {
+        let uploadMicroseconds = max(1, copy.transmission.upload.microseconds)
+        let elapsed = min(max(0, (snapshot.now - copy.start).microseconds), uploadMicroseconds)
+        let filled =
+            phase(of: copy) == .waiting
+            ? 0 : 1 + Int(elapsed) * (cellCount - 1) / Int(uploadMicroseconds)
+        let style = copy.isUseless ? UplinkPane.uselessStyle : .bar
+        return .bar(filled, of: cellCount, style, isThin: true)
+    }
+
+    private func phase(of copy: Uplink.Copy) -> Phase {
+        if copy.end <= snapshot.now { return .inFlight }
+        // Rounding may leave a microsecond between one copy and the next.
+        let hasStarted = copy.start <= snapshot.now + .microseconds(1)
+        return hasStarted ? .sending : .waiting
+    }
+
+    /// Returns the status of a copy in ever shorter forms.
+    private func statusForms(of copy: Uplink.Copy) -> [String] {
+        let phase = phase(of: copy).rawValue
+        switch copy.status {
+        case .new: return ["\(phase), new", "new"]
+        case .useful: return ["arrived, was new", "was new"]
+        case .lost: return ["lost"]
+        case .useless:
+            let brief = "has it by now"
+            let long = "\(phase), \(brief)"
+            guard let notice = copy.notice else { return [long, "\(phase), has it", brief] }
+            return statusForms(long: long, brief: brief, with: notice)
+        case .duplicate:
+            let brief = "duplicate"
+            let long = "arrived, \(brief)"
+            guard let notice = copy.notice else { return [long, brief] }
+            return statusForms(long: long, brief: brief, with: notice)
+        }
+    }
+
+    /// Returns the forms for a copy with a notice: a control message, such as IDONTWANT, in which
+    /// the receiver has named the copy's values.
+    private func statusForms(long: String, brief: String, with notice: Uplink.Notice) -> [String] {
+        let delay = UplinkPane.text(notice.delay)
+        let late = "\(notice.verb) came \(delay) late"
+        return [
+            "\(long): \(late)", "\(brief): \(late)", late, "\(notice.verb) \(delay) late",
+            "\(delay) late",
+        ]
+    }
+
+    private func style(of copy: Uplink.Copy) -> Style {
+        switch copy.status {
+        case .new: .useful
+        case .useful: .label
+        case .useless, .duplicate: UplinkPane.uselessStyle
+        case .lost: .cut
+        }
+    }
+}
