@@ -10,11 +10,16 @@ import Text
 ///  Gossip in eleven chapters  2/11   ✓  1  A hub: one node tells all the others
 ///  The article                 0/7   ·  2  Flooding: everyone tells everyone
 /// ```
+///
+/// A course is a `Lesson`. The list at the right has its *steps*: the chapters, each followed by
+/// its puzzle if it has one. `LessonScreen` draws this screen in place of the chapter while it is
+/// open.
 struct ContentsScreen {
     let catalog: LessonCatalog
     let display: Display
     let selection: ContentsSelection
 
+    /// The rows that the lists leave to the summary of the selected course.
     private static let summaryRows = 4
 
     /// The area between the heading and the footer.
@@ -27,65 +32,84 @@ struct ContentsScreen {
 
     /// The columns of the courses and of the chapters.
     private var lists: (courses: Rect, chapters: Rect) {
-        let (list, width) = (
-            area.highest(max(area.rows / 2, area.rows - Self.summaryRows)),
-            min(32, area.columns / 2)
-        )
-        return (list.leftmost(width), list.droppingColumns(width + 2))
+        let both = area.highest(max(area.rows / 2, area.rows - Self.summaryRows))
+        let courseColumns = min(32, area.columns / 2)
+        return (both.leftmost(courseColumns), both.droppingColumns(courseColumns + 2))
     }
 
-    /// Returns the index of the first of `count` entries that is shown with the selected one.
+    /// Returns the index of the first visible entry in a list of `count` entries. A list that does
+    /// not fit scrolls to keep the `selected` entry near its middle.
     private func firstShown(_ selected: Int?, of count: Int) -> Int {
         let rows = lists.courses.rows
         return max(0, min((selected ?? 0) - rows / 2, count - rows))
     }
 
     func draw(on canvas: inout Canvas) {
-        let (lessons, lists) = (catalog.lessons, lists)
-        let shown = lessons[selection.lesson]
+        let lists = lists
+        let selectedCourse = catalog.lessons[selection.lesson]
+
         canvas.write(
             StyledText("Courses", .title), column: area.column, row: 0, width: area.columns)
         let legend = StyledText("✓", .pass) + .label(" answered correctly or solved   · seen")
         canvas.write(legend, column: lists.chapters.column, row: 0, width: lists.chapters.columns)
-        let courses = lessons.enumerated().map { index, lesson in
-            let doneCount = lesson.chapters.count { catalog.isDone($0, of: lesson) }
-            let count = "\(doneCount)/\(lesson.chapters.count)".rightAligned(to: 6)
-            let width = max(0, lists.courses.columns - count.columns)
-            let style: Style =
-                index != selection.lesson ? .plain : selection.step == nil ? .selected : .title
-            return StyledText(lesson.title.shortened(to: width), style).padded(to: width)
-                + .label(count)
+
+        let courses = catalog.lessons.enumerated().map { index, lesson in
+            line(of: lesson, isSelected: index == selection.lesson, columns: lists.courses.columns)
         }
-        let chapters = shown.steps.enumerated().map {
-            line(of: $1, isSelected: $0 == selection.step)
+        let firstCourse = firstShown(selection.lesson, of: courses.count)
+        canvas.write(Array(courses[firstCourse...]), in: lists.courses)
+
+        let steps = selectedCourse.steps.enumerated().map { index, step in
+            line(of: step, isSelected: index == selection.step)
         }
+        let firstStep = firstShown(selection.step, of: steps.count)
+        canvas.write(Array(steps[firstStep...]), in: lists.chapters)
+
+        // The summary follows the longer list after an empty row. Short lists count as 11 rows.
+        let listRows = min(max(courses.count, steps.count, 11), lists.courses.rows)
         canvas.write(
-            Array(courses[firstShown(selection.lesson, of: courses.count)...]), in: lists.courses)
-        canvas.write(
-            Array(chapters[firstShown(selection.step, of: chapters.count)...]),
-            in: lists.chapters)
-        let below = min(max(courses.count, chapters.count, 11), lists.courses.rows) + 1
-        canvas.write(shown.summary, wrappedIn: area.droppingRows(below), style: .label)
+            selectedCourse.summary, wrappedIn: area.droppingRows(listRows + 1), style: .label)
     }
 
+    /// Returns the title of a course, and at the right the number of its chapters that are done.
+    private func line(of lesson: Lesson, isSelected: Bool, columns: Int) -> StyledText {
+        let doneCount = lesson.chapters.count { catalog.isDone($0, of: lesson) }
+        let progress = "\(doneCount)/\(lesson.chapters.count)".rightAligned(to: 6)
+        let titleColumns = max(0, columns - progress.columns)
+
+        // While the arrows choose a step, that step has the highlight instead of its course.
+        let selectedStyle: Style = selection.step == nil ? .selected : .title
+        let title = StyledText(
+            lesson.title.shortened(to: titleColumns), isSelected ? selectedStyle : .plain)
+        return title.padded(to: titleColumns) + .label(progress)
+    }
+
+    /// Returns the user's mark for a step, its number, and its title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
         let (lesson, index) = step.source
         let chapter = lesson.chapters[index]
         let record = catalog.progress[chapter, of: lesson]
-        let isRight = chapter.puzzle == nil ? record.isCorrect : record.isDone
-        let mark: StyledText = isRight ? StyledText("✓", .pass) : .label(record.isDone ? "·" : " ")
-        let place = step.isExercise ? "    puzzle:" : "\(index + 1)".rightAligned(to: 3)
-        return mark + .label("\(place) ")
+        let isPassed = chapter.puzzle == nil ? record.isCorrect : record.isDone
+        let mark: StyledText =
+            if isPassed {
+                StyledText("✓", .pass)
+            } else {
+                .label(record.isDone ? "·" : " ")
+            }
+        let number = step.isExercise ? "    puzzle:" : "\(index + 1)".rightAligned(to: 3)
+        return mark + .label("\(number) ")
             + StyledText(chapter.title, isSelected ? .selected : .plain)
     }
 
     /// Returns the course or the chapter at `point`; nil if there is none.
     func selection(at point: Point) -> ContentsSelection? {
-        let (lessons, row) = (catalog.lessons, point.row - area.row)
+        let lessons = catalog.lessons
+        let row = point.row - area.row
         if lists.courses.contains(point) {
             let index = firstShown(selection.lesson, of: lessons.count) + row
             return index < lessons.count ? ContentsSelection(lesson: index) : nil
         }
+
         let count = lessons[selection.lesson].steps.count
         let index = firstShown(selection.step, of: count) + row
         guard lists.chapters.contains(point), index < count else { return nil }

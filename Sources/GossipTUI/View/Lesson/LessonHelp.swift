@@ -3,61 +3,91 @@ import Engine
 import Lessons
 import Text
 
-/// The keys of a chapter or a puzzle, in a box over the picture.
+/// The keys of a chapter or a puzzle, in a box over the picture. `LessonScreen` draws it after the
+/// user has pressed `?`.
 struct LessonHelp {
+    /// A line of the help: one or more keys, and their meaning.
+    private typealias Entry = (keys: String, words: String)
+
+    /// The user's bindings of the dashboard's keys. The lesson's own keys are fixed.
     let keys: KeyMap
+    /// The puzzle that is being played; nil in other chapters.
     let puzzle: Puzzle?
     /// True if all four arrows select the puzzle's nodes.
     let selectsWithArrows: Bool
 
-    private var entries: [(keys: String, words: String)] {
-        let common = [
+    private static let chapterEntries: [Entry] = [
+        ("→", "go on to the question, the answer, the next chapter"),
+        ("←", "go back by one of these frames"),
+        ("space", "pause or resume the run; at a still frame, go on"),
+        ("1-5", "choose an answer"),
+        ("m", "the text again; more about the answer"),
+        ("y", "in curves: the nodes reached, or those still missing"),
+        ("R", "play the chapter again"),
+    ]
+
+    private var entries: [Entry] {
+        let common: [Entry] = [
             (keys.label(for: .view(.toggleSpread)), "the tree along which the value travelled"),
-            ("n p", "the next and the previous chapter"), ("c", "the list of courses"),
-            ("L", "leave the lesson, and keep its cluster"), ("Esc q", "leave the lesson; quit"),
+            ("n p", "the next and the previous chapter"),
+            ("c", "the list of courses"),
+            ("L", "leave the lesson, and keep its cluster"),
+            ("Esc q", "leave the lesson; quit"),
         ]
-        guard let puzzle else {
-            return [
-                ("→", "go on to the question, the answer, the next chapter"),
-                ("←", "go back by one of these frames"),
-                ("space", "pause or resume the run; at a still frame, go on"),
-                ("1-5", "choose an answer"), ("m", "the text again; more about the answer"),
-                ("y", "in curves: the nodes reached, or those still missing"),
-                ("R", "play the chapter again"),
-            ] + common
+        guard let puzzle else { return Self.chapterEntries + common }
+        return entries(of: puzzle) + common
+    }
+
+    private func entries(of puzzle: Puzzle) -> [Entry] {
+        var entries: [Entry] = []
+        if selectsWithArrows {
+            entries.append(("arrows", "select a node"))
+        } else {
+            entries.append(("← →", "go back or on in the lesson"))
+            entries.append(("↑ ↓", "select a node; ← and → then select nodes too"))
         }
-        let moves: [(change: Puzzle.Change, action: Action, words: String)] = [
-            (.links, .cluster(.toggleLink), "at two nodes, or a drag: add or remove a link"),
-            (
-                .drops, .message(.alter(.drop)),
-                puzzle.dragsDrop
-                    ? "at two nodes, or a drag: drop or restore a message"
-                    : "drop the message that \(keys.label(for: .message(.move(1)))) selects"
-            ),
-            (.crashes, .cluster(.killOrRestart), "or a click: crash or restore a node"),
-        ]
-        let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
-        let arrows = [
-            ("← →", "go back or on in the lesson"),
-            ("↑ ↓", "select a node; ← and → then select nodes too"),
-        ]
-        var entries = selectsWithArrows ? [("arrows", "select a node")] : arrows
-        entries += moves.filter { puzzle.changes.contains($0.change) }.map {
-            (keys.label(for: $0.action), $0.words)
-        }
-        if hasSettings { entries.append((keys.label(for: .menu(.open)), "the menu of settings")) }
+        entries += moveEntries(of: puzzle)
         entries += [
             (keys.label(for: .input(.type(""))), "type moves, separated by commas"),
-            ("u R", "undo a move; take back all moves"), ("space", "play the run again"),
-            ("m", "a hint, or the proof of the optimum"), ("s", "show and copy your solution"),
+            ("u R", "undo a move; take back all moves"),
+            ("space", "play the run again"),
+            ("m", "a hint, or the proof of the optimum"),
+            ("s", "show and copy your solution"),
         ]
-        return entries + common
+        return entries
+    }
+
+    /// Returns the keys for the kinds of changes that the puzzle allows.
+    private func moveEntries(of puzzle: Puzzle) -> [Entry] {
+        var entries: [Entry] = []
+        func add(_ action: Action, _ words: String) {
+            entries.append((keys.label(for: action), words))
+        }
+
+        if puzzle.changes.contains(.links) {
+            add(.cluster(.toggleLink), "at two nodes, or a drag: add or remove a link")
+        }
+        if puzzle.changes.contains(.drops) {
+            let words =
+                puzzle.dragsDrop
+                ? "at two nodes, or a drag: drop or restore a message"
+                : "drop the message that \(keys.label(for: .message(.move(1)))) selects"
+            add(.message(.alter(.drop)), words)
+        }
+        if puzzle.changes.contains(.crashes) {
+            add(.cluster(.killOrRestart), "or a click: crash or restore a node")
+        }
+        let hasSettings = puzzle.changes.contains { if case .setting = $0 { true } else { false } }
+        if hasSettings { add(.menu(.open), "the menu of settings") }
+        return entries
     }
 
     func draw(on canvas: inout Canvas) {
         let lines = entries.map {
             StyledText($0.keys.padded(to: 9), .key) + StyledText($0.words, .plain)
         }
+
+        // The box is centred below the title. Its border and padding take 4 columns and 2 rows.
         let columns = min(canvas.columns, (lines.map(\.columns).max() ?? 0) + 4)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: 1, columns: columns,

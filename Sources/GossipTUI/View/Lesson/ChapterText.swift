@@ -1,0 +1,107 @@
+import Drawing
+import Engine
+import Lessons
+import Text
+
+/// The text that `LessonScreen` writes below a chapter's picture. It follows the chapter's
+/// `ChapterState.Stage`:
+///
+/// ```
+/// watching, reading   the introduction
+/// asking              the question and its numbered choices
+/// answering           the question and the user's choice, while the run reveals the answer
+/// answered            the user's choice if it was wrong, the right choice, and the explanation
+/// ```
+struct ChapterText {
+    /// The chapter on the screen.
+    @Indirect var shown: ChapterState
+    /// The simulated time on the screen, on which the stage depends.
+    let now: Instant
+
+    func lines(width: Int) -> [StyledText] {
+        let chapter = shown.chapter
+        let stage = shown.stage(at: now)
+
+        // The user can open the further reading after the answer, and the introduction before it.
+        if shown.showsMore {
+            let prose = stage == .answered ? chapter.more : chapter.introduction
+            return lines(of: prose, width, style: .plain)
+        }
+
+        guard let question = chapter.question else {
+            let explanation = explanation(width: width)
+            // A puzzle gets here only if it cannot be run, and must not show its solution.
+            let isExplained = stage == .answered && !explanation.isEmpty && chapter.puzzle == nil
+            return isExplained ? explanation : lines(of: chapter.introduction, width)
+        }
+
+        switch stage {
+        case .watching, .reading: return lines(of: chapter.introduction, width)
+        case .asking: return lines(of: question.text, width) + numberedChoices(of: question)
+        case .answering:
+            let chosen = shown.choice.map { [numberedChoices(of: question)[$0]] } ?? []
+            return lines(of: question.text, width) + chosen + [.label("Watch …")]
+        case .answered: return answerLines(of: question, width: width)
+        }
+    }
+
+    /// Returns the index of the choice in this row of the text; nil if the row has none, or if the
+    /// question is not being asked.
+    func choice(inRow row: Int, width: Int) -> Int? {
+        guard shown.stage(at: now) == .asking, !shown.showsMore,
+            let question = shown.chapter.question
+        else { return nil }
+        let index = row - lines(of: question.text, width).count
+        return question.choices.indices.contains(index) ? index : nil
+    }
+
+    private func answerLines(of question: Chapter.Question, width: Int) -> [StyledText] {
+        let texts = choiceTexts(of: question)
+        guard let rightChoice = question.answer else {
+            var lines = lines(of: question.text, width)
+            if let choice = shown.choice {
+                lines.append(StyledText("Your answer: \(texts[choice])", .plain))
+            }
+            return lines + [.label("This copy of the lesson does not say which answer is right.")]
+        }
+
+        // The choices are marked only if the run confirms the answer that the lesson gives.
+        guard shown.result?.confirms(question) == true else { return explanation(width: width) }
+        var marks: [StyledText] = []
+        if let choice = shown.choice, choice != rightChoice {
+            marks.append(StyledText("✗ \(texts[choice])", .fail))
+        }
+        marks.append(StyledText("✓ \(texts[rightChoice])", .pass))
+        return marks + explanation(width: width)
+    }
+
+    private func numberedChoices(of question: Chapter.Question) -> [StyledText] {
+        choiceTexts(of: question).enumerated().map { index, text in
+            StyledText("\(index + 1)", .key) + StyledText("  \(text)", .plain)
+        }
+    }
+
+    private func choiceTexts(of question: Chapter.Question) -> [String] {
+        question.choices.map { $0.text.text(shown.readings) }
+    }
+
+    private func explanation(width: Int) -> [StyledText] {
+        lines(of: shown.chapter.explanation, width, style: .plain)
+    }
+
+    private func lines(of text: Prose, _ width: Int, style: Style = .metric) -> [StyledText] {
+        text.styledLines(width: width, shown.readings, style)
+    }
+}
+
+extension Prose {
+    /// Returns the lines in `style`, with faint headers of tables. `readings` are the measured
+    /// values that fill the placeholders of the text.
+    func styledLines(width: Int, _ readings: Readings, _ style: Style) -> [StyledText] {
+        layout(width: width, readings).map { line in
+            var styled = StyledText(line.text, line.isHeader ? .faint : style)
+            styled.isContinued = line.isContinued
+            return styled
+        }
+    }
+}
