@@ -3,10 +3,15 @@ import Platform
 
 /// Sends each frame to the terminal in a single write. Curses uses several writes, and a terminal
 /// may repaint between them, which causes tearing.
+///
+/// While curses draws a frame, its descriptor is redirected to a temporary file:
+///
+///     during `draw`:   curses ─▶ output ─▶ file
+///     afterwards:      file ─▶ one write to output ─▶ terminal
 struct FrameCollector {
     /// The descriptor to which curses writes.
     private let output: Int32
-    /// The terminal behind it.
+    /// A second descriptor for the terminal, from which `output` is restored after a frame.
     private let terminal: Int32
     /// An anonymous file that replaces the terminal while curses writes.
     private let file: Int32
@@ -14,17 +19,21 @@ struct FrameCollector {
     /// frame atomically, and others ignore the mode.
     private let synchronizes: Bool
 
+    /// The sequence before a synchronized frame.
     private static let begin = Array("\u{1b}[?2026h".utf8)
-    /// Also ends a frame that was sent only in part.
+    /// The sequence after a synchronized frame. It also ends a frame that was sent only in
+    /// part.
     static let end = Array("\u{1b}[?2026l".utf8)
 
-    /// Nil if the system has no place for the file.
+    /// Creates a collector for the descriptor `output`; nil if the system has no place for the
+    /// file.
     init?(output: Int32, synchronizes: Bool) {
         guard let stream = unsafe tmpfile() else { return nil }
         file = unsafe dup(fileno(stream))
         unsafe fclose(stream)
         terminal = dup(output)
         guard file >= 0, terminal >= 0 else { return nil }
+
         for descriptor in [file, terminal] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         self.output = output
         self.synchronizes = synchronizes
@@ -32,15 +41,19 @@ struct FrameCollector {
 
     /// Calls `draw`, and sends everything that it writes at once.
     func collect(_ draw: () -> Void) {
+        // Let curses draw into the file, and then lead its descriptor back to the terminal.
         guard dup2(file, output) >= 0 else { return draw() }
         draw()
         terminal_screen_return(terminal)
+
+        // The file's offset is the length of the frame. The next frame overwrites it.
         let count = Int(lseek(file, 0, SEEK_CUR))
         guard count > 0 else { return }
         lseek(file, 0, SEEK_SET)
         let frame = unsafe [UInt8](unsafeUninitializedCapacity: count) { buffer, length in
             length = unsafe max(0, pread(file, buffer.baseAddress, count, 0))
         }
+
         let text = Self.withoutCharacterSets(frame)
         let bytes = synchronizes ? Self.begin + text + Self.end : text
         unsafe send(bytes, bytes.count)
@@ -56,15 +69,16 @@ struct FrameCollector {
         while let escape = rest.firstIndex(of: 0x1b) {
             text += rest[..<escape]
             rest = rest[escape...]
-            let isChoice = rest.starts(with: usualSet)
-            if !isChoice { text.append(0x1b) }
-            rest = rest.dropFirst(isChoice ? usualSet.count : 1)
+            let selectsDefaultSet = rest.starts(with: defaultSetSequence)
+            if !selectsDefaultSet { text.append(0x1b) }
+            rest = rest.dropFirst(selectsDefaultSet ? defaultSetSequence.count : 1)
         }
         return text + rest
     }
 
-    private static let usualSet = Array("\u{1b}(B".utf8)
+    private static let defaultSetSequence = Array("\u{1b}(B".utf8)
 
+    /// Writes all of `bytes` to the terminal, unless it is lost.
     private func send(_ bytes: UnsafeRawPointer, _ count: Int) {
         var sent = 0
         while sent < count {

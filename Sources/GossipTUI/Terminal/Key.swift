@@ -1,6 +1,9 @@
 import Drawing
 
 /// A key press, a mouse event or a pasted text.
+///
+/// `KeyReader` decodes keys from the terminal, and the dashboard binds them to actions. A character
+/// literal is a key, as in `key == "q"`.
 enum Key: Hashable {
     case character(Character)
     case up
@@ -10,6 +13,7 @@ enum Key: Hashable {
     case escape
     case enter
     case backspace
+    /// Shift-Tab. Tab itself is `control("i")`.
     case backTab
     case pageUp
     case pageDown
@@ -44,13 +48,14 @@ extension Key {
             self = named.key
             return
         }
+
         let scalars = name.unicodeScalars
-        if lowercase.hasPrefix("ctrl-"), let letter = lowercase.last, scalars.count == 6,
-            ("a"..."z").contains(letter)
-        {
+        let isControlName = lowercase.hasPrefix("ctrl-") && scalars.count == "ctrl-x".count
+        if isControlName, let letter = lowercase.last, ("a"..."z").contains(letter) {
             self = Self.control(with: letter)
             return
         }
+
         guard scalars.count == 1, let scalar = scalars.first, scalar.isPrintable else { return nil }
         self = .character(Character(scalar))
     }
@@ -70,6 +75,7 @@ extension Key {
     /// The name of the key on the screen, such as `space`, `↑`, `Ctrl-P`.
     var label: String { Self.named.first { $0.key == self }?.label ?? plainName }
 
+    /// The name of a key that is not in `named`; empty for a mouse event or a paste.
     private var plainName: String {
         switch self {
         case .character(let character): String(character)
@@ -83,12 +89,12 @@ extension Key {
 extension Unicode.Scalar {
     /// True if the character is visible and one column wide, or a blank.
     fileprivate var isPrintable: Bool {
-        let others: [Unicode.GeneralCategory] = [
+        let unprintable: [Unicode.GeneralCategory] = [
             .modifierLetter, .nonspacingMark, .spacingMark, .enclosingMark, .spaceSeparator,
             .lineSeparator, .paragraphSeparator, .control, .format, .surrogate, .privateUse,
             .unassigned,
         ]
-        return self == " " || !others.contains(properties.generalCategory)
+        return self == " " || !unprintable.contains(properties.generalCategory)
     }
 }
 

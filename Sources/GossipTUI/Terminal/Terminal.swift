@@ -5,11 +5,16 @@ import Platform
 
 /// The terminal of the program: screen, keyboard and signals.
 ///
-/// There is one per process. Until it is closed, standard error is held back, and a crash restores
-/// the terminal too. Only `kill -9` leaves it as it is.
+/// There is one per process. The main loop shows frames with `present`, and waits for keys and
+/// signals with `events`. `leave` gives the terminal back to the shell until the next frame, as
+/// after Ctrl-Z, and `close` does so for good.
+///
+/// The *guard* (`terminal_guard_…`) is C code that also works in a signal handler. While the
+/// picture is on the screen, it holds back standard error, and restores the terminal after a crash.
+/// Only `kill -9` leaves the terminal as it is.
 final class Terminal {
     private(set) var size: (columns: Int, rows: Int)
-    /// The characters that it can show; others appear as question marks.
+    /// The characters that the terminal can show; others appear as question marks.
     let glyphs: GlyphSet
     /// True if the user may switch to symbols beyond ASCII.
     let hasUnicode: Bool
@@ -23,29 +28,36 @@ final class Terminal {
 
     /// Opens the terminal.
     ///
-    /// - Parameters: `glyphs` is nil to use the environment's; `theme` needs colours, which the
-    ///   variable `NO_COLOR` turns off unless `wantsColor`.
+    /// - Parameters:
+    ///   - glyphs: The symbols to draw with; nil to choose them from the environment.
+    ///   - theme: The theme, which applies if there are colours.
+    ///   - wantsColor: True to use colours even if the variable `NO_COLOR` is set.
     init(glyphs: GlyphSet?, theme: Theme, wantsColor: Bool) throws(TerminalError) {
         guard isatty(STDIN_FILENO) == 1 else { throw .notATerminal(stream: "standard input") }
         guard isatty(STDOUT_FILENO) == 1 else { throw .notATerminal(stream: "standard output") }
         guard let typeName = Environment.value(of: "TERM") else { throw .typeNotSet }
+
         // Always needed, because it sets the encoding for curses.
         let isUTF8 = TerminalEncoding.adoptsUTF8()
         // The usual fonts of the Linux console lack the blocks of digits and bars.
         self.glyphs = glyphs ?? (isUTF8 && typeName != "linux" ? .braille : .ascii)
         hasUnicode = glyphs.map { $0 != .ascii } ?? isUTF8
+
         // Curses would prefer these variables to the window's size, also after a resize.
         if Self.windowSize != nil {
             for name in ["COLUMNS", "LINES"] { Environment.set(name, to: nil) }
         }
+
+        // Arm the guard and open the pipe for signals before curses starts, which would otherwise
+        // install its own signal handlers.
         let undo = try CursesScreen.restoreSequence(typeName: typeName)
-        // Both before curses starts, which would otherwise install its own signal handlers.
         guard unsafe terminal_guard_arm(STDOUT_FILENO, undo, undo.count) == 0 else {
             throw .refused
         }
         let output = terminal_screen_open(STDOUT_FILENO)
         signals = terminal_signals_open()
         guard output >= 0, signals >= 0 else { throw .refused }
+
         terminal_guard_enter()
         do throws(TerminalError) {
             screen = try CursesScreen(
@@ -56,6 +68,7 @@ final class Terminal {
             terminal_signals_close()
             throw error
         }
+
         size = screen.size
         adoptSize()
     }
@@ -66,9 +79,15 @@ final class Terminal {
     /// `usesMouse`, the program gets mouse events, and the terminal does not.
     func present(_ canvas: Canvas, in theme: Theme, usesMouse: Bool) {
         guard isOpen else { return }
+
         screen.reportsMouse = usesMouse
-        if theme != screen.theme { (screen.theme, shown) = (theme, nil) }
+        if theme != screen.theme {
+            screen.theme = theme
+            shown = nil
+        }
         if !screen.isActive { terminal_guard_enter() }
+
+        // Send only the cells that have changed, or all if the picture on the screen is unknown.
         let isSameSize = shown?.columns == canvas.columns && shown?.rows == canvas.rows
         if !isSameSize {
             screen.invalidate()
@@ -137,25 +156,32 @@ final class Terminal {
     ///
     /// Handles Ctrl-Z itself and returns once the program continues.
     func events(waitingAtMost limit: Duration?) -> [TerminalEvent] {
-        let limit = [limit, keyReader.deadline.map { $0 - .now }].compactMap(\.self).min()
+        // Wake up in time to release an Esc that the key reader holds back.
+        let timeToRelease = keyReader.deadline.map { $0 - .now }
+        let limit = [limit, timeToRelease].compactMap(\.self).min()
         // Rounded up, because after a shorter wait the caller would only wait again.
         let milliseconds = limit.map { Int(max(0, $0 / .milliseconds(1)).rounded(.up)) }
         // A signal interrupts the call, but its byte is in the pipe by then.
         let isConnected = terminal_wait_for_input(
             STDIN_FILENO, signals, Int32(clamping: milliseconds ?? -1))
+
         let events = takeSignals()
         guard isConnected else { return events + [.terminated(signal: SIGHUP)] }
+
         var inputs: [CursesScreen.Input] = []
         while screen.isActive, let input = screen.read() { inputs.append(input) }
         return events + keyReader.keys(in: inputs, at: .now).map(TerminalEvent.key)
     }
 
+    /// Empties the pipe of signals, and returns their events. After Ctrl-Z, the program stops in
+    /// here until it is continued.
     private func takeSignals() -> [TerminalEvent] {
         var events: [TerminalEvent] = []
         var hasResumed = false
         var hasNewSize = false
         // Pressed twice, Ctrl-Z still stops the program once.
         var hasStopped = false
+
         var byte: UInt8 = 0
         while unsafe read(signals, &byte, 1) == 1 {
             switch Int32(byte) {
@@ -164,7 +190,8 @@ final class Terminal {
             case SIGTSTP:
                 leave()
                 terminal_signals_stop_self()
-                (hasStopped, hasResumed) = (true, true)
+                hasStopped = true
+                hasResumed = true
             case SIGCONT:
                 hasStopped = false
                 // Another program may have written to the terminal in the meantime.
@@ -177,6 +204,7 @@ final class Terminal {
             case let number: events.append(.terminated(signal: number))
             }
         }
+
         if hasResumed { events.append(.resumed) }
         if adoptSize() || hasNewSize {
             events.append(.resized(columns: size.columns, rows: size.rows))

@@ -1,7 +1,9 @@
 import Files
 import Platform
 
-/// The character encoding of the terminal.
+/// The choice between UTF-8 and ASCII for the terminal, which `Terminal` makes when it opens.
+///
+/// The choice follows the user's locale, such as `LANG=de_DE.UTF-8`.
 enum TerminalEncoding {
     /// Returns true if the terminal takes UTF-8, and sets the process's encoding, which curses
     /// needs.
@@ -10,13 +12,19 @@ enum TerminalEncoding {
     /// without an encoding, such as C, counts as UTF-8 if the system has a UTF-8 locale. Inside
     /// screen or tmux it does not, because they then garble UTF-8.
     static func adoptsUTF8() -> Bool {
-        if unsafe setlocale(LC_CTYPE, "") != nil {
+        let isLocaleInstalled = unsafe setlocale(LC_CTYPE, "") != nil
+        if isLocaleInstalled {
             if encoding == "UTF-8" { return true }
+
             // The names of the C locale's encoding in glibc and on Darwin.
-            guard ["ANSI_X3.4-1968", "US-ASCII"].contains(encoding) else { return false }
+            let isCLocale = ["ANSI_X3.4-1968", "US-ASCII"].contains(encoding)
+            guard isCLocale else { return false }
         }
-        // The locale is adopted in any case, since the user may ask for Unicode.
-        return adoptsFallbackLocale() && !namesOtherEncoding && !isInASCIIMultiplexer
+
+        // A UTF-8 locale is adopted even if the answer is false, since the user may ask for Unicode
+        // with an option.
+        guard adoptsFallbackLocale() else { return false }
+        return !namesOtherEncoding && !isInASCIIMultiplexer
     }
 
     /// The name of the user's locale in lower case, such as `de_de.iso-8859-15@euro`.
@@ -32,7 +40,8 @@ enum TerminalEncoding {
     /// True inside screen or tmux, given a locale without an encoding. For tmux, the name of a
     /// UTF-8 locale is enough, even if that is not installed.
     private static var isInASCIIMultiplexer: Bool {
-        if Environment.value(of: "STY") != nil { return true }
+        let isInScreen = Environment.value(of: "STY") != nil
+        if isInScreen { return true }
 
         let type = Environment.value(of: "TERM") ?? ""
         let isInside =
@@ -41,19 +50,23 @@ enum TerminalEncoding {
         return isInside && !localeName.contains("utf")
     }
 
+    /// Sets the process's locale to any UTF-8 locale. Returns false if there is none.
     private static func adoptsFallbackLocale() -> Bool {
-        for name in ["C.UTF-8", "en_US.UTF-8", "UTF-8"]
-        where unsafe setlocale(LC_CTYPE, name) != nil && encoding == "UTF-8" { return true }
+        for name in ["C.UTF-8", "en_US.UTF-8", "UTF-8"] {
+            if unsafe setlocale(LC_CTYPE, name) != nil && encoding == "UTF-8" { return true }
+        }
         return adoptsOwnLocale()
     }
 
     /// Adopts the locale that is installed with the program, for systems that have none at all.
     private static func adoptsOwnLocale() -> Bool {
         // Two path components above the program, which is in `bin`.
-        let folder = FileIdentity.resolved("/proc/self/exe").split(separator: "/").dropLast(2)
+        let prefix = FileIdentity.resolved("/proc/self/exe").split(separator: "/").dropLast(2)
+        let localeFolder = "/" + (prefix + ["share/gossip-tui/locale"]).joined(separator: "/")
+
+        // `LOCPATH` tells the C library where to look for locales.
         let previous = Environment.value(of: "LOCPATH")
-        Environment.set(
-            "LOCPATH", to: "/\((folder + ["share/gossip-tui/locale"]).joined(separator: "/"))")
+        Environment.set("LOCPATH", to: localeFolder)
         defer { Environment.set("LOCPATH", to: previous) }
         return unsafe setlocale(LC_CTYPE, "C.UTF-8") != nil && encoding == "UTF-8"
     }

@@ -1,7 +1,8 @@
-/// A compiled terminfo entry, in the form that ncurses reads from `TERMINFO`.
+/// A compiled terminfo entry, in the form that ncurses reads from `TERMINFO`. An entry
+/// describes a type of terminal: the escape sequences that it understands and sends.
 ///
-/// Minimal systems have no terminfo database, so entries for common terminals are built in. They
-/// are made with `infocmp -0 -Q2 -q NAME`.
+/// Minimal systems have no terminfo database, so entries for common terminals are built in.
+/// `CursesScreen` falls back on them. They are made with `infocmp -0 -Q2 -q NAME`.
 struct TerminfoEntry {
     /// The name of the terminal type in the entry.
     let name: String
@@ -14,10 +15,25 @@ struct TerminfoEntry {
     /// Returns the entry for the terminal type `name`, such as `tmux-256color`; nil if there is
     /// none.
     static func forType(_ name: String) -> TerminfoEntry? {
-        let families = [
+        let families: [(prefix: String, entry: TerminfoEntry)] = [
             ("xterm", xterm), ("screen", screen), ("tmux", screen), ("linux", linux), ("vt", vt100),
         ]
-        return families.first { name.hasPrefix($0.0) }?.1
+        return families.first { name.hasPrefix($0.prefix) }?.entry
+    }
+
+    /// Returns the bytes of an escape sequence from an entry, without its delay marks (`$<5/>`).
+    static func removingDelays(from sequence: String) -> [UInt8] {
+        var bytes: [UInt8] = []
+        var rest = sequence.utf8[...]
+        while let byte = rest.popFirst() {
+            let beginsDelay = byte == UInt8(ascii: "$") && rest.first == UInt8(ascii: "<")
+            if beginsDelay, let end = rest.firstIndex(of: UInt8(ascii: ">")) {
+                rest = rest[rest.index(after: end)...]
+            } else {
+                bytes.append(byte)
+            }
+        }
+        return bytes
     }
 
     private static let xterm = TerminfoEntry(

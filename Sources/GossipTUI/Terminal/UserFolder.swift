@@ -2,6 +2,7 @@ import Files
 
 /// A per-user folder of the dashboard, following the XDG Base Directory Specification.
 enum UserFolder {
+    /// Holds the configuration file.
     case configuration
     /// Holds sessions that are too long for a command line, the last screenshot, and the progress
     /// in lessons.
@@ -12,13 +13,14 @@ enum UserFolder {
     ///
     /// The specification ignores variables with relative paths.
     func path(in value: (String) -> String? = Environment.value(of:)) -> String? {
-        let (variable, usual) =
+        let (variable, defaultInHome) =
             switch self {
             case .configuration: ("XDG_CONFIG_HOME", ".config")
             case .state: ("XDG_STATE_HOME", ".local/state")
             }
+
         if let folder = value(variable), folder.hasPrefix("/") { return "\(folder)/gossip-tui" }
         guard let home = value("HOME"), !home.isEmpty else { return nil }
-        return "\(home)/\(usual)/gossip-tui"
+        return "\(home)/\(defaultInHome)/gossip-tui"
     }
 }

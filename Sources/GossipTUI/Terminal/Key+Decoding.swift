@@ -1,0 +1,89 @@
+/// Decoding the inputs that a terminal sends for one key. `KeyReader` has already found where the
+/// key begins and ends.
+///
+///     inputs           key
+///     q                q
+///     0x03             Ctrl-C
+///     Esc q            Alt-q
+///     Esc [A           Up
+///     Esc [<0;12;3M    a press of the mouse button
+extension Key {
+    /// Returns the key for `inputs`, which belong together; nil if it is unknown.
+    static func key(for inputs: ArraySlice<CursesScreen.Input>) -> Key? {
+        let rest = inputs.dropFirst()
+        if rest.isEmpty { return inputs.first.flatMap(key) }
+
+        // A mouse report, whose start curses has or has not recognized.
+        if inputs.first == .mouse { return Mouse(report: rest).map(Key.mouse) }
+        if rest.starts(with: Mouse.start) {
+            return Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
+        }
+
+        // Anything else begins with Esc, and is an Alt key or an escape sequence.
+        guard rest.first?.opensSequence == true else { return key(for: rest)?.withAlt }
+        let sequence = String(String.UnicodeScalarView(rest.compactMap(\.scalar)))
+        return sequences[sequence] ?? overriddenSequences[sequence]
+    }
+
+    /// The key with Alt held down; nil if that has no meaning. The arrows and Backspace become
+    /// the keys that move and delete by words in the command line.
+    private var withAlt: Key? {
+        switch self {
+        case .character(let character): .alt(character)
+        case .left: .alt("b")
+        case .right: .alt("f")
+        case .backspace: .control("w")
+        default: nil
+        }
+    }
+
+    /// Returns true if `start`, which is Esc and two more inputs, is a sequence that terminals
+    /// send, or begins such a sequence.
+    static func isUsualSequence(_ start: [CursesScreen.Input]) -> Bool {
+        guard start[1].opensSequence else { return false }
+        return switch start[2] {
+        // `O` is missing, because it is a key that people repeat.
+        case .character("0"..."<"), .character("A"..."N"), .character("P"..."Z"): true
+        default: key(for: start[...]) != nil
+        }
+    }
+
+    /// Returns the key for a single input; nil if it has no meaning.
+    private static func key(for input: CursesScreen.Input) -> Key? {
+        switch input {
+        case .key(let key): key
+        case .character("\r"), .character("\n"): .enter
+        case .character("\u{1b}"): .escape
+        case .character("\u{7f}"), .character("\u{08}"): .backspace
+        // The codes 1 to 26 are Ctrl-A to Ctrl-Z.
+        case .character(let scalar) where ("\u{01}"..."\u{1a}").contains(scalar):
+            .control(Character(Unicode.Scalar(UInt8(ascii: "a") - 1 + UInt8(scalar.value))))
+        case .character(let scalar) where scalar.properties.generalCategory != .control:
+            .character(Character(scalar))
+        case .character, .mouse, .other: nil
+        }
+    }
+
+    /// Sequences that terminals may send even if their terminfo entry lists others. The entry
+    /// covers only one of two keyboard modes, and not all terminals follow it.
+    ///
+    /// They are written without their Esc. Home and End count as Ctrl-A and Ctrl-E.
+    private static let sequences: [String: Key] = [
+        "[A": .up, "[B": .down, "[C": .right, "[D": .left, "[Z": .backTab,
+        "OA": .up, "OB": .down, "OC": .right, "OD": .left, "OM": .enter,
+        "[H": .control("a"), "OH": .control("a"), "[1~": .control("a"), "[7~": .control("a"),
+        "[F": .control("e"), "OF": .control("e"), "[4~": .control("e"), "[8~": .control("e"),
+        "[3~": .delete, "[5~": .pageUp, "[6~": .pageDown,
+    ]
+
+    /// The sequences that curses must not decode, because terminfo entries disagree about them.
+    static let overriddenSequences: [String: Key] = [
+        // The arrows with Alt, Control and Meta, which move by words.
+        "[1;3D": .alt("b"), "[1;5D": .alt("b"), "[1;9D": .alt("b"),
+        "[1;3C": .alt("f"), "[1;5C": .alt("f"), "[1;9C": .alt("f"),
+        // The numeric keypad in application mode, which curses switches on.
+        "Oj": "*", "Ok": "+", "Ol": ",", "Om": "-", "On": ".", "Oo": "/", "OX": "=",
+        "Op": "0", "Oq": "1", "Or": "2", "Os": "3", "Ot": "4",
+        "Ou": "5", "Ov": "6", "Ow": "7", "Ox": "8", "Oy": "9",
+    ]
+}

@@ -1,0 +1,22 @@
+/// Bracketed paste: the terminal marks the start and the end of a text that the user pastes, which
+/// would otherwise look like keys.
+///
+/// `CursesScreen` switches the marks on, and `KeyReader` collects the text between them.
+enum Paste {
+    /// The sequences that switch the marks on and off.
+    static let enableSequence = "\u{1b}[?2004h"
+    static let disableSequence = "\u{1b}[?2004l"
+
+    /// The marks before and after the text.
+    static let start = inputs("\u{1b}[200~")
+    static let end = inputs("\u{1b}[201~")
+
+    /// The pause after which a paste counts as over, even if its end is missing.
+    static let maxGap = Duration.seconds(2)
+    /// The pause after which a single key is not part of the text.
+    static let typingGap = Duration.milliseconds(100)
+
+    private static func inputs(_ text: String) -> [CursesScreen.Input] {
+        text.unicodeScalars.map(CursesScreen.Input.character)
+    }
+}
