@@ -1,8 +1,11 @@
 import ArgumentParser
 import Formats
 
-/// A command that must be the first argument. As an ordinary subcommand, it would lose the options
-/// that it shares with `gossip-tui`, because the parent parses them first.
+/// A command that must be the first argument, such as `race` in `gossip-tui race grid heap`.
+///
+/// As an ordinary subcommand, it would lose the options that it shares with `gossip-tui`, because
+/// the parent parses them first. So `GossipTUI.main` runs it as a root command of its own, and the
+/// parent's list of subcommands has a `MisplacedCommand` in its place.
 protocol FirstWordCommand: ParsableCommand {
     /// The command's name after `gossip-tui`.
     static var word: String { get }
@@ -15,10 +18,11 @@ extension FirstWordCommand {
         command(called: LeadingCommands.name(of: word))
     }
 
+    /// The placeholder for this command.
     fileprivate static var misplaced: any ParsableCommand.Type { MisplacedCommand<Self>.self }
 }
 
-/// The list of `FirstWordCommand` types.
+/// The commands that may be the first word after `gossip-tui`.
 enum LeadingCommands {
     /// The tester that the program is built with.
     @TaskLocal static var tester: any NodeTester.Type = MissingTester.self
@@ -27,19 +31,21 @@ enum LeadingCommands {
         WaveCommand.self, tester.command, WatchRaceCommand.self, PlayLessonCommand.self,
     ]
 
-    /// Their entries in the list of subcommands.
+    /// The subcommands of `gossip-tui`: placeholders, except in the manual and the completions.
     static let subcommands: [any ParsableCommand.Type] = commands.map {
-        areDescribed ? $0 : $0.misplaced
+        isGeneratingDocumentation ? $0 : $0.misplaced
     }
 
     /// True if the program was started to generate its manual or shell completions, which need all
     /// options.
-    private static let areDescribed = [
+    private static let isGeneratingDocumentation = [
         "--experimental-dump-help", "--generate-completion-script",
     ].contains(Swift.CommandLine.arguments.dropFirst().first)
 
     /// Returns the name of the command that `word` begins, as its help shows it.
-    static func name(of word: String) -> String { areDescribed ? word : "gossip-tui \(word)" }
+    static func name(of word: String) -> String {
+        isGeneratingDocumentation ? word : "gossip-tui \(word)"
+    }
 }
 
 /// A placeholder subcommand that lists a `FirstWordCommand` in the help, and reports a clear error

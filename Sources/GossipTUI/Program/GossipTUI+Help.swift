@@ -1,4 +1,7 @@
 // The examples and the most common options of each command, which `--help` shows.
+//
+// Each `ShortHelp` has example command lines, and the names of the options to list. `summaries` and
+// `defaults` replace the text or the default of an option where it differs for this command.
 
 import Formats
 

@@ -1,7 +1,11 @@
 package import ArgumentParser
 import Files
 
-/// The options of `gossip-tui test`, and the tester that carries them out.
+/// The options of `gossip-tui test`, and the tester that carries them out: it runs the user's own
+/// node programs as real processes.
+///
+/// This module does not depend on the tester's modules. A program with the tester passes a
+/// conforming type to `runGossipTUI`, and any other gets `MissingTester`.
 package protocol NodeTester: ParsableArguments {
     /// Remarks on options that have no effect.
     var notes: [String] { get }

@@ -5,6 +5,9 @@ import Formats
 import Lessons
 
 /// `gossip-tui lesson`: plays a built-in course, or a lesson from a file.
+///
+/// A lesson is a series of chapters. In a chapter that is a puzzle, the user makes *moves*, such as
+/// `link n0 n24`, and a list of moves is an `Attempt`.
 struct PlayLessonCommand: FirstWordCommand {
     static let word = "lesson"
 
@@ -46,37 +49,45 @@ struct PlayLessonCommand: FirstWordCommand {
 
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
-        let (lesson, index) = try place()
-        let attempt = try solution.map {
-            try Self.attempt($0, at: index.map { lesson.chapters[$0] })
-        }
+        let (lesson, index) = try findLessonAndChapter()
+        let namedChapter = index.map { lesson.chapters[$0] }
+        let attempt = try solution.map { try Self.attempt($0, at: namedChapter) }
+
         if try output.write(lesson, chapter: index ?? 0, attempt, configuration) { return }
+
         let run = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
-        try screen.openDashboard(on: run, speed: .opening, configuration) {
-            $0.teach(
+        try screen.openDashboard(on: run, speed: .opening, configuration) { model in
+            model.teach(
                 lesson, chapter: index, attempt: attempt, playsItself: auto, speed: screen.speed,
                 isDeferred: true)
         }
     }
 
     /// Returns the lesson, and the index of the chapter if one is named.
-    private func place() throws -> (Lesson, Int?) {
+    private func findLessonAndChapter() throws -> (lesson: Lesson, index: Int?) {
+        guard let lesson else { return (.first, nil) }
+
         do {
-            return try lesson.map { try Lesson.find($0, chapter: chapter) } ?? (.first, nil)
+            return try Lesson.find(lesson, chapter: chapter)
         } catch let invalid as InvalidLesson {
             for error in invalid.errors { StandardError.writeLine(error.text(in: invalid.file)) }
             throw ExitCode.usageError
         } catch let error as ValidationError {
-            throw ValidationError("\(error)" + ("\(error)".last == "?" ? "" : "."))
+            let message = "\(error)"
+            let isQuestion = message.last == "?"
+            throw ValidationError(isQuestion ? message : message + ".")
         }
     }
 
+    /// Reads the `moves` of `--solution`. Throws a `ValidationError` unless `chapter` is a puzzle
+    /// in which they can be played.
     private static func attempt(_ moves: String, at chapter: Chapter?) throws -> Attempt {
         guard let chapter, let puzzle = chapter.puzzle else {
             throw ValidationError("'--solution' needs a puzzle: name it after its course or file.")
         }
         do {
             let attempt = try puzzle.attempt(moves)
+            // Grading is only a check here: it throws if the moves cannot be played.
             _ = try Grade(attempt, in: chapter)
             return attempt
         } catch {

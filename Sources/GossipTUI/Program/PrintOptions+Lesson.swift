@@ -3,7 +3,7 @@ import Engine
 import Files
 import Lessons
 
-/// Pictures and recordings of a chapter.
+/// The output of `gossip-tui lesson --print`: a picture or a recording of one chapter.
 extension PrintOptions {
     /// Writes a chapter at the time of `--at`; by default at its question, or else at its end. A
     /// recording of a puzzle types the moves of `attempt` one by one. Returns false if `--print`
@@ -14,6 +14,7 @@ extension PrintOptions {
         throws -> Bool
     {
         guard let size = print else { return false }
+
         let run = ClusterRun(lesson.chapters[index].scenes[0])
         let state = configuration.state(
             showing: run, size: (size.columns, size.rows), glyphs: configuration.glyphs ?? .braille,
@@ -21,13 +22,15 @@ extension PrintOptions {
         func player(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
             var model = DashboardModel(run, state)
             model.teach(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
-            return LessonPlayer(model: model, rate: rate, end: at.map { .zero + $0 })
+            return LessonPlayer(model: model, rate: rate, end: requestedMoment)
         }
+
         let still = {
             var player = player(from: attempt, rate: 4)
             player.play { _, _ in }
             return render(player.model.state)
         }
+        // A recording first plays the chapter without moves, and then again after each move.
         let text = text(in: state.preferences.theme, still: still) { rate, body in
             var player = player(from: nil, rate: rate)
             let record = { (state: DashboardState, time: Double) in body(render(state), time) }
@@ -38,6 +41,7 @@ extension PrintOptions {
             }
             player.wait(seconds: 3, record)
         }
+
         try StandardOutput.writeData(text)
         return true
     }
@@ -45,6 +49,7 @@ extension PrintOptions {
 
 /// Plays a chapter frame by frame, without a clock.
 private struct LessonPlayer {
+    /// The receiver of each frame, with its time in the recording.
     typealias Frame = (_ state: DashboardState, _ seconds: Double) -> Void
 
     var model: DashboardModel
@@ -52,15 +57,20 @@ private struct LessonPlayer {
     let rate: Int64
     /// The time at which to stop; nil for the question, or else the end.
     let end: Instant?
+    /// The number of the next frame, which determines its time in the recording.
     var frameCount: Int64 = 0
 
+    /// Plays the chapter's run up to `end`, or to the chapter's next stop if that is earlier.
     mutating func play(_ body: Frame) {
         guard case .lesson(var lesson) = model.state.run.mode else { return }
+
+        // Nobody presses keys, so pass the introduction, and skip a question that is before `end`.
         if let end, end > lesson.shown.stop, lesson.shown.chapter.question != nil {
             lesson.shown.answer(nil)
         }
         lesson.shown.hasReadIntroduction = true
         model.state.run.mode = .lesson(lesson)
+
         let stop = min(end ?? .distantFuture, lesson.shown.stop)
         let step = model.state.run.clock.speed.clusterTime(of: .microseconds(1_000_000 / rate))
         emit(body)
@@ -82,6 +92,7 @@ private struct LessonPlayer {
         model.perform(.input(.runLine))
     }
 
+    /// Leaves the previous frame on the screen for `seconds` longer, and then emits a frame.
     mutating func wait(seconds: Int64, _ body: Frame) {
         frameCount += seconds * rate
         emit(body)

@@ -4,7 +4,12 @@ import Engine
 import Files
 import Formats
 
-/// Output without a terminal: the screen at one moment, or a recording up to it.
+/// The options for output without a terminal: the screen at one moment, or a recording up to it.
+///
+///     gossip-tui --print 120x40 --at 2s --format svg
+///
+/// A command first calls one of the `write` methods, and opens the dashboard only if that returns
+/// false. `RunPlayer` produces the screens, and `text(in:still:frames:)` encodes them.
 struct PrintOptions: ParsableArguments {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
@@ -52,28 +57,38 @@ struct PrintOptions: ParsableArguments {
     /// The default of `--at`, unless a run has an end.
     static let defaultMoment = Instant.zero + .seconds(5)
 
+    /// The time of `--at`; nil if it was not given.
+    var requestedMoment: Instant? { at.map { .zero + $0 } }
+
     /// Writes the screen of `run` at the time of `--at`, or else at `usual`; if both are nil, at
     /// the run's current time. Returns false if `--print` was not given.
+    ///
+    /// `prepare` may change the state with which playback begins.
     func write(
         _ run: ClusterRun, at usual: Instant? = defaultMoment, speed: Speed,
         _ configuration: Configuration, prepare: (inout DashboardState) -> Void = { _ in }
     ) throws -> Bool {
         guard let size = print else { return false }
+
+        // Seeking stays within the part that has been simulated, and advancing simulates the rest.
         var run = run
-        if let moment = at.map({ .zero + $0 }) ?? usual {
+        if let moment = requestedMoment ?? usual {
             run.seek(to: moment)
             run.advance(to: moment)
         }
+
         var start = run
         start.seek(to: .zero)
         var state = configuration.state(
             showing: start, size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: speed)
         prepare(&state)
+
         let player = RunPlayer(initial: state)
-        let text = text(in: state.preferences.theme, still: { player.screen(following: run) }) {
-            player.forEachScreen(from: start, to: run, rate: $0, $1)
-        }
+        let text = text(
+            in: state.preferences.theme, still: { player.screen(following: run) },
+            frames: { rate, body in player.forEachScreen(from: start, to: run, rate: rate, body) })
+
         for warning in run.history.run.warnings { StandardError.writeLine(warning) }
         try finish(with: text, after: run.failure)
         return true
@@ -90,6 +105,7 @@ struct PrintOptions: ParsableArguments {
         -> Bool
     {
         guard let size = print else { return false }
+
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
@@ -98,6 +114,8 @@ struct PrintOptions: ParsableArguments {
         state.run.clock.speed = configuration.speed ?? state.run.clock.speed
         state.run.views.open(configuration.view ?? .map)
         var clusters = Clusters(runs[0], against: Array(runs.dropFirst()))
+
+        // The statistics of a race come from a separate load test, which is run to its end here.
         if state.run.views.current == .statistics, case .race(var racing) = state.run.mode {
             var trial = RaceTrial(racing.race.scenarios)
             trial.advance { true }
@@ -105,17 +123,20 @@ struct PrintOptions: ParsableArguments {
             state.run.mode = .race(racing)
             clusters.trial = trial
         }
-        let end = at.map { .zero + $0 } ?? Self.defaultMoment
+
+        let end = requestedMoment ?? Self.defaultMoment
         let player = RunPlayer(initial: state)
-        var last = state
-        let still = { () -> Canvas in
-            last = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
-            return render(last)
-        }
-        let text = text(in: state.preferences.theme, still: still) { rate, body in
-            last = player.race(clusters, until: end, rate: rate) { body(render($0), $1) }
-        }
-        try finish(with: text, after: last.run.cluster.fileStatus.failure)
+        var finalState = state
+        let text = text(
+            in: state.preferences.theme,
+            still: {
+                finalState = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
+                return render(finalState)
+            },
+            frames: { rate, body in
+                finalState = player.race(clusters, until: end, rate: rate) { body(render($0), $1) }
+            })
+        try finish(with: text, after: finalState.run.cluster.fileStatus.failure)
         return true
     }
 
@@ -123,8 +144,11 @@ struct PrintOptions: ParsableArguments {
     private static let castRate: Int64 = 15
     private static let animationRate: Int64 = 10
 
-    /// Returns the picture `still`, or a recording of `frames`, without the last line break.
-    /// `frames` takes the frame rate, and calls its closure with each screen and its time.
+    /// Returns the output in the chosen format, without the last line break.
+    ///
+    /// Only one of the closures is called. `still` returns the screen for a picture. For a
+    /// recording, `frames` takes the frame rate, and calls its closure with each screen and its
+    /// time in seconds.
     func text(
         in theme: Theme, still: () -> Canvas, frames: (Int64, (Canvas, Double) -> Void) -> Void
     ) -> String {
@@ -134,8 +158,11 @@ struct PrintOptions: ParsableArguments {
         case .animation:
             var picture: ScreenSVG?
             frames(Self.animationRate) { screen, time in
-                picture?.add(screen, in: theme, at: time)
-                picture = picture ?? ScreenSVG(screen, in: theme, at: time)
+                if picture == nil {
+                    picture = ScreenSVG(screen, in: theme, at: time)
+                } else {
+                    picture?.add(screen, in: theme, at: time)
+                }
             }
             return picture?.text ?? ""
         case .cast:
@@ -149,86 +176,6 @@ struct PrintOptions: ParsableArguments {
     }
 }
 
-/// Plays a run or a race frame by frame, without a clock.
-private struct RunPlayer {
-    let initial: DashboardState
-
-    private var speed: Speed { initial.run.clock.speed }
-
-    /// The largest cluster for which the focus is replayed as on a terminal. Larger clusters would
-    /// take too long.
-    private static let largestFollowed = 2_000
-
-    /// Returns the screen of `run` as a terminal would show it. The last 2.5 s are replayed, so
-    /// that the focus is on a value that has been spreading, not on the newest value.
-    func screen(following run: ClusterRun) -> Canvas {
-        var state = initial
-        if run.scenario.nodeCount <= Self.largestFollowed {
-            var earlier = Clusters(run)
-            for quarter in (1...10).reversed() {
-                earlier.seek(to: max(.zero, run.now - .milliseconds(250) * Int64(quarter)))
-                state.updateState(from: &earlier) { false }
-            }
-        }
-        state.updateState(from: Clusters(run))
-        return render(state)
-    }
-
-    /// Calls `body` with each screen from `start` to `last`, at `rate` frames a second, and with
-    /// its time in seconds.
-    func forEachScreen(
-        from start: ClusterRun, to last: ClusterRun, rate: Int64,
-        _ body: (_ screen: Canvas, _ time: Double) -> Void
-    ) {
-        let end = last.now
-        var clusters = Clusters(start)
-        var state = initial
-        var frame: Int64 = 0
-        var now = Instant.zero
-        repeat {
-            let elapsed = frame * 1_000_000 / rate
-            now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsed)))
-            if now < end { clusters.advance(to: now) } else { clusters = Clusters(last) }
-            // The state keeps the value in focus from frame to frame.
-            state.updateState(from: &clusters) { true }
-            body(render(state), Double(elapsed) / 1e6)
-            frame += 1
-        } while now < end
-    }
-
-    /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
-    /// `body` with each state and its time in seconds. Returns the last state.
-    func race(
-        _ clusters: Clusters, until end: Instant, rate: Int64,
-        _ body: (_ state: DashboardState, _ time: Double) -> Void
-    ) -> DashboardState {
-        var state = initial
-        var clusters = clusters
-        state.updateState(from: clusters)
-        // The steps are those of the first speed, so a quicker playback skips some of the same run.
-        var frame = 0.0
-        var nextFrame = 0.0
-        for step in Int64(0)... {
-            let now = min(
-                end, .zero + speed.clusterTime(of: .microseconds(step * 1_000_000 / rate)))
-            clusters.advance(to: now)
-            if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
-            state.updateState(from: clusters)
-            state.run.clock.speed =
-                state.run.mode.behavior.speed(in: state) ?? state.run.clock.speed
-
-            let isLast = now == end || !state.run.isMoving
-            if frame >= nextFrame || isLast {
-                body(state, frame / Double(rate))
-                nextFrame += 1
-            }
-            if isLast { break }
-            frame += Double(speed.thousandths) / Double(state.run.clock.speed.thousandths)
-        }
-        return state
-    }
-}
-
 /// A size in character cells, for `--print`.
 struct FrameSize: Hashable {
     let columns: Int
@@ -238,8 +185,9 @@ struct FrameSize: Hashable {
     init(text: String) throws {
         let numbers = text.split(separator: "x", omittingEmptySubsequences: false).map(
             Int.init(digits:))
+        let validRange = 1...1_000
         guard numbers.count == 2, let columns = numbers[0], let rows = numbers[1],
-            (1...1_000).contains(columns), (1...1_000).contains(rows)
+            validRange.contains(columns), validRange.contains(rows)
         else {
             throw ValidationError("it must be columns x rows, each from 1 to 1000, such as 120x40")
         }

@@ -5,7 +5,11 @@ import Files
 import Formats
 import Text
 
-/// Options for the look of the dashboard and for its configuration file.
+/// Options for the look of the dashboard and for its configuration file, which all commands of
+/// `gossip-tui` share.
+///
+/// A command merges them with the file by calling `configuration(readsDefaultFile:)`, and passes
+/// the result to `openDashboard`.
 struct ScreenOptions: ParsableArguments {
     @Flag(help: "Draw with ASCII characters only, as with --glyphs ascii.")
     var ascii = false
@@ -80,12 +84,13 @@ struct ScreenOptions: ParsableArguments {
     /// `readsDefaultFile` is true.
     func configuration(readsDefaultFile: Bool) throws -> Configuration {
         var configuration = Configuration()
-        if let path = config ?? (readsDefaultFile && !noConfig ? Configuration.defaultPath() : nil)
-        {
+        let mayReadDefaultFile = readsDefaultFile && !noConfig
+        if let path = config ?? (mayReadDefaultFile ? Configuration.defaultPath() : nil) {
             configuration = try orExit {
                 try Configuration(path: path, mayBeMissing: config == nil)
             }
         }
+
         configuration.glyphs = ascii ? .ascii : glyphs ?? configuration.glyphs
         configuration.theme = theme ?? configuration.theme
         configuration.speed = speed ?? configuration.speed
@@ -95,83 +100,19 @@ struct ScreenOptions: ParsableArguments {
         return configuration
     }
 
-    /// Returns the result of `body`. If it throws, prints `start` and the error, without the usage,
-    /// and throws the exit code.
-    private func orExit<Value: ~Copyable>(
-        _ start: String = "", _ body: () throws -> Value
+    /// Returns the result of `body`. If it throws, prints `prefix` and the error, without the
+    /// usage, and throws the exit code.
+    func orExit<Value: ~Copyable>(
+        _ prefix: String = "", _ body: () throws -> Value
     ) throws -> Value {
         do {
             return try body()
         } catch {
-            StandardError.writeLine("gossip-tui: \(start)\(error)")
+            StandardError.writeLine("gossip-tui: \(prefix)\(error)")
             throw ExitCode.usageError
         }
     }
 
-    /// Opens the dashboard and runs it until the user quits, at `speed` unless the user has chosen
-    /// another.
-    ///
-    /// `prepare` may start a race or a lesson instead of the run.
-    func openDashboard(
-        on run: ClusterRun, speed: Speed, _ configuration: Configuration,
-        prepare: (inout DashboardModel) -> Void = { _ in }
-    ) throws {
-        var recorder: Recorder?
-        if let record {
-            recorder = try orExit("'--record \(record)' cannot be written: ") {
-                try Recorder(path: record)
-            }
-        }
-        UnoptimizedBuild.noteStart()
-        // A copy of the multi-call binary under another name is the dashboard.
-        let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
-        let start =
-            name.hasPrefix("gossip")
-            ? ""
-            : "the file's name selects the program, so '\(name)' is the dashboard; call it maelstrom-broadcast for the node. For the dashboard, "
-        let terminal = try orExit(start) {
-            try Terminal(
-                glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
-                wantsColor: theme != nil)
-        }
-        var state = configuration.state(
-            showing: run, size: terminal.size, glyphs: terminal.glyphs, speed: speed)
-        state.display.hasUnicode = terminal.hasUnicode
-        state.display.hasColor = terminal.screen.hasColor
-        state.display.hasFewColors = terminal.screen.hasFewColors
-        var model = DashboardModel(run, state, framesPerSecond: configuration.framesPerSecond ?? 25)
-        if let folder = UserFolder.state.path() {
-            model.keepProgress(at: "\(folder)/progress.ndjson")
-        }
-        model.speedAdvice = UnoptimizedBuild.advice
-        prepare(&model)
-        if projector, !LargeText.fits(state) {
-            let missing = state.glyphs == .ascii ? "block characters" : Self.projectorNeeds
-            model.announce(Notice("the large letters of --projector need \(missing)"))
-        }
-        var dashboard = Dashboard(terminal: terminal, model)
-        dashboard.recorder = recorder.take()
-        let signal = dashboard.runUntilQuit()
-        // Release the terminal first: the remaining work may be slow in a large cluster.
-        terminal.leave()
-        // After a signal there is little time left, so the recording is saved first.
-        let flaw = dashboard.recorder.take()?.finish()
-        if let flaw { StandardError.writeLine("gossip-tui: '--record \(record ?? "")' \(flaw)") }
-        let isStuck = dashboard.isStuckInProtocolFile()
-        let lines = Dashboard.announcingDelay {
-            guard !isStuck else {
-                terminal.close()
-                return dashboard.stuckMessage
-            }
-            let results = dashboard.lastLines { try $0.stop() }
-            // From here on, Ctrl-C ends the program.
-            terminal.close()
-            return results + (signal == nil ? dashboard.exitMessage() : [])
-        }
-        for line in lines { StandardError.writeLine(line) }
-        if let signal { Terminal.die(of: signal) }
-        if flaw != nil { throw ExitCode.internalError }
-    }
 }
 
 extension Configuration {

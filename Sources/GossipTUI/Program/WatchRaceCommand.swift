@@ -3,7 +3,10 @@ import Engine
 import Files
 import Formats
 
-/// `gossip-tui race`: two to four clusters side by side.
+/// `gossip-tui race`: two to four clusters side by side, which spread the same values.
+///
+/// Each cluster is a *contender*, given as a name such as `grid`, as a file, or as options in
+/// quotes. `Contenders` parses them.
 struct WatchRaceCommand: FirstWordCommand {
     static let word = "race"
 
@@ -24,6 +27,7 @@ struct WatchRaceCommand: FirstWordCommand {
             version: Release.description)
     }
 
+    /// The properties that are parsed from arguments, which are all but `contenders`.
     private enum CodingKeys: CodingKey {
         case screen, output, arguments
     }
@@ -39,7 +43,8 @@ struct WatchRaceCommand: FirstWordCommand {
         completion: .list(BareWord.names))
     var arguments: [String] = []
 
-    /// The contenders from the arguments; a file may be readable only once.
+    /// The contenders from the arguments. `validate` keeps them for `run`, because a file may be
+    /// readable only once.
     private var contenders: Contenders?
 
     mutating func validate() throws {
@@ -57,29 +62,37 @@ struct WatchRaceCommand: FirstWordCommand {
         let scenarios = contenders.scenarios
         UnoptimizedBuild.handOver(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
-        let unused = unusedTopologyRemark(about: contenders)
+        let topologyRemark = unusedTopologyRemark(about: contenders)
+
         if try output.write(race: scenarios, names: names, configuration) {
-            if let unused { StandardError.writeLine("gossip-tui: \(unused)") }
+            if let topologyRemark { StandardError.writeLine("gossip-tui: \(topologyRemark)") }
             return
         }
+
         let run = ClusterRun(scenarios[0].forRace)
-        try screen.openDashboard(on: run, speed: .real, configuration) {
-            $0.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
-            $0.state.run.views.open(configuration.view ?? .map)
+        try screen.openDashboard(on: run, speed: .real, configuration) { model in
+            model.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
+            model.state.run.views.open(configuration.view ?? .map)
+
             let remarks =
-                [unused, contenders.ignoredCommandsNote].compactMap(\.self) + contenders.warnings
+                [topologyRemark, contenders.ignoredCommandsNote].compactMap(\.self)
+                + contenders.warnings
             guard !remarks.isEmpty else { return }
-            $0.announce(.long(remarks.joined(separator: "; ")))
+            model.announce(.long(remarks.joined(separator: "; ")))
         }
     }
 
     /// Returns a remark if a contender ignores a topology that the user has chosen for it.
     private func unusedTopologyRemark(about contenders: Contenders) -> String? {
-        let isCommon = arguments.contains { $0.hasPrefix("--topology") && !$0.contains(" ") }
-        let isQuoted = arguments.contains { $0.contains("--topology") && $0.contains(" ") }
+        // An argument with a space is a contender in quotes. Other options apply to all.
+        let isChosenForAll = arguments.contains { $0.hasPrefix("--topology") && !$0.contains(" ") }
+        let isChosenInQuotes = arguments.contains { $0.contains("--topology") && $0.contains(" ") }
+
         for (scenario, name) in zip(contenders.scenarios, contenders.names) {
-            let isChosen = isCommon || (name.map(BareWord.describesGraph) ?? isQuoted)
-            if isChosen, let remark = scenario.unusedTopologyRemark { return remark }
+            // A contender with a name has its own topology if that name is a graph, such as `grid`.
+            let isChosenForContender = name.map(BareWord.describesGraph) ?? isChosenInQuotes
+            guard isChosenForAll || isChosenForContender else { continue }
+            if let remark = scenario.unusedTopologyRemark { return remark }
         }
         return nil
     }
