@@ -4,7 +4,11 @@ import Lessons
 
 /// A user's request, from a key, a typed command or the mouse.
 ///
-/// `DashboardState.apply` updates the screen at once, and returns an `ActionResult` for the rest.
+///     key ─▶ Action ─▶ DashboardState.apply ─▶ ActionResult: a notice, and an Effect
+///
+/// `DashboardState.apply` makes the changes that concern only the screen. Work that needs the
+/// clusters, a file or time is returned as an `Effect`. Most cases wrap one of the enums below,
+/// which group the requests by subject.
 enum Action: Hashable {
     case quit
     /// Closes the open popup or the selection, or leaves the mode.
@@ -85,9 +89,9 @@ enum ViewAction: Hashable {
     case show(PaneKind)
     /// Switches between the map and the statistics.
     case toggleStatistics
-    /// Switches between the map and the spread.
+    /// Switches between the map and the spread, the view of a value's broadcast tree.
     case toggleSpread
-    /// Opens the uplink of the selected node, or closes it.
+    /// Opens or closes the pane of the selected node's uplink, its queue of outgoing messages.
     case toggleUplink
     /// Gives the main pane the whole screen if true; nil toggles.
     case zoom(Bool?)
@@ -162,12 +166,15 @@ enum ClusterAction: Hashable {
 
 /// A request for another run.
 enum RunAction: Hashable {
+    /// Starts the run again.
     case again
     case newSeed
     indirect case restart(Scenario)
-    /// Prompts for rivals, or ends the race.
+    /// Prompts for other clusters to race against, or ends the race.
     case toggleRace
+    /// Runs these clusters side by side.
     case race([Scenario], names: [String])
+    /// Plays the opening animation.
     case intro
     /// Starts the playground's first cluster.
     case play
@@ -218,7 +225,8 @@ enum PuzzleAction: Hashable {
     case refuse
 }
 
-/// A request about the Pareto front.
+/// A request about the Pareto front: the combinations of settings that no other combination beats
+/// in every measure.
 enum ParetoAction: Hashable {
     /// Opens the trade-off pane and searches for the front, or stops the search.
     case toggleSearch

@@ -2,6 +2,10 @@ import Engine
 import Formats
 
 /// The facts that decide whether an action is possible, and the keys that its notice may name.
+///
+/// The parts of `DashboardState` get a context when they apply an action. A *refusal* is the text
+/// that tells the user why an action is not possible. The footer and the help use the same refusals
+/// to leave keys out.
 struct ActionContext {
     let mode: Mode
     let cluster: ClusterState
@@ -10,9 +14,10 @@ struct ActionContext {
     /// Returns the reason why `feature` is missing now; nil if it is there.
     func refusal(of feature: Feature) -> String? {
         if let realNodes = cluster.realNodes { return realNodes.refusal(of: feature, in: self) }
-        return feature == .realNodes
-            ? "this applies only to your own nodes: run 'gossip-tui test'"
-            : mode.behavior.refusal(of: feature, keys: keys)
+        if feature == .realNodes {
+            return "this applies only to your own nodes: run 'gossip-tui test'"
+        }
+        return mode.behavior.refusal(of: feature, keys: keys)
     }
 
     /// Returns the reason why `action` is not possible now; nil if it is.
@@ -27,9 +32,12 @@ struct ActionContext {
     /// also leaves out the pause and the keys that change the cluster.
     var activeBindings: [KeyBinding] {
         keys.watching.filter { binding in
-            var needsTime = binding.action == .time(.togglePause)
-            if case .cluster = binding.action { needsTime = true }
-            return !(needsTime && cluster.isOver) && refusal(of: binding.action) == nil
+            let needsRunningCluster =
+                if case .cluster = binding.action { true } else {
+                    binding.action == .time(.togglePause)
+                }
+            if needsRunningCluster && cluster.isOver { return false }
+            return refusal(of: binding.action) == nil
         }
     }
 
@@ -48,6 +56,8 @@ struct ActionContext {
         let list =
             nodes.count <= 2
             ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
+
+        // The nodes may have names of their own, which the command line must understand.
         let snapshot = cluster.snapshot
         let named =
             cluster.realNodes == nil
@@ -61,12 +71,14 @@ struct ActionContext {
         return typingPartition(of: NodeSet(indices.map(NodeID.init)))
     }
 
-    /// Returns `effect` with its `notice`, or a refusal if the run is over.
+    /// Returns `effect` with its `notice`, or a refusal if the run is over. A move in a puzzle is
+    /// always allowed, because it starts the run again.
     func whileRunning(_ effect: Effect, notice: String? = nil) -> ActionResult {
         if !cluster.isOver || mode.traits.commandsAreMoves {
             return .perform(effect, notice: notice)
         }
 
+        // The code of a protocol file has failed.
         if cluster.fileStatus.failure != nil {
             return .notice(
                 "the run has stopped at an error: save the file, or go back with "

@@ -3,11 +3,16 @@ import Engine
 import Formats
 import Text
 
-/// Adding, removing, cutting and healing single links.
+/// The commands and notices for single links, which the user picks with the mouse or with keys.
+///
+/// *Adding* and *removing* a link edit the topology. *Cutting* a link is a fault: the link stays in
+/// the topology, but loses its messages until it is *healed*.
 extension ClusterCommands {
     /// Removes the link between two nodes, or adds it if there is none in either direction.
     func toggleLink(_ one: NodeID, _ other: NodeID) -> ActionResult {
         if let reason = context.refusal(of: .cluster(.toggleLink)) { return .notice(reason) }
+
+        // In some puzzles, the same gesture drops a message between the two nodes instead.
         if context.mode.traits.drag == .drop {
             return .perform(.message(.alter(MessageCommand(.drop, .next(from: one, to: other)))))
         }
@@ -26,22 +31,23 @@ extension ClusterCommands {
         }
     }
 
-    /// Handles a drag between two nodes. It adds a link if there is none, and removes an added
-    /// link. Any other link is cut in both directions, or healed.
+    /// Handles a drag between two nodes. It adds a link if there is none, and removes a link that
+    /// the user has added. A link of the original topology is cut in both directions, or healed,
+    /// if the mode's `ModeTraits.Drag` is `cutOrLink`.
     func join(_ source: NodeID, _ destination: NodeID) -> ActionResult {
         guard max(source, destination).index < snapshot.neighbors.count else { return .done }
         if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }
 
-        let isOriginal =
+        let cutsOrHeals =
             context.mode.traits.drag == .cutOrLink
             && snapshot.hasLink(between: source, and: destination)
             && !snapshot.overlay.hasAddedLink(between: source, and: destination)
-        return isOriginal
+        return cutsOrHeals
             ? cutOrHeal([LinkGroup(between: source, and: destination)])
             : toggleLink(source, destination)
     }
 
-    /// Cuts the links, or heals them if all were cut that way.
+    /// Cuts the links, or heals them if each of them is cut already.
     func cutOrHeal(_ links: [LinkGroup]) -> ActionResult {
         guard let first = links.first else { return .notice("no link crossed") }
 
@@ -59,22 +65,28 @@ extension ClusterCommands {
     }
 
     /// Returns advice if `commands` have cut single links, and the cluster is still in one piece.
-    /// It has the partition that the user may have meant.
+    /// It suggests the partition that the user may have meant: "to cut 2 nodes off from the rest,
+    /// type :partition n3,n4".
     func adviceOnPartialCut(by commands: [LiveCommand]) -> String? {
         var cuts: [LinkGroup] = []
         for case .strike(.cut(let links)) in commands { cuts.append(links) }
-        // Real nodes may not have got the commands yet.
-        guard let cut = cuts.first, cut.isMutual, snapshot.faults.contains(.cut(cut)),
-            !snapshot.sides.contains(1)
-        else { return nil }
+        guard let cut = cuts.first, cut.isMutual else { return nil }
 
+        // Real nodes may not have got the commands yet.
+        let isInForce = snapshot.faults.contains(.cut(cut))
+        let isPartitioned = snapshot.sides.contains(1)
+        guard isInForce, !isPartitioned else { return nil }
+
+        // The user may have meant the nodes behind the cut links, or the ends of a single cut.
         let nodeCount = snapshot.scenario.nodeCount
         let ends = cut.sources.nodes(nodeCount: nodeCount).union(
             cut.destinations.nodes(nodeCount: nodeCount))
         guard let side = snapshot.nodesBehindCutLinks ?? (cuts.count == 1 ? ends : nil),
-            side.count < nodeCount, case let line = context.typingPartition(of: side),
-            line.count <= Self.maxAdviceLength
+            side.count < nodeCount
         else { return nil }
+
+        let line = context.typingPartition(of: side)
+        guard line.count <= Self.maxAdviceLength else { return nil }
         return "to cut \(side.count.grouped("node")) off from the rest, type \(line)"
     }
 
@@ -96,9 +108,11 @@ extension ClusterSnapshot {
         var search = BreadthFirstSearch(openNeighbors)
         guard !search.run(from: NodeID(0)).isComplete else { return nil }
 
-        let wantsReached = 2 * search.reachedCount <= neighbors.count
+        let isReachedPartSmaller = 2 * search.reachedCount <= neighbors.count
         return NodeSet(
-            neighbors.indices.map(NodeID.init).filter { search.hasReached($0) == wantsReached })
+            neighbors.indices.map(NodeID.init).filter {
+                search.hasReached($0) == isReachedPartSmaller
+            })
     }
 
     /// Returns true if either node sends to the other.
@@ -106,15 +120,19 @@ extension ClusterSnapshot {
         neighbors[one.index].contains(other) || neighbors[other.index].contains(one)
     }
 
-    /// Returns a note about a new topology that is not connected, or whose file has a flaw.
+    /// Returns a clause to append to a notice if the new topology of `scenario` is not connected,
+    /// or if an edit or its file has a flaw. Otherwise the result is empty.
     func topologyWarning(in scenario: Scenario) -> String {
         guard scenario.overlay != self.scenario.overlay else { return "" }
-        let ofFile = scenario.overlay.edits.isEmpty ? scenario.topologyWarnings.first : nil
-        return (scenario.connectivityWarning ?? scenario.editWarning ?? ofFile).map { "; \($0)" }
-            ?? ""
+
+        let fileWarning = scenario.overlay.edits.isEmpty ? scenario.topologyWarnings.first : nil
+        guard let warning = scenario.connectivityWarning ?? scenario.editWarning ?? fileWarning
+        else { return "" }
+        return "; \(warning)"
     }
 
-    /// Returns a note if the running nodes have other names in `overlay`; otherwise nothing.
+    /// Returns a clause to append to a notice if the running nodes have other names in `overlay`.
+    /// Otherwise the result is empty.
     func renamingNote(for overlay: Overlay) -> String {
         let old = self.overlay.nodeNames
         let new = overlay.nodeNames

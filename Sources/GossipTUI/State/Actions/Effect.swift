@@ -4,6 +4,9 @@ import Lessons
 import Search
 
 /// The work that an action leaves to the model, because it needs the clusters, a file or time.
+///
+/// `DashboardState` has only snapshots of the clusters. So it returns an effect in its
+/// `ActionResult`, and `DashboardModel`, which owns the running clusters, performs it.
 enum Effect: Hashable {
     case quit
 
@@ -18,7 +21,8 @@ enum Effect: Hashable {
     /// Applies commands, in order.
     case commands([LiveCommand])
     case message(MessageEffect)
-    /// Removes the run before the latest change in the past from the charts.
+    /// Removes the earlier run from the charts, which show it after a change in the past has
+    /// replaced it.
     case hideEarlierRun
     /// Takes the comparison of a change off the screen.
     case closeComparison(ChangeID)
@@ -37,6 +41,7 @@ enum Effect: Hashable {
     /// Starts a chapter, or the puzzle after it. With `atAnswer`, a chapter opens at its end.
     indirect case openLesson(LessonStep, atAnswer: Bool = false)
     case puzzle(PuzzleAction)
+    /// Plays the small failing run that shrinking has found.
     indirect case showMinimalRun(MinimalRun)
     /// Returns to the previous run, and then performs the action there, if one is given.
     case popRun(then: RunAction? = nil)
@@ -56,16 +61,16 @@ enum Effect: Hashable {
         switch self {
         case .showMinimalRun: true
         case .restart, .open, .start, .replay, .openLesson: cluster.realNodes == nil
+        // A command in the past replaces the rest of the run.
         case .commands: cluster.realNodes == nil && cluster.isPast
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
-            .endRace, .puzzle,
-            .popRun, .export, .saveTopology, .share:
+            .endRace, .puzzle, .popRun, .export, .saveTopology, .share:
             false
         }
     }
 }
 
-/// The work on single messages, which only the model has.
+/// The work on the single messages of the sequence diagram. Only the model has all messages.
 enum MessageEffect: Hashable {
     /// Fetches the messages that pass a new filter.
     case fetch
@@ -74,6 +79,7 @@ enum MessageEffect: Hashable {
     /// Selects the message that this event sent.
     case selectEvent(Int)
     case selectNumber(Int)
+    /// Drops, duplicates or delays a message.
     case alter(MessageCommand)
     /// Writes the diagram to a file; nil for files of both kinds.
     case export(String?)

@@ -1,6 +1,10 @@
 import Engine
 
 /// Something that an action needs, and that a mode or real nodes may lack.
+///
+/// `Action.features` lists the needs of each action, and `ActionContext.refusal` says why one is
+/// missing. For example, changing the topology needs `clusterSettings`, which a race lacks.
+/// *Real nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Feature {
     /// Further simulated clusters, for a race or a lesson.
     case simulator
@@ -97,12 +101,13 @@ extension ClusterAction {
 }
 
 extension LiveCommand {
-    /// The key action that changes the same part of the cluster.
+    /// The action of a key that needs the same features as this command.
     fileprivate var equivalentAction: ClusterAction {
         switch self {
         case .broadcast(let node): .broadcast(at: node)
         case .change(let change) where change.overlay != nil: .nextTopology
         case .change(.broadcastProtocol): .cycleBatchInterval
+        // Any other command needs only what a fault needs.
         default: .heal
         }
     }

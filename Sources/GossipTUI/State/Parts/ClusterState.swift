@@ -2,6 +2,10 @@ import Engine
 import Formats
 
 /// The cluster at the moment shown, as the model last reported it, and the facts that follow.
+///
+/// This is a part of `RunState`, and has only snapshots: `DashboardModel` owns the running
+/// clusters. Usually there is one simulated cluster. A race or a lesson may add `rivals`, and with
+/// `realNodes`, the snapshot shows the user's own programs.
 struct ClusterState: Hashable {
     /// The memory limit for a run's measurements, in bytes.
     private static let maxBytes = 600_000_000
@@ -11,9 +15,12 @@ struct ClusterState: Hashable {
     var rivals: [ClusterSnapshot] = []
     /// The facts about real nodes; nil for simulated clusters.
     @Indirect var realNodes: RealNodes?
+    /// The measurements that panes need beyond the snapshot, such as the path of a value.
     @Indirect var details = RunDetails()
+    /// The state of the user's protocol file, such as an error in its code.
     @Indirect var fileStatus = ProtocolFileStatus()
-    /// Nil if nothing has changed, or if the comparison has ended or the user has closed it.
+    /// The comparison that shows the effect of the user's latest change; nil if nothing has
+    /// changed, or if the comparison has ended or the user has closed it.
     @Indirect var comparison: Comparison?
     /// The value that the map follows after a change; nil if there is none.
     @Indirect var demonstration: Demonstration?
@@ -22,8 +29,8 @@ struct ClusterState: Hashable {
     /// True if there is a previous run to return to.
     var hasPreviousRun = false
 
-    /// Returns the part for a new run. The old cluster stands in for it and for its `rivals`, until
-    /// the model has started them.
+    /// Returns the state for a new run. The old snapshot stands in for the new cluster and its
+    /// `rivals`, until the model has started them.
     func next(rivals: [Scenario]) -> ClusterState {
         let placeholders: [ClusterSnapshot] = rivals.map { scenario in
             var placeholder = snapshot
@@ -68,9 +75,11 @@ struct ClusterState: Hashable {
 
     /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
     var awaitedValue: ValueSpread? {
-        guard let shown = demonstration, shown.value == nil, let origin = shown.origin,
-            snapshot.now < shown.start + Demonstration.timeout
+        guard let demonstration, demonstration.value == nil, let origin = demonstration.origin,
+            snapshot.now < demonstration.start + Demonstration.timeout
         else { return nil }
+
+        // The value does not exist yet. It will get the next number, and no node has it.
         return ValueSpread(
             value: ValueID(snapshot.valueCount), origin: origin, acceptedAt: snapshot.now,
             holders: NodeSet())
@@ -81,7 +90,7 @@ struct ClusterState: Hashable {
     /// True if the screen has one cluster, whose nodes are simulated.
     var isSingleSimulation: Bool { realNodes == nil && rivals.isEmpty }
 
-    /// True if clients read, which stable latencies need.
+    /// True if clients read values back, from which stable latencies are measured.
     var hasReads: Bool { realNodes != nil || snapshot.scenario.workload.isConcurrent }
 
     /// True if the nodes keep member lists and detect failures.
@@ -101,7 +110,9 @@ struct ClusterState: Hashable {
     /// not per client operation, as Maelstrom does.
     var measuresDeliveries: Bool {
         let scenario = snapshot.scenario
+        // The limits of a Maelstrom challenge are per client operation.
         guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
+
         return showsHopTimes || scenario.workload.hasSeparateValues
             || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
     }
@@ -111,6 +122,8 @@ struct ClusterState: Hashable {
         let settings = snapshots.compactMap(\.scenario.protocolFile).flatMap { file in
             file.settings + (file.declarations?.settings ?? [])
         }
+
+        // The first setting of each name counts, so a chosen value hides the declared default.
         var names = Set<String>()
         return settings.filter { names.insert($0.name).inserted }.map { "\($0.name)=\($0.value)" }
     }

@@ -2,6 +2,11 @@ import Engine
 import Formats
 
 /// The user's choices that last through variations of a cluster, such as a new seed or topology.
+///
+/// This is a part of `RunState`. The dashboard changes two settings by itself until the user makes
+/// a choice about them: it switches on anti-entropy, the periodic exchange with random peers that
+/// repairs losses, and it changes the *pace* at which clients send values. The `words` of a typed
+/// command, such as `["gossip-mode", "push"]`, show whether the user has made such a choice.
 struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
@@ -14,8 +19,8 @@ struct Exploration: Hashable {
     /// even if it is the usual pace.
     var hasChosenPace = false
 
-    /// Returns the part for a run of an unrelated cluster. That may still have the user's load and
-    /// batches, so the choices about those stay.
+    /// Returns the exploration for a run of an unrelated cluster. That may still have the user's
+    /// load and batches, so the choices about those stay.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
@@ -30,9 +35,8 @@ struct Exploration: Hashable {
     /// Returns the anti-entropy that the `words` of a command switch on by setting its interval or
     /// its fan-out; nil if they do not.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
-        let isTuning =
-            Setting.chooseAntiEntropy(words)
-            && !words.contains(where: ["gossip-mode", "preset", "race"].contains)
+        let choosesMode = words.contains(where: ["gossip-mode", "preset", "race"].contains)
+        let isTuning = Setting.chooseAntiEntropy(words) && !choosesMode
         guard isTuning, awaitsAntiEntropy(in: context) else { return nil }
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
@@ -52,8 +56,8 @@ struct DeferredAntiEntropy {
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
-    /// Nil if `plain` repairs losses already, or has no use for anti-entropy. `isNeeded` is true if
-    /// a command needs it, whatever the settings.
+    /// Adds anti-entropy to `plain`; nil if that repairs losses already, or has no use for it.
+    /// `isNeeded` is true if a command needs anti-entropy, whatever the settings.
     init?(for plain: Scenario, isNeeded: Bool = false) {
         guard isNeeded || plain.needsAntiEntropy, plain.acceptsDeferredAntiEntropy,
             !plain.broadcastProtocol.repairsLosses

@@ -1,4 +1,8 @@
 /// The popup that takes the keys, and the commands that the user has typed so far.
+///
+/// This is a part of `DashboardState`. A typed command goes through `openCommandLine`,
+/// `editCommand` and `takeCommand`. If it has a mistake, `reject` keeps it, and the next command
+/// line offers it for correction.
 struct InputState: Hashable {
     private static let maxHistoryCount = 100
 
@@ -9,6 +13,7 @@ struct InputState: Hashable {
     private var rejected: String?
 
     /// Opens the command line with `text` or, if that is empty, with the rejected command.
+    /// `assignments` are the words that may follow `:set`, such as `fanout=3`.
     mutating func openCommandLine(with text: String, assignments: [String] = []) {
         let offer = text.isEmpty ? rejected : nil
         rejected = nil

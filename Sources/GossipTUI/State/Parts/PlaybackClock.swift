@@ -1,6 +1,10 @@
 import Engine
 
 /// The way in which simulated time passes: playing, paused or jumping, and at which speed.
+///
+/// This part of `RunState` applies the keys for time. It does not hold the time itself: the model
+/// advances the clusters as `playback` and `speed` say, and performs the seeks and steps that the
+/// methods return as effects.
 struct PlaybackClock: Hashable {
     enum Playback: Hashable {
         case playing
@@ -15,13 +19,14 @@ struct PlaybackClock: Hashable {
     var pictureSpeed: Speed
     /// The actual speed, if the machine cannot keep up with `speed`; nil if it can.
     var actualSpeed: Double?
+    /// The exception to `speed` that is in force, if playback has paused or sped up by itself.
     var pacing = Pacing.Status.usual
     /// The end of a replayed session, where playback pauses once; nil for none.
     var sessionEnd: Instant?
     /// True if real nodes stop at their first mistake.
     var stopsAtMistake = false
 
-    /// Returns the part for a new run, which plays at the same speed.
+    /// Returns the clock for a new run, which plays at the same speed.
     func next(for realNodes: RealNodes?) -> PlaybackClock {
         var next = PlaybackClock(
             speed: speed, pictureSpeed: pictureSpeed, actualSpeed: actualSpeed,
@@ -30,6 +35,7 @@ struct PlaybackClock: Hashable {
         return next
     }
 
+    /// Applies `action`. A speed that the user chooses switches the automatic speed off.
     mutating func apply(
         _ action: TimeAction, in context: ActionContext, _ preferences: inout Preferences
     ) -> ActionResult {
@@ -51,12 +57,7 @@ struct PlaybackClock: Hashable {
             return .notice("a step is \(unit.eventName.map { "one \($0)" } ?? unit.name)")
         case .step(let unit):
             preferences.stepUnit = unit ?? preferences.stepUnit
-            let next = preferences.stepUnit(in: cluster)
-            if let jumpTarget, case .time(let span) = next {
-                return seek(to: jumpTarget + span, in: context)
-            }
-            playback = .paused
-            return context.whileRunning(.step(next))
+            return step(by: preferences.stepUnit(in: cluster), in: context)
         case .stepBack(let unit):
             playback = .paused
             preferences.stepUnit = unit ?? preferences.stepUnit
@@ -71,12 +72,20 @@ struct PlaybackClock: Hashable {
         return .done
     }
 
+    private mutating func step(by unit: StepUnit, in context: ActionContext) -> ActionResult {
+        // During a jump, a step of a fixed length counts from the jump's target.
+        if let jumpTarget, case .time(let span) = unit {
+            return seek(to: jumpTarget + span, in: context)
+        }
+        playback = .paused
+        return context.whileRunning(.step(unit))
+    }
+
     /// Shows `instant`, which may still lie in the future, and pauses there.
     mutating func seek(to instant: Instant, in context: ActionContext) -> ActionResult {
         playback = .paused
-        guard instant > context.cluster.timeline.end else {
-            return .perform(.seek(max(.zero, instant)))
-        }
+        let isSimulated = instant <= context.cluster.timeline.end
+        if isSimulated { return .perform(.seek(max(.zero, instant))) }
         return context.whileRunning(.advance(Waypoint(limit: instant)))
     }
 
@@ -87,7 +96,14 @@ struct PlaybackClock: Hashable {
         return goal.limit
     }
 
-    // MARK: Steps through an uplink, which is busy too briefly to be caught by pausing
+    // MARK: Steps through an uplink
+
+    // Under a bandwidth limit, a node's *uplink* sends the *copies* of a value to its neighbours
+    // one after another. It is busy too briefly to be caught by pausing, so the steps go from copy
+    // to copy:
+    //
+    //     ── idle ──┤ copy │ copy │ copy ├── idle ──▶ time
+    //         uplink.start           uplink.end
 
     /// Steps to the end of the present copy or, from an idle uplink, to the next upload.
     mutating func stepInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
@@ -107,7 +123,9 @@ struct PlaybackClock: Hashable {
         }
         guard cluster.now < uplink.end else { return seek(to: uplink.start, in: context) }
 
-        let previous = ([uplink.start] + uplink.copies.map(\.end)).filter { $0 < cluster.now }.max()
+        // From the very start of the busy period, step to the instant before it.
+        let boundaries = [uplink.start] + uplink.copies.map(\.end)
+        let previous = boundaries.filter { $0 < cluster.now }.max()
         return seek(to: previous ?? uplink.start - .microseconds(1), in: context)
     }
 

@@ -16,19 +16,23 @@ struct Preferences: Hashable {
     @Indirect var challenge: BroadcastChallenge?
     /// True if the dashboard may choose the speed, because the user has not.
     var hasAutomaticSpeed = false
+    /// The cluster to which `:reset` returns.
     var opening = OpeningCluster()
     var latencyScale = LatencyScale.linear
     /// The measure of the histogram; nil until the user chooses one.
     var latencyMeasure: LatencyMeasure?
+    /// The length of a step, as the user has chosen it. `stepUnit(in:)` is the unit in force.
     var stepUnit = StepUnit.wave
-    /// The steps of the tour that need no hint any more.
+    /// The experiments that the screen need not suggest any more.
     var seenSteps: Set<TourStep> = []
+    /// The available lessons, and the user's progress in them.
     @Indirect var catalog = LessonCatalog()
     /// The speed of all chapters; nil to use each chapter's own.
     var lessonSpeed: Speed?
-    /// True if all chapters open with the spread.
+    /// True if all chapters open with the spread, the view of a value's broadcast tree.
     var opensChaptersWithSpread = false
 
+    /// Applies `action`, unless the terminal, `display`, cannot show the result.
     mutating func apply(_ action: DisplayAction, on display: Display, in context: ActionContext)
         -> ActionResult
     {
@@ -59,20 +63,22 @@ struct Preferences: Hashable {
     private mutating func showHistogram(of measure: LatencyMeasure?, in context: ActionContext)
         -> ActionResult
     {
-        let measures = LatencyMeasure.allCases.filter { $0 != .stable || context.cluster.hasReads }
+        // The stable latency is measured by the reads of clients.
+        let available = LatencyMeasure.allCases.filter { $0 != .stable || context.cluster.hasReads }
         let next =
             measure
-            ?? measures.element(1, after: self.measure(of: context.cluster, in: context.mode))
+            ?? available.element(1, after: self.measure(of: context.cluster, in: context.mode))
         latencyMeasure = next
 
-        guard measures.contains(next) else {
+        guard available.contains(next) else {
             return .notice(
                 "stable latency needs reads, which these clients do not send: try :rate 100")
         }
         return .notice("histogram: \(next.descriptions[0])")
     }
 
-    /// Returns the measure that the histogram shows.
+    /// Returns the measure that the histogram shows: that of a lesson's question, or else the
+    /// user's choice, or else the default for the run.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
         // A challenge's limits do not apply to a partition, whose summary is about deliveries.
         let isAboutPartition = cluster.comparison?.change.isAboutPartition ?? false
@@ -84,7 +90,8 @@ struct Preferences: Hashable {
         return asked == .stable && !cluster.hasReads ? .lastNode : asked
     }
 
-    /// Returns the unit of a step. Without values there are no waves, so it ends at a delivery.
+    /// Returns the unit of a step. A *wave* ends with the next messages that bring a node a new
+    /// value, so in a protocol without values, a step ends at the next delivery instead.
     func stepUnit(in cluster: ClusterState) -> StepUnit {
         stepUnit == .wave && !cluster.snapshot.protocolState.hasValues ? .delivery : stepUnit
     }

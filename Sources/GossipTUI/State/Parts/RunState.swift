@@ -2,7 +2,8 @@ import Engine
 
 /// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
 ///
-/// A new run builds each part afresh, so a field is reset unless its part's `next` carries it over.
+/// Each stored property but `mode` is a *part*, which has a `next` method for a new run. That
+/// method builds the part afresh, so a field is reset unless `next` carries it over.
 /// The exception is `exploration`, which a variation of the same cluster keeps whole.
 struct RunState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
@@ -36,10 +37,13 @@ struct RunState: Hashable {
     /// True in slow motion while no useful message is in flight. Ten frames per second are enough
     /// then.
     var isIdle: Bool {
-        !clock.speed.isReal && cluster.realNodes == nil && clock.pacing != .fastForward
-            && !cluster.snapshots.contains {
-                $0.valueStates.incomplete.contains(where: \.state.isMoving)
-            }
+        guard !clock.speed.isReal, cluster.realNodes == nil, clock.pacing != .fastForward else {
+            return false
+        }
+        let isValueMoving = cluster.snapshots.contains { snapshot in
+            snapshot.valueStates.incomplete.contains(where: \.state.isMoving)
+        }
+        return !isValueMoving
     }
 
     /// The speed of real nodes, in thousandths of real time: 0 while playback is paused or in the
@@ -50,14 +54,17 @@ struct RunState: Hashable {
         return isMoving ? clock.speed.thousandths : 0
     }
 
-    /// True if the map has the uplink of the selected node beside it.
+    /// True if the map has the selected node's uplink, its queue of outgoing messages, beside it.
     var hasUplinkBesideMap: Bool {
-        views.mainPane == .uplink
-            || (cluster.hasUplinks && selection.isMarked && !views.showsSpread
-                && cluster.comparison?.change.topologies == nil)
+        if views.mainPane == .uplink { return true }
+
+        let comparesTopologies = cluster.comparison?.change.topologies != nil
+        return cluster.hasUplinks && selection.isMarked && !views.showsSpread && !comparesTopologies
     }
 
-    /// The filter of the diagram now.
+    // MARK: The sequence diagram of messages
+
+    /// The filter that chooses the messages of the diagram.
     var messageFilter: MessageFilter {
         switch views.messages.scope {
         case .followedValue:
@@ -69,10 +76,10 @@ struct RunState: Hashable {
     }
 
     /// The value that the diagram follows. A protocol with a goal of its own goes on after a value
-    /// has reached all nodes.
+    /// has reached all nodes, so its diagram is limited to a value only if the user asks for that.
     private var diagramValue: ValueID? {
-        cluster.snapshot.scenario.broadcastProtocol.traits.goal == nil
-            ? selection.value : selection.followedValue
+        let hasOwnGoal = cluster.snapshot.scenario.broadcastProtocol.traits.goal != nil
+        return hasOwnGoal ? selection.followedValue : selection.value
     }
 
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
@@ -83,7 +90,7 @@ struct RunState: Hashable {
     /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
     /// diagram follows it, unless a delayed message is selected.
     var firstMessageRow: Int? {
-        let isDelayed = selectedMessage?.delay ?? .zero > .zero
+        let isDelayed = (selectedMessage?.delay ?? .zero) > .zero
         return isMoving && !isDelayed ? nil : views.messages.firstRow
     }
 }

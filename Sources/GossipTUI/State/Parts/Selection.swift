@@ -1,7 +1,14 @@
 import Drawing
 import Engine
 
-/// The node and the value that the user looks at, and the link that is being drawn.
+/// The node and the value that the user looks at, and the link that is being drawn. It is a part
+/// of `RunState`.
+///
+/// The map shows one broadcast value at a time, `value`. Two sources compete for it:
+///
+/// * The dashboard chooses the `focus`, which moves on as new values spread.
+/// * The user may ask for a `followedValue`, which takes priority. It moves on with the focus,
+///   unless the user has picked a particular value, which is then *pinned*.
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
     struct Drag: Hashable {
@@ -9,12 +16,13 @@ struct Selection: Hashable {
         var node: NodeID?
         /// The press, if it was in the cluster's picture.
         var start: Mouse?
-        /// The pointer's cell in the picture while it is dragged from a node, and the node there.
+        /// The pointer's cell in the picture while it is dragged from a node.
         var pointer: Point?
+        /// The node under that pointer.
         var target: NodeID?
     }
 
-    /// The node that `b`, `x` and `z` act upon.
+    /// The node at which keys broadcast, and which they kill or pause.
     var node: NodeID
     /// True once the user has selected a node or acted on it. Before that, no node is marked.
     var isMarked = false
@@ -28,7 +36,8 @@ struct Selection: Hashable {
     var linkStart: NodeID?
     @Indirect var drag = Drag()
 
-    /// Returns the part for a new run of `nodeCount` nodes. It keeps only the node and its mark.
+    /// Returns the selection for a new run of `nodeCount` nodes. It keeps only the node and its
+    /// mark.
     func next(nodeCount: Int) -> Selection {
         Selection(node: NodeID(min(node.index, nodeCount - 1)), isMarked: isMarked)
     }
@@ -41,8 +50,8 @@ struct Selection: Hashable {
     ) -> ActionResult {
         let snapshot = context.cluster.snapshot
         let newest = snapshot.recentValues.last?.value
-        let key = context.keys.label(for: .selection(.toggleValue))
 
+        // An action on a node is finished here. Any other chooses the value to follow.
         let wanted: ValueID?
         switch action {
         case .move(let direction):
@@ -54,7 +63,10 @@ struct Selection: Hashable {
             views.spread.followsSelection = true
             return .notice("\(snapshot.names[node]) is selected")
         case .toggleValue:
-            if followedValue.take() != nil { return .notice("no longer following a value") }
+            if followedValue != nil {
+                followedValue = nil
+                return .notice("no longer following a value")
+            }
             wanted = focus ?? newest
         case .follow(let value): wanted = value
         case .slowestValue:
@@ -70,6 +82,8 @@ struct Selection: Hashable {
         followedValue = wanted
         isPinned = action != .toggleValue
         if views.current == .statistics { views.mainPane = .value }
+
+        let key = context.keys.label(for: .selection(.toggleValue))
         return isPinned
             ? .notice("following value \(wanted); \(key) stops following")
             : .notice("following the value in the picture; \(key) stops")
@@ -85,7 +99,7 @@ struct Selection: Hashable {
         isMarked = true
     }
 
-    /// The rubber band of the link that is being drawn; nil if none is.
+    /// The preview of the link that is being drawn, with the mouse or with keys; nil if none is.
     var linkDraft: LinkDraft? {
         if let source = drag.node, let pointer = drag.pointer {
             return LinkDraft(from: source, to: drag.target, pointer: pointer)
@@ -98,9 +112,11 @@ struct Selection: Hashable {
     /// The value that the map and the panes show; nil for none.
     var value: ValueID? { followedValue ?? focus }
 
-    /// Returns the value `step` places after the shown value, or else the `newest`.
+    /// Returns the value `step` places after the shown value, limited to the values so far. If no
+    /// value is shown, returns the `newest`.
     private func value(after step: Int, upTo newest: ValueID) -> ValueID {
-        value.map { min(ValueID(max(0, $0.index + step)), newest) } ?? newest
+        guard let value else { return newest }
+        return min(ValueID(max(0, value.index + step)), newest)
     }
 
     /// Lets go of the value on the map, even if the user has pinned it.
@@ -110,37 +126,47 @@ struct Selection: Hashable {
         isPinned = false
     }
 
-    /// Moves the focus to the value of a new demonstration, and then from value to value.
+    /// Moves the focus, by the first rule that applies:
+    ///
+    /// 1. No value is in focus while playback is too fast to follow one, or while the value that
+    ///    the user has asked for has not started yet.
+    /// 2. The value of a `Demonstration`, which shows the effect of the user's latest command,
+    ///    stays in focus while the cluster repairs a partition.
+    /// 3. Otherwise the focus jumps to a new demonstration, and `Focus` moves it on from there.
+    ///
+    /// `previous` is the demonstration at the previous update.
     mutating func moveFocus(
         in context: ActionContext, at speed: Speed, after previous: Demonstration?
     ) {
         let cluster = context.cluster
         let snapshot = cluster.snapshot
 
-        // The final picture of a run always has a value in focus, as has a lesson.
+        // The final picture of a run has a value in focus at any speed, as has a lesson.
         let needsValue = context.mode.traits.isNarrated || snapshot.phase == .finished
         guard speed.isWatchable || needsValue, cluster.awaitedValue == nil else {
             focus = nil
             return
         }
 
-        if let shown = cluster.demonstration,
-            let spread = snapshot.spread(of: shown.value)
+        if let demonstration = cluster.demonstration,
+            let spread = snapshot.spread(of: demonstration.value)
         {
-            let isNew = shown != previous || focus == nil
-            let age = snapshot.now - max(shown.start, spread.acceptedAt)
-            if shown.isBeingRepaired || (isNew && age < Demonstration.timeout) {
+            if demonstration.isBeingRepaired {
                 focus = spread.value
+                return
             }
-            if shown.isBeingRepaired { return }
+            let isNew = demonstration != previous || focus == nil
+            let age = snapshot.now - max(demonstration.start, spread.acceptedAt)
+            if isNew && age < Demonstration.timeout { focus = spread.value }
         }
 
-        let shown = cluster.demonstration.flatMap { $0.value == focus ? $0 : nil }
-        let path = cluster.details.arrivals.flatMap { $0.value == focus ? $0 : nil }
-        let rest = shown?.readingTime ?? .seconds(1)
+        // The demonstration and the arrivals count only if they are about the value in focus.
+        let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
+        let path = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
+        let readingTime = demonstration?.readingTime ?? .seconds(1)
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
-            rest: speed.clusterTime(of: rest), asked: shown?.start)
+            rest: speed.clusterTime(of: readingTime), asked: demonstration?.start)
         focus = rule.following(focus)
     }
 }

@@ -1,7 +1,9 @@
-/// The notice above the footer, and the time at which it goes away.
+/// The notice above the footer, and the time at which it goes away. It is a part of
+/// `DashboardState`.
 struct ShownNotice: Hashable {
     private var notice: Notice?
-    /// Nil if there is no notice, or if it stays until the next key.
+    /// The time at which the notice goes away; nil if there is none, or if it stays until the next
+    /// key.
     private(set) var deadline: ContinuousClock.Instant?
 
     var text: String? { notice?.text }
@@ -27,7 +29,8 @@ struct ShownNotice: Hashable {
         restartTimer(at: now)
     }
 
-    /// Stops the timer of a notice that has advice, and clears any other notice.
+    /// Stops the timer of a notice that has advice, and clears any other notice. A suggested
+    /// command thus stays in sight while the user types it.
     mutating func keepOnlyAdvice() {
         if notice?.advice != nil { deadline = nil } else { clear() }
     }
@@ -39,6 +42,9 @@ struct ShownNotice: Hashable {
 }
 
 /// A text for the user. An action begins it, and its effect adds what else has happened.
+///
+///     none of these nodes is down; to restart the run, type :again
+///     └───────── facts ─────────┘  └────────── advice ───────────┘
 struct Notice: Hashable {
     fileprivate static let longDuration = Duration.seconds(12)
     private static let timePerCharacter = Duration.milliseconds(40)
@@ -46,6 +52,7 @@ struct Notice: Hashable {
     private var facts: String
     /// The last clause, with a command that the user may want to type; nil for none.
     var advice: String?
+    /// The shortest time on the screen; nil to stay until the next key.
     fileprivate var leastDuration: Duration?
     /// The keys that the text offers. They have this meaning only while it is shown.
     var offeredKeys: [KeyBinding] = []
@@ -63,10 +70,11 @@ struct Notice: Hashable {
     var paragraphs: [String] { advice.map { ["\(facts);", $0] } ?? [facts] }
     var text: String { paragraphs.joined(separator: " ") }
 
-    /// The time that it needs to be read; nil to stay until the next key.
+    /// The time on the screen, which grows with the text; nil to stay until the next key.
     var duration: Duration? {
-        let reading = advice == nil ? Self.timePerCharacter * facts.count : Self.longDuration
-        return leastDuration.map { max($0, min(reading, Self.longDuration)) }
+        guard let leastDuration else { return nil }
+        let readingTime = advice == nil ? Self.timePerCharacter * facts.count : Self.longDuration
+        return max(leastDuration, min(readingTime, Self.longDuration))
     }
 
     /// Appends `clause` to the facts, unless it is nil.

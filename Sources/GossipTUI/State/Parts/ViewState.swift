@@ -2,6 +2,12 @@ import Drawing
 import Engine
 
 /// The open view, and the user's place in each view: filters, scroll positions and zoom.
+///
+/// This is a part of `RunState`. A *view* is a tab of the dashboard, and consists of *panes*. Only
+/// the `mainPane` is stored, and the open view follows from it.
+///
+/// The *spread*, the tree along which a value travelled, is a view of its own to the user. Here it
+/// is the map view with `spread.isShown`: `current` is then `.map`, and `namedView` is `.spread`.
 struct ViewState: Hashable {
     /// The pane that has priority on the screen. It determines the view.
     var mainPane = PaneKind.cluster
@@ -16,7 +22,7 @@ struct ViewState: Hashable {
     /// The animation after a change of topology; nil if there is none.
     @Indirect var transition: LayoutTransition?
 
-    /// Returns the part for a new run of `nodeCount` nodes, without its places in the old run.
+    /// Returns the views for a new run of `nodeCount` nodes, without positions in the old run.
     func next(nodeCount: Int) -> ViewState {
         var next = ViewState(mainPane: mainPane, isZoomed: isZoomed, menuRow: menuRow)
         next.spread.isShown = spread.isShown
@@ -40,7 +46,7 @@ struct ViewState: Hashable {
     /// The view as the user calls it, which tells the spread from the map.
     var namedView: ViewKind { showsSpread ? .spread : current }
 
-    /// Opens a view with all its panes.
+    /// Opens a view with all its panes. Unlike `current`, this tells the spread from the map.
     mutating func open(_ named: ViewKind) {
         if named == .map || named == .spread { spread.isShown = named == .spread }
         current = named == .spread ? .map : named
@@ -65,6 +71,7 @@ struct ViewState: Hashable {
             if isZoomed { return .notice("\(key) brings the other panes back") }
         case .scroll(let lines) where showsLog:
             log.scroll(by: lines, eventCount: context.cluster.details.eventCount)
+        // Without the log, the same keys scroll the table of values sideways.
         case .scroll(let columns): values.scroll(by: columns, valueCount: snapshot.valueCount)
         case .filterLog(let filter):
             mainPane = .log
