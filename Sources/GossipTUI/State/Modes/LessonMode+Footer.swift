@@ -2,90 +2,167 @@ import Drawing
 import Engine
 import Lessons
 
-/// The footer of a lesson, whose keys are not in the key table.
+/// The keys that the footer of a lesson offers, such as `→ continue   ← back   Esc leave`.
+///
+/// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
+/// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
 extension LessonMode {
-    /// An entry of the footer; one for several keys has no key.
-    typealias Entry = (key: Key?, label: String, word: String)
+    /// An entry of the footer.
+    struct Entry {
+        /// The entry's key; nil if it stands for several keys.
+        let key: Key?
+        /// The name of the key or keys on the screen.
+        let label: String
+        /// The meaning of the key.
+        let word: String
+
+        init(_ key: Key, _ word: String) {
+            self.key = key
+            label = key.label
+            self.word = word
+        }
+
+        /// Creates an entry for several keys, such as `↑ ↓`.
+        init(keys label: String, _ word: String) {
+            key = nil
+            self.label = label
+            self.word = word
+        }
+    }
 
     /// Returns the entries of the footer, most important first.
     func footerEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
-        guard shown.contents == nil else {
-            return [
-                (nil, "↑ ↓", "choose"), (nil, "← →", "course or chapter"),
-                (.enter, "Enter", "open"), (.escape, "Esc", "close"), ("q", "q", "quit"),
-            ]
+        if shown.contents != nil { return Self.courseListEntries }
+        guard let puzzle = shown.puzzle else {
+            return chapterEntries(in: state, isNarrow: isNarrow)
         }
-        let all =
-            shown.puzzle.map { entries(at: $0, in: state) }
-            ?? chapterEntries(in: state, isNarrow: isNarrow)
-        return all.compactMap(\.self)
+        return moveEntries(of: puzzle, in: state) + otherEntries(of: puzzle, in: state)
     }
 
-    private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry?] {
+    private static var courseListEntries: [Entry] {
+        [
+            Entry(keys: "↑ ↓", "choose"), Entry(keys: "← →", "course or chapter"),
+            Entry(.enter, "open"), Entry(.escape, "close"), Entry("q", "quit"),
+        ]
+    }
+
+    // MARK: A chapter
+
+    private func chapterEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
         let stage = shown.stage(at: state.run.cluster.now)
         let chapter = shown.chapter
-        let isAnswered = stage == .answered
-        let pauseWord = state.run.clock.playback == .paused ? "resume" : "pause"
-        let forward: String =
-            switch stage {
-            case .watching, .asking, .answering: "continue"
-            case .reading: chapter.question == nil ? "continue" : "question"
-            case .answered: shown.step.exercise == nil ? "next" : "puzzle"
-            }
-        return [
-            stage == .asking ? (nil, "1-\(chapter.question?.choices.count ?? 0)", "choose") : nil,
-            isAnswered && shown.step.next == nil ? nil : (.right, "→", forward),
-            backward == nil ? nil : (.left, "←", "back"),
-            stage.isStill ? nil : (" ", "space", pauseWord),
-            isAnswered && !chapter.more.isEmpty
-                ? ("m", "m", shown.showsMore ? "less" : "more") : nil,
-            stage == .asking ? ("m", "m", shown.showsMore ? "question" : "text") : nil,
-            chapter.view.hasCurves ? ("y", "y", shown.measure.other.word) : nil,
-            (.escape, "Esc", "leave"), spreadEntry(in: state), ("c", "c", "courses"),
-            ("R", "R", "again"),
-            ("L", "L", isNarrow ? "keep" : "keep this cluster"),
-        ]
-    }
+        var entries: [Entry] = []
 
-    private func spreadEntry(in state: DashboardState) -> Entry? {
-        let key = state.keys.watching.first { $0.action == .view(.toggleSpread) }?.keys.first
-        // The lesson's own keys come first.
-        guard let key, action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
-        else { return nil }
-        return (key, key.label, state.run.views.showsSpread ? "map" : "spread")
-    }
-
-    private func entries(at puzzle: Puzzle, in state: DashboardState) -> [Entry?] {
-        func entry(_ action: Action, _ word: String, if isShown: Bool) -> Entry? {
-            let key = state.keys.watching.first { $0.action == action }?.keys.first
-            return isShown ? key.map { ($0, $0.label, word) } : nil
+        // Moving through the chapter.
+        if stage == .asking {
+            entries.append(Entry(keys: "1-\(chapter.question?.choices.count ?? 0)", "choose"))
         }
+        let isEndOfLesson = stage == .answered && shown.step.next == nil
+        if !isEndOfLesson { entries.append(Entry(.right, forwardWord(at: stage))) }
+        if backward != nil { entries.append(Entry(.left, "back")) }
+        if !stage.isStill {
+            let isPaused = state.run.clock.playback == .paused
+            entries.append(Entry(" ", isPaused ? "resume" : "pause"))
+        }
+
+        // Another text, or another measure of the curves.
+        if stage == .answered && !chapter.more.isEmpty {
+            entries.append(Entry("m", shown.showsMore ? "less" : "more"))
+        }
+        if stage == .asking {
+            entries.append(Entry("m", shown.showsMore ? "question" : "text"))
+        }
+        if chapter.view.hasCurves { entries.append(Entry("y", shown.measure.other.word)) }
+
+        // The keys of every stage.
+        entries.append(Entry(.escape, "leave"))
+        if let spread = spreadEntry(in: state) { entries.append(spread) }
+        entries.append(Entry("c", "courses"))
+        entries.append(Entry("R", "again"))
+        entries.append(Entry("L", isNarrow ? "keep" : "keep this cluster"))
+        return entries
+    }
+
+    /// Returns the word for the right arrow, which names what comes next.
+    private func forwardWord(at stage: ChapterState.Stage) -> String {
+        switch stage {
+        case .watching, .asking, .answering: "continue"
+        case .reading: shown.chapter.question == nil ? "continue" : "question"
+        case .answered: shown.step.exercise == nil ? "next" : "puzzle"
+        }
+    }
+
+    // MARK: A puzzle
+
+    /// Returns the entries for the moves that `puzzle` allows, such as `a or drag: link`.
+    private func moveEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
+        var entries: [Entry] = []
+        func offer(_ action: Action, _ word: String) {
+            if let key = boundKey(for: action, in: state) { entries.append(Entry(key, word)) }
+        }
+
+        if puzzle.changes.contains(.links) { offer(.cluster(.toggleLink), "or drag: link") }
+        if puzzle.changes.contains(.drops) {
+            offer(.message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop")
+        }
+        if puzzle.changes.contains(.crashes) { offer(.cluster(.killOrRestart), "or click: crash") }
+        if !state.menu.parameters.isEmpty { offer(.menu(.open), "settings") }
+        return entries
+    }
+
+    /// Returns the entries of a puzzle that follow those for its moves.
+    private func otherEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
         let hasMoves = shown.attempts?.current.attempt.moves.isEmpty == false
         let isSolved = shown.attempts?.current.isSolved ?? false
-        let more: String? =
-            shown.hasBestScore && shown.proof != nil
-            ? "proof" : shown.chapter.more.isEmpty ? nil : "hint"
-        let previous: Key = shown.selectsWithArrows ? "p" : .left
-        let next: Key = shown.selectsWithArrows ? "n" : .right
-        let nextWord = isSolved ? "next" : "skip"
+        // While the arrows select nodes, letters move through the lesson.
+        let previousKey: Key = shown.selectsWithArrows ? "p" : .left
+        let nextKey: Key = shown.selectsWithArrows ? "n" : .right
         let selectsNodes =
             puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
-        return [
-            entry(.cluster(.toggleLink), "or drag: link", if: puzzle.changes.contains(.links)),
-            entry(
-                .message(.alter(.drop)), puzzle.dragsDrop ? "or drag: drop" : "drop",
-                if: puzzle.changes.contains(.drops)),
-            entry(
-                .cluster(.killOrRestart), "or click: crash", if: puzzle.changes.contains(.crashes)),
-            entry(.menu(.open), "settings", if: !state.menu.parameters.isEmpty),
-            shown.isLast ? nil : (next, next.label, nextWord),
-            isSolved ? ("s", "s", "share") : nil, hasMoves ? ("u", "u", "undo") : nil,
-            more.map { ("m", "m", shown.showsMore ? "back" : $0) },
-            selectsNodes && !shown.selectsWithArrows ? (nil, "↑ ↓", "select") : nil,
-            spreadEntry(in: state), ("c", "c", "courses"),
-            (.escape, "Esc", "leave"), hasMoves ? ("R", "R", "reset") : nil,
-            (" ", "space", "replay"),
-            shown.previousIndex == nil ? nil : (previous, previous.label, "previous"),
-        ]
+
+        var entries: [Entry] = []
+        if !shown.isLast { entries.append(Entry(nextKey, isSolved ? "next" : "skip")) }
+        if isSolved { entries.append(Entry("s", "share")) }
+        if hasMoves { entries.append(Entry("u", "undo")) }
+        if let word = extraTextWord {
+            entries.append(Entry("m", shown.showsMore ? "back" : word))
+        }
+        if selectsNodes && !shown.selectsWithArrows {
+            entries.append(Entry(keys: "↑ ↓", "select"))
+        }
+
+        if let spread = spreadEntry(in: state) { entries.append(spread) }
+        entries.append(Entry("c", "courses"))
+        entries.append(Entry(.escape, "leave"))
+        if hasMoves { entries.append(Entry("R", "reset")) }
+        entries.append(Entry(" ", "replay"))
+        if shown.previousIndex != nil { entries.append(Entry(previousKey, "previous")) }
+        return entries
+    }
+
+    /// The word for the text that `m` opens in a puzzle; nil if there is none. The proof that the
+    /// best score is optimal replaces the hint once the user has reached that score.
+    private var extraTextWord: String? {
+        if shown.hasBestScore && shown.proof != nil { return "proof" }
+        return shown.chapter.more.isEmpty ? nil : "hint"
+    }
+
+    // MARK: Keys of the main screen
+
+    /// Returns the entry that switches between the map and the spread, a value's broadcast tree;
+    /// nil if the lesson has no key for that.
+    private func spreadEntry(in state: DashboardState) -> Entry? {
+        guard let key = boundKey(for: .view(.toggleSpread), in: state) else { return nil }
+
+        // The user may have bound a key that the lesson takes for itself. While the list of keys is
+        // open, the key's action is to close that list, and so tells nothing.
+        let isAvailable = action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
+        guard isAvailable else { return nil }
+        return Entry(key, state.run.views.showsSpread ? "map" : "spread")
+    }
+
+    /// Returns the first key that is bound to `action` on the main screen; nil if there is none.
+    private func boundKey(for action: Action, in state: DashboardState) -> Key? {
+        state.keys.watching.first { $0.action == action }?.keys.first
     }
 }

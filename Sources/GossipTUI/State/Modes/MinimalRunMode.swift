@@ -2,16 +2,19 @@ import Drawing
 import Engine
 import Search
 
-/// The playback of the minimal failing run, which pauses after each of its lines.
+/// The playback of a `MinimalRun`: the small failing run that shrinking has made of the user's run.
+///
+/// The run comes with `lines` of text that describe its events. Playback pauses briefly at each
+/// line, so that it can be read. The user's own run is kept, and `.popRun` returns to it.
 struct MinimalRunMode: ModeBehavior, Hashable {
     /// The longest playback time for the clients' operations, not counting pauses for reading.
     private static let maxPlaybackTime = TimeSpan.seconds(12)
-    /// The longest pause for reading one line, and for all lines together.
-    private static let maxReadingTime = (
-        line: Duration.milliseconds(600), all: Duration.seconds(10)
-    )
-    /// The time before an event at which its run slows down again.
-    private static let lead = TimeSpan.milliseconds(20)
+    /// The longest pause for reading one line.
+    private static let maxReadingTimePerLine = Duration.milliseconds(600)
+    /// The longest time for the pauses of all lines together.
+    private static let maxTotalReadingTime = Duration.seconds(10)
+    /// The simulated time by which a skip ends before the next line's event.
+    private static let leadTime = TimeSpan.milliseconds(20)
 
     @Indirect var run: MinimalRun
 
@@ -31,11 +34,12 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
+    /// Playing the minimal run from its start adds no run to which the user could return.
     func isKept(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
 
-    /// After a change, the lines of the minimal run no longer apply.
+    /// After a change, the lines of the minimal run no longer apply, so the playground takes over.
     func noteCommand(in state: inout DashboardState) {
         state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }
@@ -48,13 +52,14 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     /// Playback pauses so that each line can be read, unless the user has raised the speed.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         guard state.run.clock.speed.thousandths <= speed.thousandths else { return nil }
-        let time = min(Self.maxReadingTime.line, Self.maxReadingTime.all / max(1, run.lines.count))
-        return run.nextStop(after: state.run.cluster.now).map {
-            PlaybackStop(instant: $0, readingTime: time)
-        }
+        guard let next = run.nextStop(after: state.run.cluster.now) else { return nil }
+
+        let shareOfLine = Self.maxTotalReadingTime / max(1, run.lines.count)
+        return PlaybackStop(
+            instant: next, readingTime: min(Self.maxReadingTimePerLine, shareOfLine))
     }
 
-    /// After the clients have stopped, playback skips to the next event.
+    /// After the clients have stopped, playback skips to the next line's event, or else to the end.
     func shortcut(in state: DashboardState) -> Waypoint? {
         guard state.run.clock.playback == .playing, state.run.cluster.phase == .recovering else {
             return nil
@@ -62,7 +67,7 @@ struct MinimalRunMode: ModeBehavior, Hashable {
         guard let next = run.nextStop(after: state.run.cluster.now) else {
             return Waypoint(limit: .distantFuture, resumesPlayback: true)
         }
-        let limit = next - Self.lead
+        let limit = next - Self.leadTime
         return limit > state.run.cluster.now ? Waypoint(limit: limit, resumesPlayback: true) : nil
     }
 }

@@ -3,15 +3,20 @@ import Formats
 
 /// The activity of the dashboard. Each case has the state that exists only in that mode.
 ///
-/// Real nodes take the place of the simulated cluster in the playground and in the minimal run. A
-/// puzzle is a chapter of a lesson, and so is a comparison of clusters that a lesson shows.
+/// Some activities are no modes of their own. Real nodes, the user's own programs, run in the
+/// playground and in the minimal run, in place of the simulated cluster. A puzzle is a chapter of a
+/// lesson, and so is a comparison of clusters that a lesson shows.
 ///
 /// Code that works in several modes asks `behavior` or `traits` for the fact that it needs.
 enum Mode: Hashable {
+    /// The opening animation.
     case intro(IntroMode)
+    /// Free play with one cluster: the main screen.
     case playground(PlaygroundMode)
+    /// Several clusters side by side.
     case race(RaceMode)
     case lesson(LessonMode)
+    /// The playback of the small failing run that shrinking has found.
     case minimalRun(MinimalRunMode)
 
     var behavior: any ModeBehavior {
@@ -32,7 +37,8 @@ enum Mode: Hashable {
 
 /// The keys, refusals, footer and clock of a mode. The defaults are those of the main screen.
 ///
-/// The methods get the state that holds the mode, and change it by assigning `state.run.mode`.
+/// No method is mutating. A method gets the whole state, which holds the mode, and changes the mode
+/// by assigning a changed copy to `state.run.mode`.
 protocol ModeBehavior {
     var traits: ModeTraits { get }
     /// The names of all clusters; empty if there is only one.
@@ -77,7 +83,7 @@ protocol ModeBehavior {
     func nextStop(in state: DashboardState) -> PlaybackStop?
     /// Returns the speed that the mode chooses for this moment; nil to keep the speed.
     func speed(in state: DashboardState) -> Speed?
-    /// Returns the waypoint to which playback skips now; nil to play on.
+    /// Returns the point in the run to which playback skips now; nil to play on.
     func shortcut(in state: DashboardState) -> Waypoint?
 }
 
@@ -88,8 +94,9 @@ extension ModeBehavior {
     func action(for key: Key, in state: DashboardState) -> Action? { state.usualAction(for: key) }
 
     func action(for mouse: Mouse, in state: DashboardState) -> Action? {
-        state.footerAction(at: mouse)
-            ?? (state.input.popup.helpBrowser != nil ? nil : .point(mouse))
+        if let action = state.footerAction(at: mouse) { return action }
+        let isHelpOpen = state.input.popup.helpBrowser != nil
+        return isHelpOpen ? nil : .point(mouse)
     }
 
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult? { nil }
@@ -120,7 +127,7 @@ extension ModeBehavior {
     func shortcut(in state: DashboardState) -> Waypoint? { nil }
 }
 
-/// A time at which playback ends a frame.
+/// A simulated time that playback must show: a frame ends there, rather than stepping over it.
 struct PlaybackStop {
     let instant: Instant
     /// The wall time for which the clock then stands still; nil to continue at once.

@@ -1,6 +1,9 @@
 import Engine
 
 /// The facts about a mode that code for all modes needs. The defaults are the playground's.
+///
+/// Such code asks for a trait instead of testing for a mode. For example, a `click` on a node
+/// broadcasts in the playground, and crashes the node in some puzzles.
 struct ModeTraits {
     /// The meaning of a click on a node.
     enum Click {
@@ -25,18 +28,19 @@ struct ModeTraits {
     var drag = Drag.cutOrLink
     /// True if a drag across links cuts them.
     var cutsAcrossLinks = true
-    /// True if a command is a move, which starts the run again and is graded at once.
+    /// True if a command is a puzzle's move, which starts the run again and is graded at once.
     var commandsAreMoves = false
     /// True if the map follows a value that shows the effect of each command.
     var demonstratesCommands = true
     /// True if the run is the user's own, which the exit message repeats.
     var isUserRun = true
-    /// True if the run has an outcome where a challenge or the tester judges it.
+    /// True if the run gets a verdict when a challenge applies to it, or when it has real nodes.
     var isJudged = true
     /// True if a text accompanies the picture. The map then shows a value at any speed, or without
     /// values the failure detector, and the panes leave out what the text does not explain.
     var isNarrated = false
-    /// True before a question is answered. The picture then predicts neither times nor fates.
+    /// True before a question is answered. The picture then predicts neither when a value
+    /// will arrive nor whether it will.
     var withholdsAnswer = false
     /// The latency that a question is about; nil if there is none.
     var latencyMeasure: LatencyMeasure?

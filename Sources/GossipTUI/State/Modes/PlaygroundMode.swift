@@ -3,7 +3,13 @@ import Engine
 import Formats
 import Text
 
-/// Free play with one cluster, of simulated or real nodes. A failed run can be shrunk.
+/// Free play with one cluster, of simulated or real nodes: the main screen.
+///
+/// A failed run can be *shrunk*: a search in the background looks for a minimal run that still
+/// fails. One key starts the search, stops it, and shows its result:
+///
+///     idle ── key ─▶ searching ── success ─▶ found ── key ─▶ MinimalRunMode
+///       ▲──── key ──────┘
 struct PlaygroundMode: ModeBehavior, Hashable {
     @Indirect var shrinking = ShrinkState.idle
 
@@ -11,6 +17,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         action == .run(.shrink) ? shrink(in: &state) : nil
     }
 
+    /// Closes the first of these that is open: the comparison after a change, the selected node's
+    /// uplink beside the map, or the cluster of a thousand nodes (the "wave").
     func close(in state: inout DashboardState) -> ActionResult {
         if let comparison = state.run.cluster.comparison {
             return .perform(.closeComparison(comparison.change.id))
@@ -27,6 +35,7 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         FooterKeys.usual(in: state).calling(.run(.shrink), shrinkWord(in: state))
     }
 
+    /// Playback must not step over the moment at which the automatic speed turns to slow motion.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         AutomaticSpeed(state.run.cluster, state.preferences)?.slowMotionStop
     }
@@ -61,11 +70,14 @@ struct PlaygroundMode: ModeBehavior, Hashable {
             return realNodes.hasFailed
                 ? nil : "\(key) needs a run that has failed, and shrinks it to a minimal run"
         }
+
+        // A simulated run has failed if nodes still lack values at its end.
         if snapshot.scenario.workload.timeLimit == nil {
             return "\(key) needs a run with an end: :time-limit 20 starts one"
         }
-        let hasLost = !snapshot.outdatedNodes.isEmpty || snapshot.statistics.incompleteCount > 0
-        return snapshot.phase == .finished && hasLost
+        let hasLostValues =
+            !snapshot.outdatedNodes.isEmpty || snapshot.statistics.incompleteCount > 0
+        return snapshot.phase == .finished && hasLostValues
             ? nil
             : "\(key) needs a run that has lost values at its end, and shrinks it to a minimal run"
     }

@@ -6,6 +6,9 @@ import Text
 
 /// A race: the same values start in several clusters, one at a time. The statistics view shows a
 /// load test of the clusters instead.
+///
+/// The spreading of one value is a *heat*, and `race.course` keeps the heats so far. This file has
+/// the race's actions, footer and header; `RaceMode+Pace.swift` decides when each value starts.
 struct RaceMode: ModeBehavior, Hashable {
     @Indirect var race: Race
 
@@ -16,6 +19,9 @@ struct RaceMode: ModeBehavior, Hashable {
     }
 
     var clusterNames: [String] { race.names }
+
+    /// True before the first value, and once the latest value has reached all nodes.
+    private var isBetweenHeats: Bool { race.course.heats.last?.isOver ?? true }
 
     // MARK: Actions
 
@@ -34,9 +40,10 @@ struct RaceMode: ModeBehavior, Hashable {
             next.race.measure = race.measure.other
             state.run.mode = .race(next)
             return .done
-        // Once the user has chosen a node, a broadcast starts there.
+        // The key for a broadcast starts the next heat, unless the user has chosen a node for the
+        // value. So does the key for a step, between heats.
         case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked,
-            .time(.step(nil)) where race.course.heats.last?.isOver ?? true:
+            .time(.step(nil)) where isBetweenHeats:
             return startNextValue(in: &state)
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
@@ -64,19 +71,21 @@ struct RaceMode: ModeBehavior, Hashable {
         return reason.map { "\($0); \(keys.label(for: .run(.toggleRace))) ends the race" }
     }
 
-    /// A typed setting restarts all clusters.
+    /// Restarts all clusters with a typed setting. `scenario` is the first cluster with that
+    /// setting, and the same `line` is applied to its rivals.
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
         -> ActionResult
     {
         let words = Command.words(of: line)
-        if Scenario.editVerbs.contains(words.first ?? ""),
-            let reason = refusal(of: .clusterSettings, keys: state.keys)
-        {
+        let editsTopology = Scenario.editVerbs.contains(words.first ?? "")
+        if editsTopology, let reason = refusal(of: .clusterSettings, keys: state.keys) {
             return .notice(reason)
         }
+
         let scenarios =
             try [scenario] + state.run.cluster.rivals.map { try $0.scenario.changed(by: words) }
         try Contenders.checkFairness(of: scenarios, called: race.names)
+
         let previous = state.run.cluster.snapshots.map(\.scenario)
         return start(scenarios, race.names(changing: previous, to: scenarios), in: &state)
     }
@@ -102,38 +111,52 @@ struct RaceMode: ModeBehavior, Hashable {
 
     // MARK: The screen
 
+    /// Returns true if the screen has the chart of the value's progress.
     private func showsChart(in state: DashboardState) -> Bool {
         race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
-        let axis = Action.display(.nextLatencyScale)
-        var next: [Action] = [
-            .time(.togglePause), .run(.toggleRace), .view(.toggleSpread), .view(.toggleStatistics),
-            .cluster(.toggleCut),
-        ]
-        if showsChart(in: state) { next.insert(axis, at: 3) }
-        // A narrow screen drops some keys, but keeps the key that ends the race.
+        let views = state.run.views
         let isNarrow = state.columns < 100
+
+        var raceActions: [Action] = [
+            .time(.togglePause), .run(.toggleRace), .view(.toggleSpread),
+        ]
+        if showsChart(in: state) { raceActions.append(Self.switchAxis) }
+        raceActions += [.view(.toggleStatistics), .cluster(.toggleCut)]
+
+        var footer = FooterKeys(
+            actions: FooterKeys.first + raceActions + FooterKeys.experiments
+                + state.keys.watching.map(\.action),
+            words: [
+                .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
+                .view(.toggleStatistics): views.current == .statistics ? "the race" : "statistics",
+                .view(.toggleSpread): views.showsSpread ? "map" : "spread",
+                .run(.toggleRace): isNarrow ? "end" : "end the race",
+                Self.switchAxis: showsChart(in: state) ? race.measure.other.word : "axis",
+            ])
+        for action in omittedActions(in: state, isNarrow: isNarrow) {
+            footer = footer.calling(action, nil)
+        }
+        return footer
+    }
+
+    /// The action that switches the measure of the chart, or the latency axis of the statistics.
+    private static let switchAxis = Action.display(.nextLatencyScale)
+
+    /// Returns the actions whose keys the footer leaves out.
+    private func omittedActions(in state: DashboardState, isNarrow: Bool) -> [Action] {
         var omitted: [Action] = [
             .time(.step(nil)), .time(.stepBack(nil)), .time(.skip(.seconds(-1))), .menu(.open),
             .lesson(.chapter(nil)), .run(.wave), .run(.again), .run(.newSeed),
         ]
-        if !showsChart(in: state) && state.run.views.current != .statistics { omitted.append(axis) }
+        let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
+        if !hasAxis { omitted.append(Self.switchAxis) }
+        // A narrow screen drops some keys, but keeps the key that ends the race.
         if isNarrow { omitted += [.time(.faster), .time(.slower)] }
         if state.run.cluster.timeline.isLive { omitted.append(.time(.goLive)) }
-        let footer = FooterKeys(
-            actions: FooterKeys.first + next + FooterKeys.experiments
-                + state.keys.watching.map(\.action),
-            words: [
-                .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
-                .view(.toggleStatistics): state.run.views.current == .statistics
-                    ? "the race" : "statistics",
-                .view(.toggleSpread): state.run.views.showsSpread ? "map" : "spread",
-                .run(.toggleRace): isNarrow ? "end" : "end the race",
-                axis: showsChart(in: state) ? race.measure.other.word : "axis",
-            ])
-        return omitted.reduce(footer) { $0.calling($1, nil) }
+        return omitted
     }
 
     /// The header has only the phrases that all clusters share.
@@ -144,12 +167,15 @@ struct RaceMode: ModeBehavior, Hashable {
         var shared = first.filter { part in
             part.topic != .load && others.allSatisfy { $0.contains(part) }
         }
+
+        // If values spread by anti-entropy alone, in common rounds, the phrase gives their length.
         if let round = cluster.snapshots.commonRound,
             cluster.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
             let index = shared.firstIndex(where: { $0.topic == .dissemination })
         {
             shared[index].text = "\(round.spaced) rounds"
         }
+
         return ["race", "the same value in \(race.everyone)"].map { ScenarioPhrase(.other, $0) }
             + shared
     }
@@ -158,17 +184,20 @@ struct RaceMode: ModeBehavior, Hashable {
 
     /// Returns true while the load test is on the screen and still running.
     func isMeasuring(in run: RunState) -> Bool {
-        run.views.current == .statistics && run.cluster.fileStatus.failure == nil
-            && (race.trials.isEmpty || race.trials.contains { $0.phase != .finished })
+        guard run.views.current == .statistics, run.cluster.fileStatus.failure == nil else {
+            return false
+        }
+        return race.trials.isEmpty || race.trials.contains { $0.phase != .finished }
     }
 }
 
 extension Scenario {
-    /// The scenario for a cluster in a race, which supplies the values. Clients are silent until
-    /// the race ends, and then send one value at a time.
+    /// The scenario for a cluster in a race. The race starts all values, so clients are silent
+    /// until it ends, and then send one value at a time.
     var forRace: Scenario {
         var scenario = self
-        (scenario.workload.rate, scenario.workload.rest) = (0, Scenario.playground.workload.rest)
+        scenario.workload.rate = 0
+        scenario.workload.rest = Scenario.playground.workload.rest
         scenario.workload.valueInterval = nil
         scenario.workload.timeLimit = .seconds(86_400)
         return scenario
