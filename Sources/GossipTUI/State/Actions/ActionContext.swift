@@ -32,10 +32,8 @@ struct ActionContext {
     /// also leaves out the pause and the keys that change the cluster.
     var activeBindings: [KeyBinding] {
         keys.watching.filter { binding in
-            let needsRunningCluster =
-                if case .cluster = binding.action { true } else {
-                    binding.action == .time(.togglePause)
-                }
+            let changesCluster = if case .cluster = binding.action { true } else { false }
+            let needsRunningCluster = changesCluster || binding.action == .time(.togglePause)
             if needsRunningCluster && cluster.isOver { return false }
             return refusal(of: binding.action) == nil
         }

@@ -110,7 +110,7 @@ struct ClusterState: Hashable {
     /// not per client operation, as Maelstrom does.
     var measuresDeliveries: Bool {
         let scenario = snapshot.scenario
-        // The limits of a Maelstrom challenge are per client operation.
+        // A Maelstrom challenge limits the messages per client operation.
         guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
 
         return showsHopTimes || scenario.workload.hasSeparateValues
