@@ -1,5 +1,14 @@
-/// The neighbours of all nodes in one array (compressed sparse row format).
+/// The links of a running simulation: the neighbours of all nodes in one array (compressed sparse
+/// row format). For the line n0 ─ n1 ─ n2:
+///
+///     targets:   n1 │ n0 n2 │ n1
+///     entries:  0..<1  1..<3  3..<4
+///
+/// The list also counts the decimal digits of node numbers. A message contains the names of its
+/// sender and its receiver, so these digits determine its size. With the sums at hand, the
+/// simulation can record the size of all messages that a node floods in one step; see `tally`.
 struct AdjacencyList: Sendable {
+    /// The place of one node's neighbours in `targets`, and its counts of digits.
     private struct Entry {
         /// The index in `targets` of the node's first neighbour.
         var start: Int32
@@ -9,11 +18,12 @@ struct AdjacencyList: Sendable {
         var ownDigitCount: Int32
         /// The total number of digits in the node numbers at both ends of the node's outgoing
         /// links.
-        var digitCount: Int32
+        var linkDigitCount: Int32
     }
 
     /// An entry for each node.
     private var entries: [Entry] = []
+    /// The nodes to which each node sends.
     private var targets: [NodeID] = []
 
     /// Creates an empty list, for real nodes, which track their own neighbours.
@@ -22,8 +32,10 @@ struct AdjacencyList: Sendable {
     /// Creates the links of `overlay` between `nodeCount` nodes.
     init(_ overlay: Overlay, nodeCount: Int) {
         if overlay.isImplicit(nodeCount: nodeCount) {
+            // A complete graph that is too large to store link by link.
             self.init(completeGraphOf: nodeCount)
         } else if let formula = overlay.formula {
+            // A built-in topology yields one list at a time, without building the whole graph.
             self.init(nodeCount: nodeCount) { formula.neighbors(of: $0, nodeCount: nodeCount) }
         } else {
             self.init(overlay.neighbors(nodeCount: nodeCount))
@@ -38,28 +50,30 @@ struct AdjacencyList: Sendable {
         for index in 0..<nodeCount {
             let neighbors = neighborsOfNode(index)
             let ownDigitCount = NodeID(index).rawValue.decimalDigitCount
-            let digitCount = neighbors.reduce(0) {
+            let linkDigitCount = neighbors.reduce(0) {
                 $0 + ownDigitCount + $1.rawValue.decimalDigitCount
             }
             entries.append(
                 Entry(
                     start: Int32(targets.count), end: Int32(targets.count + neighbors.count),
-                    ownDigitCount: Int32(ownDigitCount), digitCount: Int32(digitCount)))
+                    ownDigitCount: Int32(ownDigitCount), linkDigitCount: Int32(linkDigitCount)))
             targets += neighbors
         }
     }
 
     /// Creates a complete graph in O(n). All nodes are listed twice, and the neighbours of a node
-    /// are those between its two places.
+    /// are those between its two places: in `n0 n1 n2 n0 n1 n2`, those of `n1` are `n2 n0`.
     private init(completeGraphOf nodeCount: Int) {
         let nodes = (0..<nodeCount).map(NodeID.init)
-        let total = nodes.reduce(0) { $0 + $1.rawValue.decimalDigitCount }
+        let totalDigitCount = nodes.reduce(0) { $0 + $1.rawValue.decimalDigitCount }
         targets = nodes + nodes
         entries = nodes.map { node in
-            let own = node.rawValue.decimalDigitCount
+            // The node's own number is on all n - 1 links, and the total includes it once already.
+            let ownDigitCount = node.rawValue.decimalDigitCount
+            let linkDigitCount = totalDigitCount + ownDigitCount * (nodeCount - 2)
             return Entry(
                 start: Int32(node.index + 1), end: Int32(node.index + nodeCount),
-                ownDigitCount: Int32(own), digitCount: Int32(total + own * (nodeCount - 2)))
+                ownDigitCount: Int32(ownDigitCount), linkDigitCount: Int32(linkDigitCount))
         }
     }
 
@@ -69,7 +83,7 @@ struct AdjacencyList: Sendable {
     /// Entry i holds the neighbours of node i. O(links).
     var lists: [[NodeID]] { entries.indices.map { Array(neighbors(of: NodeID($0))) } }
 
-    /// Returns the indices of the neighbours of `node`.
+    /// Returns the indices at which the subscript has the neighbours of `node`.
     @inline(__always)
     func indices(of node: NodeID) -> Range<Int> {
         let entry = entries[node.index]
@@ -89,7 +103,10 @@ struct AdjacencyList: Sendable {
     func tally(of node: NodeID, excluding source: NodeID) -> (count: Int, digitCount: Int) {
         let indices = indices(of: node)
         let entry = entries[node.index]
-        var (count, digitCount) = (indices.count, Int(entry.digitCount))
+
+        // Start with all links of the node, and take away any that lead to `source`.
+        var count = indices.count
+        var digitCount = Int(entry.linkDigitCount)
         for index in indices where targets[index] == source {
             count -= 1
             digitCount -= Int(entry.ownDigitCount + entries[source.index].ownDigitCount)

@@ -1,4 +1,7 @@
 extension Array {
-    /// The size of the array's heap buffer in bytes, excluding storage that its elements refer to.
+    /// An estimate of the bytes in the array's heap buffer: its capacity, and a fixed overhead of
+    /// 48 bytes. Storage that the elements refer to does not count.
+    ///
+    /// The simulation adds these up to estimate the memory that its state takes.
     var bufferBytes: Int { capacity == 0 ? 0 : 48 + capacity * MemoryLayout<Element>.stride }
 }

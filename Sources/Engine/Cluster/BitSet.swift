@@ -1,12 +1,16 @@
 /// A set of non-negative integers, with one bit for each.
 ///
-/// The first 64 bits are stored inline, so that a million nodes with a few values each fit in
-/// memory. Like `Holdings`, it manages its own words, because the bit set of swift-collections
-/// cannot be inlined into the event loop.
+/// It is the storage of `NodeSet` and `ValueSet`. Number n is bit `n & 63` (n mod 64) of word
+/// `n >> 6` (n / 64). Word 0 is `low`, and word w is `high[w - 1]`.
+///
+/// Word 0 is stored inline, so that a million nodes with a few values each fit in memory. Like
+/// `Holdings`, the set manages its own words, because the bit set of swift-collections cannot be
+/// inlined into the event loop.
 struct BitSet: Hashable, Sendable {
     /// The numbers below 64: bit i is number i.
     private var low: UInt64 = 0
-    /// The larger numbers: bit i of word w is number 64 * (w + 1) + i. The last word is not zero.
+    /// The larger numbers: bit i of word w is number 64 * (w + 1) + i. The last word is not zero,
+    /// so that equal sets have equal words.
     private var high: [UInt64] = []
 
     /// The bytes that the set takes on the heap.
@@ -23,7 +27,8 @@ struct BitSet: Hashable, Sendable {
 
     /// Creates the set of all numbers below `limit`.
     init(below limit: Int) {
-        self.init(words: Array(repeating: .max, count: limit >> 6) + [Self.bit(limit) - 1])
+        let partialWord = Self.bit(limit) - 1
+        self.init(words: Array(repeating: .max, count: limit >> 6) + [partialWord])
     }
 
     /// Creates the set of the numbers below 64 whose bits are set in `word`.
@@ -31,14 +36,20 @@ struct BitSet: Hashable, Sendable {
 
     var count: Int { high.reduce(low.nonzeroBitCount) { $0 + $1.nonzeroBitCount } }
 
+    /// Returns the number of members below `limit`.
     func count(below limit: Int) -> Int {
+        // Of the word that `limit` falls into, only the lower bits count.
         let word = limit >> 6
-        let part = (self[word: word] & (Self.bit(limit) - 1)).nonzeroBitCount
-        guard word > 0 else { return part }
-        return high.prefix(word - 1).reduce(part + low.nonzeroBitCount) { $0 + $1.nonzeroBitCount }
+        let partialCount = (self[word: word] & (Self.bit(limit) - 1)).nonzeroBitCount
+        guard word > 0 else { return partialCount }
+
+        // The words before it count in full.
+        return high.prefix(word - 1).reduce(partialCount + low.nonzeroBitCount) {
+            $0 + $1.nonzeroBitCount
+        }
     }
 
-    /// Bit i of word w is number 64 * w + i.
+    /// All words. Bit i of word w is number 64 * w + i.
     var words: [UInt64] { [low] + high }
 
     var isEmpty: Bool { low == 0 && high.isEmpty }
@@ -60,7 +71,7 @@ struct BitSet: Hashable, Sendable {
         if number < 64 {
             low ^= Self.bit(number)
         } else {
-            high[number >> 6 - 1] ^= Self.bit(number)
+            high[(number >> 6) - 1] ^= Self.bit(number)
         }
         trim()
     }
@@ -77,6 +88,7 @@ struct BitSet: Hashable, Sendable {
         return result
     }
 
+    /// Removes the zero words at the end of `high`.
     private mutating func trim() { while high.last == 0 { high.removeLast() } }
 
     /// The bits of the 64 numbers that start at 64 * `word`; 0 beyond the last word.
@@ -85,6 +97,7 @@ struct BitSet: Hashable, Sendable {
         return word > 0 && word <= high.count ? high[word - 1] : 0
     }
 
+    /// Returns the mask of `number` within its word. One less is the mask of the lower numbers.
     private static func bit(_ number: Int) -> UInt64 { 1 << UInt64(number & 63) }
 
     /// An iterator over the numbers in ascending order.
@@ -94,7 +107,10 @@ struct BitSet: Hashable, Sendable {
         /// The bits of the current word that are still to come.
         private var rest: UInt64
 
-        init(_ set: BitSet) { (self.set, rest) = (set, set.low) }
+        init(_ set: BitSet) {
+            self.set = set
+            rest = set.low
+        }
 
         mutating func next() -> Int? {
             while rest == 0 {
@@ -102,8 +118,10 @@ struct BitSet: Hashable, Sendable {
                 word += 1
                 rest = set[word: word]
             }
+
+            // Return the lowest bit that is set, and clear it.
             defer { rest &= rest - 1 }
-            return word << 6 + rest.trailingZeroBitCount
+            return (word << 6) + rest.trailingZeroBitCount
         }
     }
 }

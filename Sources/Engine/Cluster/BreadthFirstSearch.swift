@@ -1,4 +1,7 @@
 /// A breadth-first search along the directions of links, which reuses its memory for each origin.
+///
+/// Create it once for a graph, and call `run(from:)` for each origin. The other members answer
+/// questions about the latest run.
 package struct BreadthFirstSearch {
     /// The result of a search from one node.
     package struct Reach: Hashable, Sendable {
@@ -13,10 +16,12 @@ package struct BreadthFirstSearch {
         package let isComplete: Bool
     }
 
-    /// The links in compressed sparse row format, as in `CompactGraph`.
+    /// The links in compressed sparse row format, as in `CompactGraph`: node i sends to
+    /// `targets[starts[i]..<starts[i + 1]]`.
     private let starts: [Int]
     private let targets: [Int32]
-    /// The first `reachedCount` entries are the nodes of the latest search, in order.
+    /// The first `reachedCount` entries are the nodes of the latest search, in the order in which
+    /// it reached them. The array has room for all nodes, and never changes its size.
     private var queue: [Int32]
     package private(set) var reachedCount = 0
     /// Entry i is the node from which the latest search reached node i, or -1. The origin is its
@@ -25,7 +30,8 @@ package struct BreadthFirstSearch {
 
     /// Creates a search of the graph in which node i sends to `neighbors[i]`. O(n + links).
     package init(_ neighbors: [[NodeID]]) {
-        var (starts, targets) = ([0], [Int32]())
+        var starts = [0]
+        var targets: [Int32] = []
         targets.reserveCapacity(neighbors.reduce(0) { $0 + $1.count })
         for list in neighbors {
             targets += list.lazy.map { $0.rawValue }
@@ -37,7 +43,8 @@ package struct BreadthFirstSearch {
     init(_ graph: CompactGraph) { self.init(starts: graph.starts, targets: graph.targets) }
 
     private init(starts: [Int], targets: [Int32]) {
-        (self.starts, self.targets) = (starts, targets)
+        self.starts = starts
+        self.targets = targets
         parents = [Int32](repeating: -1, count: starts.count - 1)
         queue = parents
     }
@@ -46,9 +53,17 @@ package struct BreadthFirstSearch {
     @discardableResult
     package mutating func run(from origin: NodeID) -> Reach {
         for node in parents.indices { parents[node] = -1 }
-        (queue[0], parents[origin.index]) = (origin.rawValue, origin.rawValue)
-        var (head, tail, hops, total) = (0, 1, 0, 0)
+        queue[0] = origin.rawValue
+        parents[origin.index] = origin.rawValue
+
+        // `queue[head..<tail]` holds the nodes that are reached, but whose links are still to
+        // follow.
+        var head = 0
+        var tail = 1
+        var hops = 0
+        var totalHops = 0
         while head < tail, tail < queue.count {
+            // Follow the links of one level: the nodes that are `hops` away from the origin.
             let levelEnd = tail
             while head < levelEnd {
                 let node = queue[head]
@@ -64,13 +79,16 @@ package struct BreadthFirstSearch {
                 }
                 head += 1
             }
+
+            // The nodes that were added form the next level.
             if tail > levelEnd { hops += 1 }
-            total += hops * (tail - levelEnd)
+            totalHops += hops * (tail - levelEnd)
         }
+
         reachedCount = tail
         return Reach(
             origin: origin, farthest: NodeID(Int(queue[tail - 1])), hopCount: hops,
-            totalHopCount: total, isComplete: tail == queue.count)
+            totalHopCount: totalHops, isComplete: tail == queue.count)
     }
 
     /// Returns true if the latest search reached `node`.
@@ -83,8 +101,14 @@ package struct BreadthFirstSearch {
     /// O(hops).
     package func hopCount(to node: NodeID) -> Int? {
         guard parents[node.index] >= 0 else { return nil }
-        var (node, count) = (node.index, 0)
-        while parents[node] != node { (node, count) = (Int(parents[node]), count + 1) }
+
+        // Walk back to the origin, which is its own parent.
+        var current = node.index
+        var count = 0
+        while parents[current] != current {
+            current = Int(parents[current])
+            count += 1
+        }
         return count
     }
 
@@ -93,6 +117,7 @@ package struct BreadthFirstSearch {
     package var floodMessageCount: Int {
         var count = 0
         for node in queue[..<reachedCount] {
+            // The origin has the value from no node, so it sends to all its neighbours.
             let source = node == queue[0] ? -1 : parents[Int(node)]
             count += targets[starts[Int(node)]..<starts[Int(node) + 1]].count { $0 != source }
         }

@@ -6,9 +6,12 @@ import Text
 /// option, the menu, the drawing and the dashboard's partition all follow from that definition.
 struct BuiltInTopology: Hashable, Sendable {
     let name: String
+    /// The layout in which the nodes are drawn.
     let outline: Overlay.Outline
     let isUndirected: Bool
+    /// The possible sizes of a cluster.
     let nodeCounts: ClosedRange<Int>
+    /// Returns the indices of the nodes that a node sends to, which may lie outside the cluster.
     fileprivate let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
 
     static func == (left: Self, right: Self) -> Bool { left.name == right.name }
@@ -43,8 +46,10 @@ extension Overlay {
     /// hyphens.
     package static func named(_ name: some StringProtocol) -> Overlay? {
         let key = name.nameKey
-        return all.first { $0.name == key } ?? synonyms[key] ?? tree(named: key)
-            ?? (try? generated(String(name)))
+        if let builtIn = all.first(where: { $0.name == key }) { return builtIn }
+        if let synonym = synonyms[key] { return synonym }
+        if let tree = tree(named: key) { return tree }
+        return try? generated(String(name))
     }
 
     /// The possible numbers of children per node in a tree.
@@ -59,17 +64,20 @@ extension Overlay {
         return tree(arity: arity)
     }
 
-    /// Other names, by their `nameKey`.
+    /// Other names, each written as its `nameKey`: in lower case, and without hyphens.
     private static let synonyms = [
         "tree": tree2, "binarytree": tree2, "full": total, "fullmesh": total, "complete": total,
         "fullnetwork": total, "fullyconnected": total, "alltoall": total, "chain": line,
         "cycle": ring, "2d": grid, "2dgrid": grid, "grid2d": grid,
     ]
 
+    // MARK: Definitions
+
     /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
     package static let grid = Overlay("grid", drawnAs: .square) { index, nodeCount in
         let side = gridSide(nodeCount: nodeCount)
         let column = index % side
+        // Above, left, right and below.
         return [index - side] + (column > 0 ? [index - 1] : [])
             + (column < side - 1 ? [index + 1] : []) + [index + side]
     }
@@ -85,8 +93,8 @@ extension Overlay {
     /// The largest complete graph for protocols that only draw neighbours at random.
     package static let maxImplicitNodeCount = 20_000
 
-    /// Returns true if this is a complete graph beyond `nodeCounts`. A simulation does not store
-    /// its links one by one, and nothing may flood it.
+    /// Returns true if this is `total` with more nodes than `nodeCounts` allows. The links are then
+    /// implicit: a simulation does not store them one by one, and nothing may flood it.
     package func isImplicit(nodeCount: Int) -> Bool {
         nodeCount > nodeCounts.upperBound && self == .total
     }
@@ -95,7 +103,7 @@ extension Overlay {
     package static let tree3 = tree(arity: 3)
     package static let tree4 = tree(arity: 4)
 
-    /// Returns a tree in heap order.
+    /// Returns a tree with `arity` children per node, numbered level by level from the root `n0`.
     private static func tree(arity: Int) -> Overlay {
         Overlay("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) { index, nodeCount in
             let parent = index == 0 ? [] : [(index - 1) / arity]
@@ -131,16 +139,20 @@ extension Overlay {
     /// needs 3 hops from any origin.
     package static let chords = Overlay("chords", drawnAs: .circle, nodeCounts: 2...Int.max) {
         index, nodeCount in
-        var length = 1
-        while 2 * length * (length + 1) + 1 < nodeCount { length += 1 }
-        return around(index, at: [length, length + 1], nodeCount: nodeCount)
+        var k = 1
+        while 2 * k * (k + 1) + 1 < nodeCount { k += 1 }
+        return around(index, at: [k, k + 1], nodeCount: nodeCount)
     }
+
+    // MARK: Geometry
 
     /// Returns the nodes on a circle at these distances from `index`, both ways; ascending.
     private static func around(_ index: Int, at distances: [Int], nodeCount: Int) -> [Int] {
         let positions = distances.flatMap { distance in
             [index + distance, index + nodeCount - distance % nodeCount].map { $0 % nodeCount }
         }
+
+        // On a small circle, positions may coincide with each other, or with the node itself.
         return positions.sorted().reduce(into: []) { neighbors, position in
             if position != index && position != neighbors.last { neighbors.append(position) }
         }

@@ -3,6 +3,7 @@
 /// Later versions may add topologies, which is why this is a struct. The enum ``Topology`` has only
 /// the first nine.
 public struct ClusterTopology: Hashable, Sendable {
+    /// The engine's own description of the topology, which this type wraps for the public API.
     package let overlay: Overlay
 
     package init(_ overlay: Overlay) { self.overlay = overlay.unseeded }

@@ -1,15 +1,26 @@
 /// A graph without self-loops and duplicate links, in compressed sparse row format.
+///
+/// The statistics of a `TopologyGraph` are computed on it. The neighbours of all nodes are in one
+/// array, and an undirected link appears once in each direction. For the line 0 ─ 1 ─ 2:
+///
+///     targets:  [1,  0, 2,  1]
+///     starts:   [0,  1,     3,  4]
 struct CompactGraph {
     /// Entry i is the index in `targets` of node i's first neighbour; the last entry is the end.
     private(set) var starts = [0]
+    /// The nodes to which each node sends, node after node.
     private(set) var targets: [Int32] = []
 
     var nodeCount: Int { starts.count - 1 }
 
+    /// Creates the graph whose links `neighbors` lists, by calling `add` for each neighbour of
+    /// `node`. Self-loops and duplicates are dropped.
     private init(nodeCount: Int, neighbors: (_ node: Int, _ add: (Int32) -> Void) -> Void) {
+        // Entry i is the latest node with a link to node i, which reveals a duplicate.
         var lastSource = [Int](repeating: -1, count: nodeCount)
         var targets: [Int32] = []
         for node in 0..<nodeCount {
+            // This makes a self-loop look like a duplicate.
             lastSource[node] = node
             neighbors(node) { other in
                 if lastSource[Int(other)] != node { targets.append(other) }
@@ -32,22 +43,28 @@ struct CompactGraph {
     /// The graph with every link turned around.
     var reversed: CompactGraph {
         var result = self
+
+        // Count the links into each node. The running sums are the new starts.
         result.starts = [Int](repeating: 0, count: starts.count)
         for target in targets { result.starts[Int(target) + 1] += 1 }
         for node in 0..<nodeCount { result.starts[node + 1] += result.starts[node] }
-        var next = result.starts
+
+        // Put the source of each link into the next free place in the list of its target.
+        var nextFree = result.starts
         for node in 0..<nodeCount {
             for target in targets[indices(of: node)] {
-                result.targets[next[Int(target)]] = Int32(node)
-                next[Int(target)] += 1
+                result.targets[nextFree[Int(target)]] = Int32(node)
+                nextFree[Int(target)] += 1
             }
         }
         return result
     }
 
+    /// Returns the number of links. In a directed graph, each direction counts.
     func linkCount(isDirected: Bool) -> Int { targets.count / (isDirected ? 1 : 2) }
 
-    /// Returns true if `other`, which has as many links, has a link that this graph lacks.
+    /// Returns true if `other`, which has as many links, has a link that this graph lacks. A graph
+    /// is directed if it differs from `reversed`.
     func differs(from other: CompactGraph) -> Bool { merging(other).targets.count != targets.count }
 
     /// Returns the graph with the links of both graphs.

@@ -1,6 +1,7 @@
-/// A graph that somebody has given as a topology, usually in a file.
+/// A graph that the user has given as a topology, usually in a file. It is one of the sources of an
+/// `Overlay`, beside the built-in topologies and the generators.
 struct GivenGraph: Hashable, Sendable {
-    /// The graph, without names, labels and positions that say nothing.
+    /// The graph, without empty labels, and after `removeDefaults()`.
     let graph: TopologyGraph
     /// The path of the file, or another name.
     let name: String
@@ -14,8 +15,10 @@ struct GivenGraph: Hashable, Sendable {
         var graph = graph
         graph.labels = graph.labels.map { $0 == "" ? nil : $0 }
         graph.removeDefaults()
+
         self.graph = graph
-        (self.name, self.metadata) = (name, metadata)
+        self.name = name
+        self.metadata = metadata
         isUndirected = Self.isSymmetric(graph.neighbors)
     }
 
@@ -25,7 +28,7 @@ struct GivenGraph: Hashable, Sendable {
 
     func hash(into hasher: inout Hasher) { hasher.combine(name) }
 
-    /// The name without folders and extension.
+    /// The name without folders and extension: `net` for `graphs/net.dot`.
     var title: String {
         guard name != "-" else { return "standard input" }
         let file = name.split(separator: "/").last ?? "graph"
@@ -33,11 +36,14 @@ struct GivenGraph: Hashable, Sendable {
         return String(stem.isEmpty ? file : stem).withoutControlCharacters
     }
 
+    /// Returns true if each node sends to exactly the nodes from which it receives.
     private static func isSymmetric(_ neighbors: [[NodeID]]) -> Bool {
         var sources = [[NodeID]](repeating: [], count: neighbors.count)
         for (index, list) in neighbors.enumerated() {
             for node in list { sources[node.index].append(NodeID(index)) }
         }
+
+        // The sources are ascending. The first comparison saves sorting a list that is too.
         return neighbors.indices.allSatisfy {
             neighbors[$0] == sources[$0] || neighbors[$0].sorted() == sources[$0]
         }
@@ -45,27 +51,32 @@ struct GivenGraph: Hashable, Sendable {
 }
 
 extension TopologyGraph {
-    /// Empties the names, labels and positions if no node has one of its own.
+    /// Empties `names` if they are all the default names, and `labels` and `positions` if they are
+    /// all nil.
     mutating func removeDefaults() {
         if names.indices.allSatisfy({ names[$0] == "n\($0)" }) { names = [] }
         if labels.allSatisfy({ $0 == nil }) { labels = [] }
         if positions.allSatisfy({ $0 == nil }) { positions = [] }
     }
 
-    /// Entry i is the label of node i if no other node has it as its label or name, and otherwise
-    /// the name. Empty if the nodes have neither.
+    /// The names to show. Entry i is the label of node i if no other node has it as its label or
+    /// name, and otherwise the name. Empty if the nodes have neither.
     var displayNames: [String] {
         guard !labels.isEmpty else { return names.map(\.withoutControlCharacters) }
         var shown = names.isEmpty ? neighbors.indices.map { "n\($0)" } : names
+
+        // List every use of a text as a name or a label. Sorting puts equal texts side by side.
         var uses = shown.indices.map { (text: shown[$0], node: $0) }
         for (node, label) in labels.enumerated() {
             if let label, label != shown[node] { uses.append((label, node)) }
         }
         uses.sort { $0.text < $1.text }
+
+        // Show each label whose text is used only once.
         for (index, use) in uses.enumerated() where labels[use.node] == use.text {
             let isShared =
-                index > 0 && uses[index - 1].text == use.text
-                || index + 1 < uses.count && uses[index + 1].text == use.text
+                (index > 0 && uses[index - 1].text == use.text)
+                || (index + 1 < uses.count && uses[index + 1].text == use.text)
             if !isShared { shown[use.node] = use.text }
         }
         return shown.map(\.withoutControlCharacters)
@@ -78,7 +89,12 @@ extension String {
     fileprivate var withoutControlCharacters: String {
         let isControl = { (scalar: Unicode.Scalar) -> Bool in
             switch scalar.value {
-            case 0..<0x20, 0x7F...0x9F, 0x2028...0x202E, 0x2066...0x2069, 0xFFFE, 0xFFFF: true
+            // Control characters.
+            case 0..<0x20, 0x7F...0x9F: true
+            // Separators of lines and paragraphs, and controls of the direction of writing.
+            case 0x2028...0x202E, 0x2066...0x2069: true
+            // Noncharacters.
+            case 0xFFFE, 0xFFFF: true
             default: false
             }
         }

@@ -1,6 +1,9 @@
 /// The facts about a graph's file that are not part of the graph. Stored runs do not have them.
+///
+/// The reader of the file collects them. They serve mainly to derive the latencies of the links,
+/// from an attribute of the links or from the locations of the nodes.
 package struct GraphMetadata: Sendable {
-    /// A column or an attribute that gives the links numbers.
+    /// A column or an attribute of the file that gives each link a number, such as a latency.
     package struct LinkAttribute: Sendable {
         /// The heading or key; for a column without a heading, its number from 1.
         package let name: String
@@ -17,8 +20,10 @@ package struct GraphMetadata: Sendable {
         package let text: String
 
         package init(source: NodeID, target: NodeID, isDirected: Bool, text: String) {
-            (self.source, self.target) = (source, target)
-            (self.isDirected, self.text) = (isDirected, text)
+            self.source = source
+            self.target = target
+            self.isDirected = isDirected
+            self.text = text
         }
     }
 

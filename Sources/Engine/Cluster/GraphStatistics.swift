@@ -1,19 +1,7 @@
-extension TopologyGraph {
-    /// The statistics that take linear time; see also `hopStatistics`.
-    package var statistics: GraphStatistics { GraphStatistics(self) }
-
-    /// The number of links without self-loops. In a directed graph, each direction counts.
-    package var linkCount: Int {
-        let graph = CompactGraph(self)
-        return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
-    }
-
-    package var selfLoopCount: Int {
-        neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
-    }
-}
-
 /// The size and the connectivity of a graph. Duplicate links count once.
+///
+/// `TopologyGraph.statistics` computes them in linear time. The lengths of paths take longer, and
+/// are in `HopStatistics`.
 package struct GraphStatistics: Hashable, Sendable {
     /// A link without which the graph has more components; `first` has the lower index.
     package struct Bridge: Hashable, Sendable {
@@ -39,7 +27,7 @@ package struct GraphStatistics: Hashable, Sendable {
     package private(set) var bridges: [Bridge] = []
     /// The number of messages, without acknowledgements, when a value floods from the first node
     /// over equal latencies; nil if the graph is not connected. In an undirected graph, it is
-    /// 2E - (n - 1) from any node.
+    /// 2E - (n - 1) from any node, for E links and n nodes.
     package private(set) var floodMessageCount: Int?
 
     /// Two nodes, of which the first cannot reach the second.
@@ -51,19 +39,25 @@ package struct GraphStatistics: Hashable, Sendable {
     /// True if every node can reach every other: strongly connected, if the graph is directed.
     package var isConnected: Bool { missingPath == nil }
 
-    /// O(n + links), without recursion.
+    /// Computes the statistics in O(n + links), without recursion.
     fileprivate init(_ graph: TopologyGraph) {
         let forward = CompactGraph(graph)
         let backward = forward.reversed
         let undirected = forward.merging(backward)
+
         nodeCount = graph.nodeCount
         isDirected = undirected.targets.count != forward.targets.count
         linkCount = forward.linkCount(isDirected: isDirected)
         degrees = (0..<nodeCount).map { forward.indices(of: $0).count }
         selfLoopCount = graph.selfLoopCount
         guard nodeCount > 0 else { return }
-        searchDepthFirst(undirected)
 
+        let connectivity = LowPointSearch(undirected)
+        componentSizes = connectivity.componentSizes
+        cutVertices = connectivity.cutVertices
+        bridges = connectivity.bridges
+
+        // Every node reaches every other if the first node reaches all, and all reach the first.
         let first = NodeID(0)
         var search = BreadthFirstSearch(forward)
         search.run(from: first)
@@ -73,46 +67,23 @@ package struct GraphStatistics: Hashable, Sendable {
             back.run(from: first)
             missingPath = back.firstUnreached.map { MissingPath(source: $0, destination: first) }
         }
+
+        // `CompactGraph` has dropped the self-loops, each of which carries one message.
         if isConnected { floodMessageCount = search.floodMessageCount + selfLoopCount }
     }
+}
 
-    /// Finds components, cut vertices and bridges by the low points of Hopcroft and Tarjan.
-    private mutating func searchDepthFirst(_ graph: CompactGraph) {
-        var order = [Int](repeating: -1, count: nodeCount)
-        var (low, next, visitedCount) = (order, graph.starts, 0)
-        var separatedChildren = [Int](repeating: 0, count: nodeCount)
-        for root in 0..<nodeCount where order[root] < 0 {
-            var path = [root]
-            (order[root], low[root]) = (visitedCount, visitedCount)
-            visitedCount += 1
-            // A root is a cut vertex only if it has two children.
-            separatedChildren[root] = -1
-            while let node = path.last {
-                let parent = path.count > 1 ? path[path.count - 2] : -1
-                if next[node] < graph.starts[node + 1] {
-                    let other = Int(graph.targets[next[node]])
-                    next[node] += 1
-                    if order[other] < 0 {
-                        (order[other], low[other]) = (visitedCount, visitedCount)
-                        visitedCount += 1
-                        path.append(other)
-                    } else if other != parent {
-                        low[node] = min(low[node], order[other])
-                    }
-                    continue
-                }
-                path.removeLast()
-                guard parent >= 0 else { continue }
-                low[parent] = min(low[parent], low[node])
-                if low[node] >= order[parent] { separatedChildren[parent] += 1 }
-                if low[node] > order[parent] {
-                    bridges.append(
-                        Bridge(first: NodeID(min(node, parent)), second: NodeID(max(node, parent))))
-                }
-            }
-            componentSizes.append(visitedCount - order[root])
-        }
-        cutVertices = (0..<nodeCount).filter { separatedChildren[$0] > 0 }.map(NodeID.init)
-        bridges.sort { ($0.first, $0.second) < ($1.first, $1.second) }
+extension TopologyGraph {
+    /// The statistics that take linear time; see also `hopStatistics`.
+    package var statistics: GraphStatistics { GraphStatistics(self) }
+
+    /// The number of links without self-loops. In a directed graph, each direction counts.
+    package var linkCount: Int {
+        let graph = CompactGraph(self)
+        return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
+    }
+
+    package var selfLoopCount: Int {
+        neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
     }
 }

@@ -1,7 +1,13 @@
 /// The values that each node of a cluster holds: a bit matrix of values and nodes.
 ///
-/// A word holds 64 values of one node, and the words of all nodes are contiguous. A spreading value
-/// therefore touches little memory, which keeps it in the cache.
+/// The simulation keeps one for the whole cluster. A word holds 64 values of one node, and the
+/// words of all nodes for the same values form a block. With three nodes, `words` is:
+///
+///     │ n0  n1  n2  │ n0  n1  n2    │ …
+///     │ values 0-63 │ values 64-127 │
+///
+/// A spreading value therefore touches little memory, which keeps it in the cache. Blocks are added
+/// when a value first needs them.
 struct Holdings: Hashable, Sendable {
     private let nodeCount: Int
     /// Bit b of word w * `nodeCount` + i is value 64 * w + b at node i.
@@ -19,11 +25,13 @@ struct Holdings: Hashable, Sendable {
         return index < words.count && words[index] & Self.bit(of: value) != 0
     }
 
-    /// The position of one value: the index of its word for node 0, and its bit in each word.
+    /// The position of one value: the index of its word for node 0, and its bit in each word. A
+    /// loop that delivers one value to many nodes computes it only once.
     struct Row {
         fileprivate let start: Int
         fileprivate let bit: UInt64
 
+        /// A placeholder, for a variable that has no row yet.
         static let none = Row(start: 0, bit: 0)
     }
 
@@ -47,7 +55,11 @@ struct Holdings: Hashable, Sendable {
     mutating func insert(_ value: ValueID, at node: NodeID) -> Bool {
         let index = index(of: value, at: node)
         let bit = Self.bit(of: value)
-        if index >= words.count { grow(to: value) } else if words[index] & bit != 0 { return false }
+        if index >= words.count {
+            grow(to: value)
+        } else if words[index] & bit != 0 {
+            return false
+        }
         words[index] |= bit
         return true
     }
@@ -56,17 +68,24 @@ struct Holdings: Hashable, Sendable {
     func holders(of value: ValueID) -> NodeSet {
         let row = row(of: value)
         guard row.start < words.count else { return NodeSet() }
-        let column = words[row.start..<(row.start + nodeCount)]
+        let block = words[row.start..<(row.start + nodeCount)]
         let shift = UInt64(value.index & 63)
-        let words = stride(from: column.startIndex, to: column.endIndex, by: 64).map { start in
-            column[start...].prefix(64).reversed().reduce(0) { $0 << 1 | ($1 >> shift & 1) }
+
+        // Take the value's bit from each node's word, and pack the bits of 64 nodes into one word.
+        // The last node goes in first, so that the first ends up in the lowest bit.
+        let holderWords = stride(from: block.startIndex, to: block.endIndex, by: 64).map { start in
+            block[start...].prefix(64).reversed().reduce(0) { packed, word in
+                (packed << 1) | ((word >> shift) & 1)
+            }
         }
-        return NodeSet(BitSet(words: words))
+        return NodeSet(BitSet(words: holderWords))
     }
 
     /// Returns the values that `node` holds. O(values / 64).
     func values(at node: NodeID) -> ValueSet {
+        // With a single block, the set needs no array.
         if words.count == nodeCount { return ValueSet(BitSet(word: words[node.index])) }
+
         let indices = stride(from: node.index, to: words.count, by: nodeCount)
         return ValueSet(BitSet(words: indices.map { words[$0] }))
     }
@@ -80,17 +99,20 @@ struct Holdings: Hashable, Sendable {
         }
     }
 
+    /// Adds empty blocks, up to and including that of `value`.
     @inline(never)
     private mutating func grow(to value: ValueID) {
-        let count = (value.index >> 6 + 1) * nodeCount
+        let count = ((value.index >> 6) + 1) * nodeCount
         words.append(contentsOf: repeatElement(0, count: count - words.count))
     }
 
+    /// Returns the index in `words` of the word that has `value` for `node`.
     @inline(__always)
     private func index(of value: ValueID, at node: NodeID) -> Int {
         (value.index >> 6) * nodeCount + node.index
     }
 
+    /// Returns the mask of `value` within its word.
     @inline(__always)
     private static func bit(of value: ValueID) -> UInt64 { 1 << UInt64(value.index & 63) }
 }

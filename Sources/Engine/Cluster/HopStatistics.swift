@@ -1,4 +1,7 @@
 /// The lengths of the shortest paths in a connected graph, following the links' directions.
+///
+/// They come from one breadth-first search per origin. The origins are all nodes or, in a large
+/// graph, a sample of them.
 package struct HopStatistics: Hashable, Sendable {
     /// The largest number of hops from one node to another; a lower bound unless `isExact`.
     package var diameter: Int { longest.hopCount }
@@ -9,11 +12,12 @@ package struct HopStatistics: Hashable, Sendable {
     package let center: NodeID
     /// The mean over all pairs of different nodes; an estimate unless `isExact`.
     package let meanHops: Double
-    /// The searches from the nodes from which paths were measured, ascending.
+    /// The search from each origin, in ascending order of the origins.
     package let searches: [BreadthFirstSearch.Reach]
     /// A search that needs `diameter` hops.
     package let longest: BreadthFirstSearch.Reach
-    /// The fewest and the most messages for a flood from those nodes, as in `GraphStatistics`.
+    /// The fewest and the most messages for a flood from one of the origins, counted as for
+    /// `GraphStatistics.floodMessageCount`.
     package let floodMessageCounts: ClosedRange<Int>
     /// True if paths were measured from every node.
     package let isExact: Bool
@@ -33,38 +37,58 @@ extension TopologyGraph {
     {
         let graph = CompactGraph(self)
         let backward = graph.reversed
+
+        // The graph is connected if all nodes reach node 0, and an origin below reaches all nodes.
         var search = BreadthFirstSearch(backward)
         guard nodeCount > 0, search.run(from: NodeID(0)).isComplete else { return nil }
-        let affordable = stepLimit / (nodeCount + graph.targets.count)
-        let count =
-            affordable >= nodeCount
-            ? nodeCount : min(nodeCount, sampleLimit, max(8, affordable / 4))
+
+        let affordableCount = stepLimit / (nodeCount + graph.targets.count)
+        let originCount =
+            affordableCount >= nodeCount
+            ? nodeCount : min(nodeCount, sampleLimit, max(8, affordableCount / 4))
+
         search = BreadthFirstSearch(graph)
         var searches: [BreadthFirstSearch.Reach] = []
         var messageCounts: [Int] = []
-        // Only in a directed graph does the cost of a flood depend on its origin.
         let isDirected = graph.differs(from: backward)
-        for sample in 0..<count {
-            // One node of each stretch; a fixed offset could stay in one column of a grid.
-            let (start, end) = (sample * nodeCount / count, (sample + 1) * nodeCount / count)
-            let origin = start + (end - start) * ((sample + 1) * 40_503 % 65_536) / 65_536
-            let reach = search.run(from: NodeID(origin))
+        for sample in 0..<originCount {
+            let reach = search.run(from: origin(ofSample: sample, among: originCount))
             guard reach.isComplete else { return nil }
             searches.append(reach)
+            // Only in a directed graph does the cost of a flood depend on its origin.
             if isDirected || sample == 0 { messageCounts.append(search.floodMessageCount) }
         }
-        guard let first = searches.max(by: { $0.hopCount < $1.hopCount }),
-            let center = searches.min(by: { $0.hopCount < $1.hopCount }),
-            let fewest = messageCounts.min(), let most = messageCounts.max()
+
+        guard let longest = searches.max(by: { $0.hopCount < $1.hopCount }),
+            let shortest = searches.min(by: { $0.hopCount < $1.hopCount }),
+            let fewestMessages = messageCounts.min(), let mostMessages = messageCounts.max()
         else { return nil }
-        // A double sweep: the bound is exact for trees, and close for most other graphs.
-        let second = search.run(from: first.farthest)
-        let total = searches.reduce(0) { $0 + $1.totalHopCount }
-        let loops = selfLoopCount
+
+        // A sample may miss the longest path, so search once more from the far end of the longest
+        // one found (a double sweep). This is exact for trees, and close for most other graphs.
+        let fromFarEnd = search.run(from: longest.farthest)
+
+        let totalHopCount = searches.reduce(0) { $0 + $1.totalHopCount }
+        let pairCount = originCount * (nodeCount - 1)
+        // `CompactGraph` has dropped the self-loops, each of which carries one message.
+        let loopCount = selfLoopCount
         return HopStatistics(
-            radius: center.hopCount, center: center.origin,
-            meanHops: Double(total) / Double(max(1, count * (nodeCount - 1))), searches: searches,
-            longest: second.hopCount > first.hopCount ? second : first,
-            floodMessageCounts: fewest + loops...most + loops, isExact: count == nodeCount)
+            radius: shortest.hopCount, center: shortest.origin,
+            meanHops: Double(totalHopCount) / Double(max(1, pairCount)), searches: searches,
+            longest: fromFarEnd.hopCount > longest.hopCount ? fromFarEnd : longest,
+            floodMessageCounts: (fewestMessages + loopCount)...(mostMessages + loopCount),
+            isExact: originCount == nodeCount)
+    }
+
+    /// Divides the nodes into `sampleCount` ranges of about equal length, and returns one node of
+    /// range number `sample`.
+    private func origin(ofSample sample: Int, among sampleCount: Int) -> NodeID {
+        let start = sample * nodeCount / sampleCount
+        let end = (sample + 1) * nodeCount / sampleCount
+
+        // A fixed offset into each range could stay in one column of a grid. So the offset advances
+        // by 40,503 / 65,536 of a range each time: 0.618, the inverse of the golden ratio.
+        let scaledFraction = (sample + 1) * 40_503 % 65_536
+        return NodeID(start + (end - start) * scaledFraction / 65_536)
     }
 }

@@ -1,7 +1,11 @@
 extension Int32 {
-    /// A table for counting digits. Adding entry b to a number whose highest bit is b leaves the
-    /// digit count in the upper 32 bits. If a power of ten lies in that range of numbers, the sum
-    /// carries from that power on.
+    /// A table for counting digits. Adding entry b to a number whose highest set bit is b leaves
+    /// the number of its digits in the upper 32 bits of the sum.
+    ///
+    /// If all such numbers have d digits, the entry is `d << 32`. If some have d digits and some
+    /// d + 1, the entry is `(d + 1) << 32` less the power of ten between them. For example, entry 3
+    /// serves 8...15, and is `(2 << 32) - 10`: the upper bits are 1 for 8 and 9, and carry to 2
+    /// from 10 on. (In Swift, `<<` binds more tightly than `-`.)
     private static let digitCountTable: [UInt64] = [
         1 << 32, 1 << 32, 1 << 32, 2 << 32 - 10,
         2 << 32, 2 << 32, 3 << 32 - 100,
@@ -15,7 +19,8 @@ extension Int32 {
         10 << 32,
     ]
 
-    /// The number of decimal digits of a non-negative number.
+    /// The number of decimal digits of a non-negative number. The simulation needs it for the
+    /// sizes of messages, which contain numbers as text.
     ///
     /// The code is branchless, because the CPU could not predict a branch for numbers in arbitrary
     /// order (Lemire, "Computing the number of digits of an integer even faster", 2021).

@@ -1,4 +1,7 @@
 /// All nodes of a cluster, divided into groups with names, such as data centres.
+///
+/// Each node is in exactly one group. A `LatencyMap` gives latencies by these groups, and users may
+/// write the name of a group, such as `eu`, in place of its nodes.
 package struct NamedGroups: Hashable, Sendable {
     /// The names of the groups.
     package let names: [String]
@@ -50,25 +53,41 @@ package struct NamedGroups: Hashable, Sendable {
 
 extension NamedGroups {
     /// Returns `text` with each node list, such as `n0-n8`, replaced by the name of the group that
-    /// has exactly those nodes. Links between a group and all other nodes become `eu|*`.
+    /// has exactly those nodes. Single nodes keep their names.
     ///
-    /// Single nodes keep their names.
+    /// Two lists joined by `|` or `>` are links (see `LinkGroup`). If `eu` is `n0-n8` of 25 nodes:
+    ///
+    ///     n0-n8           eu
+    ///     n0-n8|n9-n24    eu|*      (unless n9-n24 is a group too)
+    ///     n0-n8|*         n0-n8|*
     func naming(_ text: String) -> String {
-        let sides = text.replacing(#/\b(n[-,n\d]*\d)([|>])(n[-,n\d]*\d)\b/#) { match in
-            let (all, left, sign, right) = match.output
+        // The links come first, because they are recognized by their node lists.
+        namingLists(in: namingLinksToRest(in: text))
+    }
+
+    /// Replaces links between a group and all other nodes by the group's name and a star.
+    private func namingLinksToRest(in text: String) -> String {
+        // A node list, a sign for the direction, and another node list.
+        text.replacing(#/\b(n[-,n\d]*\d)([|>])(n[-,n\d]*\d)\b/#) { match in
+            let (whole, left, sign, right) = match.output
             switch (group(ofNodes: left), group(ofNodes: right)) {
             case (let group?, nil) where isRest(right, without: group):
                 return "\(names[group])\(sign)*"
             case (nil, let group?) where isRest(left, without: group):
                 return "*\(sign)\(names[group])"
-            default: return String(all)
+            default: return String(whole)
             }
         }
-        // In `n0-n8|*`, the star includes these nodes, unlike in `eu|*`.
-        return sides.replacing(#/(\*[|>])?\b(n[-,n\d]*\d)\b([|>]\*)?/#) { match in
-            let (all, before, list, after) = match.output
-            guard before == nil, after == nil, let group = group(ofNodes: list) else {
-                return String(all)
+    }
+
+    /// Replaces each node list that is a group by the group's name, unless it is linked to a star.
+    private func namingLists(in text: String) -> String {
+        // A node list, with any `*|` or `*>` before it, and any `|*` or `>*` after it.
+        text.replacing(#/(\*[|>])?\b(n[-,n\d]*\d)\b([|>]\*)?/#) { match in
+            let (whole, starBefore, list, starAfter) = match.output
+            // In `n0-n8|*`, the star includes these nodes. In `eu|*`, it would not.
+            guard starBefore == nil, starAfter == nil, let group = group(ofNodes: list) else {
+                return String(whole)
             }
             return names[group]
         }
@@ -81,11 +100,12 @@ extension NamedGroups {
             return nil
         }
         let group = Int(groupOfNode[first])
-        return nodes.count == sizes[group] && nodes.allSatisfy { groupOfNode[$0] == group }
-            ? group : nil
+        let isWholeGroup =
+            nodes.count == sizes[group] && nodes.allSatisfy { groupOfNode[$0] == group }
+        return isWholeGroup ? group : nil
     }
 
-    /// Returns true if `list` has all nodes that are not in `group`.
+    /// Returns true if `list` has exactly the nodes that are not in `group`.
     private func isRest(_ list: Substring, without group: Int) -> Bool {
         guard let nodes = numbers(in: list) else { return false }
         return nodes.count == nodeCount - sizes[group]
@@ -96,14 +116,18 @@ extension NamedGroups {
     private func numbers(in list: Substring) -> [Int]? {
         var numbers: [Int] = []
         for range in list.split(separator: ",", omittingEmptySubsequences: false) {
-            let ends = range.split(separator: "-").map {
-                $0.first == "n" ? Int($0.dropFirst()) : nil
-            }
-            guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil,
-                first <= last, last < nodeCount
+            // A single node is both the first and the last of its range.
+            let ends = range.split(separator: "-")
+            guard ends.count <= 2, let first = ends.first.flatMap(Self.number(ofNode:)),
+                let last = ends.last.flatMap(Self.number(ofNode:)), first <= last, last < nodeCount
             else { return nil }
             numbers += first...last
         }
         return numbers
+    }
+
+    /// Returns 7 for `n7`; nil for a text of another form.
+    private static func number(ofNode name: Substring) -> Int? {
+        name.first == "n" ? Int(name.dropFirst()) : nil
     }
 }

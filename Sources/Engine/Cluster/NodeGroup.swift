@@ -36,6 +36,8 @@ extension NodeGroup: CustomStringConvertible {
     /// The group as users write it: `n0-n4,n7`, or `*` for all nodes.
     public var description: String {
         guard case .nodes(let nodes) = self else { return "*" }
+
+        // Join consecutive nodes into ranges.
         var ranges: [(first: NodeID, last: NodeID)] = []
         for node in nodes {
             if let range = ranges.last, range.last.index + 1 == node.index {
@@ -44,44 +46,8 @@ extension NodeGroup: CustomStringConvertible {
                 ranges.append((node, node))
             }
         }
+
         return ranges.map { $0.first == $0.last ? "\($0.first)" : "\($0.first)-\($0.last)" }
             .joined(separator: ",")
     }
-}
-
-/// A set of directed links: from each node of one group to each other node of a second group.
-public struct LinkGroup: Hashable, Sendable {
-    /// The nodes at which the links begin.
-    public let sources: NodeGroup
-    /// The nodes at which the links end.
-    public let destinations: NodeGroup
-    /// True if the group includes the links in the other direction.
-    public let isMutual: Bool
-
-    /// Creates the links from `sources` to `destinations`, and back if `isMutual`.
-    public init(from sources: NodeGroup, to destinations: NodeGroup, isMutual: Bool) {
-        self.sources = sources
-        self.destinations = destinations
-        self.isMutual = isMutual
-    }
-
-    /// True if the group contains the link from `source` to `destination`; never for a node's link
-    /// to itself.
-    public func contains(from source: NodeID, to destination: NodeID) -> Bool {
-        guard source != destination else { return false }
-        if sources.contains(source) && destinations.contains(destination) { return true }
-        return isMutual && sources.contains(destination) && destinations.contains(source)
-    }
-
-    /// True if `other` has the same two groups and directions. The ends of mutual links may be
-    /// swapped.
-    public func isSame(as other: LinkGroup) -> Bool {
-        self == other
-            || isMutual && other == LinkGroup(from: destinations, to: sources, isMutual: true)
-    }
-}
-
-extension LinkGroup: CustomStringConvertible {
-    /// The links as users write them: `n3|*` for both directions, `n0-n4>n7` for one.
-    public var description: String { "\(sources)\(isMutual ? "|" : ">")\(destinations)" }
 }

@@ -1,5 +1,9 @@
 /// The names of the nodes in a cluster. They are `n0`, `n1` …, unless the topology or the run of
 /// real nodes gives others.
+///
+/// The engine knows nodes only by number, and writes its texts with the default names. `naming(_:)`
+/// translates such a text for the user. A service is a participant that is not one of the cluster's
+/// nodes, such as Maelstrom's key-value store `lin-kv`; its number follows those of the nodes.
 public struct NodeNames: Hashable, Sendable {
     /// The names of all nodes, followed by the names of the services; empty if nodes are called
     /// `n0`, `n1` ….
@@ -29,10 +33,12 @@ public struct NodeNames: Hashable, Sendable {
     /// groups.
     public func naming(_ text: String) -> String {
         let text = groups?.naming(text) ?? text
-        return given.isEmpty
-            ? text
-            : text.replacing(#/\bn(\d+)\b/#) { match in
-                Int32(match.output.1).map { self[NodeID(Int($0))] } ?? String(match.output.0)
-            }
+        guard !given.isEmpty else { return text }
+
+        return text.replacing(#/\bn(\d+)\b/#) { match in
+            let (defaultName, digits) = match.output
+            guard let number = Int32(digits) else { return String(defaultName) }
+            return self[NodeID(Int(number))]
+        }
     }
 }

@@ -1,12 +1,21 @@
-/// Finding the topology that some links form.
+/// Recognizing a topology from its links.
+///
+/// Nodes may choose their own links instead of those that they were given. These functions find an
+/// `Overlay` for such links. In both, `linked[i]` is the set of nodes that share a link with node
+/// i, in either direction.
 extension Overlay {
-    /// Returns the built-in topology in which node i is linked to `linked[i]`, in either direction;
-    /// nil if there is none.
+    /// Returns the built-in topology that has exactly these links; nil if there is none.
     static func formed(by linked: [NodeSet]) -> Overlay? {
         let nodeCount = linked.count
-        let widerTree = linked.first.flatMap { named("tree\($0.count)") }
-        return (all + [widerTree].compactMap(\.self)).first { overlay in
+        // `all` has only a few trees. In any other, the root's degree is the number of children.
+        var candidates = all
+        if let root = linked.first, let tree = named("tree\(root.count)") {
+            candidates.append(tree)
+        }
+
+        return candidates.first { overlay in
             guard overlay.nodeCounts.contains(nodeCount) else { return false }
+
             // Most candidates fail at the first node, without their graph being built.
             let fitsFirstNode = overlay.neighbors(of: 0, nodeCount: nodeCount).allSatisfy {
                 $0.index == 0 || linked[0].contains($0)
@@ -17,7 +26,10 @@ extension Overlay {
 
     /// Returns the graph of `linked` if it is a spanning tree; otherwise nil.
     static func spanningTree(_ linked: [NodeSet]) -> Overlay? {
-        guard linked.reduce(0, { $0 + $1.count }) == 2 * (linked.count - 1) else { return nil }
+        // A graph is a tree if it has n - 1 links and is connected.
+        let linkEndCount = linked.reduce(0) { $0 + $1.count }
+        guard linkEndCount == 2 * (linked.count - 1) else { return nil }
+
         let neighbors = linked.map(Array.init)
         var search = BreadthFirstSearch(neighbors)
         guard search.run(from: NodeID(0)).isComplete else { return nil }
@@ -26,7 +38,8 @@ extension Overlay {
 }
 
 extension [[NodeID]] {
-    /// For adjacency lists, the other nodes to which each node is linked in either direction.
+    /// These neighbour lists without directions and self-loops: entry i holds the other nodes that
+    /// node i sends to or receives from.
     var undirected: [NodeSet] {
         var linked = [NodeSet](repeating: NodeSet(), count: count)
         for (index, destinations) in enumerated() {

@@ -1,10 +1,19 @@
 /// A topology: the overlay network along which nodes forward values.
 ///
-/// It is a built-in topology, a generator with its arguments, or a given graph; each may have
-/// edits. It is immutable and compared by value, and a class only so that scenarios stay small.
+/// It consists of a source of links, and any number of edits (`TopologyEdit`). Its name shows both:
 ///
-/// An overlay is only a description, from which the simulation builds the links. A sweep holds
-/// thousands of scenarios, and `Engine` has no shared cache in which their links could be kept.
+///     grid                  a built-in topology
+///     small-world:4:0.1     a generator with its arguments
+///     net.dot               a given graph, usually from a file
+///     grid+n0-n24           the grid with one more link
+///     grid=25~n7            the grid of 25 nodes, without n7
+///
+/// It is immutable and compared by value, and a class only so that a `Scenario`, the settings of a
+/// run, stays small.
+///
+/// An overlay is only a description, from which the simulation builds the links. A sweep over
+/// settings holds thousands of scenarios, and `Engine` has no shared cache in which their links
+/// could be kept.
 ///
 /// An edited topology keeps its base and a list of edits, so that it is drawn in the base's layout
 /// and has a short name. Editing a link of a running cluster is thus an ordinary change of
@@ -19,7 +28,7 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         case circle
         /// The first node in the middle, and all others around it.
         case star
-        /// In heap order, with this number of children per node.
+        /// A tree that is filled level by level, with this number of children per node.
         case tree(Int)
         /// No fixed picture: the layout follows from the links, or from the graph's positions.
         case free
@@ -54,20 +63,29 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         source: Source, edits: [TopologyEdit] = [], baseNodeCount: Int? = nil,
         seed: UInt64 = defaultSeed
     ) {
-        (self.source, self.edits, self.seed) = (source, edits, seed)
+        self.source = source
+        self.edits = edits
+        self.seed = seed
         let given = source.given
         self.baseNodeCount = given?.graph.nodeCount ?? baseNodeCount
-        guard let count = self.baseNodeCount else {
-            let named = edits.reduce(0) { max($0, $1.highestNumber + 1) }
-            let counts = source.nodeCounts
-            nodeCounts = min(max(named, counts.lowerBound), counts.upperBound)...counts.upperBound
-            (names, nodeNames) = ([], NodeNames())
-            return
+
+        if let count = self.baseNodeCount {
+            // The size is fixed. Adding and removing the nodes gives their number and their names.
+            var nodes = given?.graph ?? TopologyGraph(neighbors: Array(repeating: [], count: count))
+            nodes.apply(edits.filter(\.changesNodes))
+            nodeCounts = nodes.nodeCount...nodes.nodeCount
+            names = nodes.names
+            nodeNames = NodeNames(nodes.displayNames)
+        } else {
+            // The cluster may have any size that the source allows, and that includes the nodes
+            // which the edits name.
+            let neededByEdits = edits.reduce(0) { max($0, $1.highestNumber + 1) }
+            let allowed = source.nodeCounts
+            let smallest = min(max(neededByEdits, allowed.lowerBound), allowed.upperBound)
+            nodeCounts = smallest...allowed.upperBound
+            names = []
+            nodeNames = NodeNames()
         }
-        var nodes = given?.graph ?? TopologyGraph(neighbors: Array(repeating: [], count: count))
-        nodes.apply(edits.filter(\.changesNodes))
-        nodeCounts = nodes.nodeCount...nodes.nodeCount
-        (names, nodeNames) = (nodes.names, NodeNames(nodes.displayNames))
     }
 
     /// Creates the topology of a graph with at least one node. `name` is usually a file's path.
@@ -78,9 +96,9 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     }
 
     package static func == (left: Overlay, right: Overlay) -> Bool {
-        left === right
-            || left.seed == right.seed && left.baseNodeCount == right.baseNodeCount
-                && left.edits == right.edits && left.source == right.source
+        if left === right { return true }
+        return left.seed == right.seed && left.baseNodeCount == right.baseNodeCount
+            && left.edits == right.edits && left.source == right.source
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
@@ -125,6 +143,7 @@ extension Overlay {
 
     /// The end of `name` that has the edits, such as `+n0-n24` or `=25~n7`.
     package var editSuffix: String {
+        // A given graph implies its size, so its name need not state it.
         let size = source.given == nil ? baseNodeCount.map { "=\($0)" } : nil
         return (size ?? "") + edits.map(\.description).joined()
     }
@@ -139,8 +158,12 @@ extension Overlay {
 
     /// The name on the screen and in reports, such as `grid + 2 links`.
     package var title: String {
-        let isTotal = source == Overlay.total.source
-        let base = isTotal ? "everyone to everyone" : source.given?.title ?? baseName
+        let base =
+            if source == Overlay.total.source {
+                "everyone to everyone"
+            } else {
+                source.given?.title ?? baseName
+            }
         return base + TopologyEdit.summary(of: netEdits)
     }
 }
@@ -154,17 +177,20 @@ extension Overlay {
     package func graph(nodeCount: Int) -> TopologyGraph {
         precondition(nodeCount > 0, "a cluster needs at least one node, not \(nodeCount)")
         let count = baseNodeCount ?? nodeCount
+
         var graph: TopologyGraph
         switch source {
         case .builtIn(let topology):
             graph = TopologyGraph(
                 neighbors: (0..<count).map { topology.neighbors(of: $0, nodeCount: count) })
         case .generator(let generator, let arguments):
-            // Nodes use the indices from 0, so the graph has a stream of its own.
+            // The random streams of the nodes have the indices from 0, so -1 gives the graph its
+            // own.
             var random = RandomStream(seed: seed, purpose: .node, index: -1)
             graph = generator.generate(count, arguments, &random)
         case .graph(let given): graph = given.graph
         }
+
         graph.apply(edits)
         return graph
     }
@@ -180,7 +206,8 @@ extension Overlay {
             ?? neighbors(nodeCount: nodeCount)[index]
     }
 
-    /// The definition that gives each node's neighbours directly; nil if there is none.
+    /// The definition that gives each node's neighbours directly; nil unless this is a built-in
+    /// topology without edits.
     var formula: BuiltInTopology? {
         if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
     }
@@ -204,32 +231,10 @@ extension Overlay {
     }
 }
 
-// MARK: Picture
-
-extension Overlay {
-    /// The layout of the nodes. Edits of links keep the layout of `base`.
-    package var outline: Outline {
-        guard baseNodeCount == nil else { return .free }
-        return switch source {
-        case .builtIn(let topology): topology.outline
-        case .generator(let generator, _): generator.outline
-        case .graph: .free
-        }
-    }
-
-    /// True if the nodes are drawn as a tree, but the links of `base` do not form that tree.
-    package var hasMinorLinks: Bool {
-        if case .tree = outline { !source.isUndirected } else { false }
-    }
-
-    /// Returns true if the link is not an edge of the tree in which the nodes are drawn.
-    package func isMinor(from source: NodeID, to destination: NodeID) -> Bool {
-        guard hasMinorLinks, case .tree(let arity) = outline else { return false }
-        return (destination.index - 1) / arity != source.index
-    }
-}
+// MARK: Source
 
 extension Overlay.Source {
+    /// The given graph; nil for a built-in or generated topology.
     var given: GivenGraph? { if case .graph(let given) = self { given } else { nil } }
 
     var nodeCounts: ClosedRange<Int> {

@@ -1,11 +1,17 @@
 /// A topology as data: adjacency lists, and optionally names, labels and positions.
+///
+/// The readers of graph files and the generators produce one. `Overlay.graph(nodeCount:)` returns
+/// one for any topology.
 package struct TopologyGraph: Hashable, Sendable {
     /// A position in any unit, with y growing upwards, as in Graphviz and on a map.
     package struct Position: Hashable, Sendable {
         package var x: Double
         package var y: Double
 
-        package init(x: Double, y: Double) { (self.x, self.y) = (x, y) }
+        package init(x: Double, y: Double) {
+            self.x = x
+            self.y = y
+        }
     }
 
     /// Entry i holds the nodes that node i sends to. An undirected link is in both lists.
@@ -21,8 +27,10 @@ package struct TopologyGraph: Hashable, Sendable {
         neighbors: [[NodeID]], names: [String] = [], labels: [String?] = [],
         positions: [Position?] = []
     ) {
-        (self.neighbors, self.names) = (neighbors, names)
-        (self.labels, self.positions) = (labels, positions)
+        self.neighbors = neighbors
+        self.names = names
+        self.labels = labels
+        self.positions = positions
     }
 
     package var nodeCount: Int { neighbors.count }

@@ -1,7 +1,7 @@
-/// The one way to write a set of values: ascending ranges in braces, such as `{0-4 7}`.
+/// The notation for a set of values: ascending ranges in braces, such as `{0-4 7}`.
 extension [ClosedRange<Int>] {
     /// Returns these ascending ranges as a set. If it needs more than `columns`, an ellipsis
-    /// replaces its middle: `{0-4 … 31}`. The newest range always stays.
+    /// replaces its middle: `{0-4 … 31}`. The last range always stays.
     package func setNotation(within columns: Int = .max) -> String {
         guard let last else { return "{}" }
         let ending = last.setNotation + "}"
@@ -9,7 +9,9 @@ extension [ClosedRange<Int>] {
         var text = "{"
         for index in indices.dropLast() {
             let next = self[index].setNotation + " "
-            let ellipsisColumns = index == count - 2 ? 0 : 2
+            // Unless this range completes the set, leave room for an ellipsis and its space.
+            let completesSet = index == count - 2
+            let ellipsisColumns = completesSet ? 0 : 2
             let needed = text.utf8.count + next.utf8.count + ellipsisColumns + ending.utf8.count
             guard needed <= columns else { return "\(text)… \(ending)" }
             text += next
@@ -45,9 +47,11 @@ extension ValueSet {
         for (index, word) in words.enumerated() {
             var rest = word
             while rest != 0 {
+                // Bits `start..<end` are the lowest run of ones. Add the run, and clear it.
                 let start = rest.trailingZeroBitCount
-                let end = start + (~(rest >> start)).trailingZeroBitCount
-                ranges.extend(by: 64 * index + start...64 * index + end - 1)
+                let runLength = (~(rest >> start)).trailingZeroBitCount
+                let end = start + runLength
+                ranges.extend(by: (64 * index + start)...(64 * index + end - 1))
                 rest &= UInt64.max << end
             }
         }

@@ -1,27 +1,3 @@
-/// The number of a broadcast value, counted from 0 in order of appearance.
-///
-/// The engine knows values only by this number. The host maps it to the value's JSON.
-public struct ValueID: Hashable, Comparable, Sendable {
-    /// The number in 32 bits, to save memory.
-    public let rawValue: Int32
-
-    /// Creates the identifier of the value with this number.
-    public init(_ index: Int) {
-        rawValue = Int32(index)
-    }
-
-    /// The number as an index for arrays with one entry per value.
-    public var index: Int { Int(rawValue) }
-
-    /// Returns true if `left` has the lower number.
-    public static func < (left: ValueID, right: ValueID) -> Bool { left.rawValue < right.rawValue }
-}
-
-extension ValueID: CustomStringConvertible {
-    /// The value's number as text.
-    public var description: String { "\(rawValue)" }
-}
-
 /// A set of values, with one bit for each, in ascending order. Copies share storage until one of
 /// them changes.
 public struct ValueSet: Hashable, Sendable, Sequence {
@@ -54,7 +30,7 @@ public struct ValueSet: Hashable, Sendable, Sequence {
     /// The bytes that the set takes on the heap.
     var bufferBytes: Int { bits.bufferBytes }
 
-    /// Bit i of word w is value 64 * w + i.
+    /// The set as 64-bit words. Bit i of word w is value 64 * w + i.
     var words: [UInt64] { bits.words }
 
     /// True if the set is empty.

@@ -1,4 +1,5 @@
-/// The nodes that one value has reached.
+/// The nodes that one broadcast value has reached so far, and where and when it entered the
+/// cluster.
 public struct ValueSpread: Hashable, Sendable {
     /// The value.
     public var value: ValueID
@@ -10,8 +11,8 @@ public struct ValueSpread: Hashable, Sendable {
     public var holders: NodeSet
     /// The number of nodes that hold it.
     public var holderCount: Int
-    /// The holders that are known only from messages. No read of a real node has shown the value
-    /// yet. Always empty for simulated nodes.
+    /// The holders that are presumed to have the value because of the messages that were observed,
+    /// although no reply to a `read` request has shown it yet. Always empty for simulated nodes.
     public var presumedHolders = NodeSet()
 
     /// Creates the spread of `value`, accepted by `origin`.

@@ -9,18 +9,20 @@ extension GraphGenerator {
             "randomgeometric", "unitdisk", "rand2d", "random2d", "2drand", "rand2dgrid",
             "random2dgrid",
         ],
-        parameters: [Parameter(name: "radius", standard: nil, range: 0.0001...1.5, step: nil)],
+        parameters: [Parameter(name: "radius", defaultValue: nil, range: 0.0001...1.5, step: nil)],
         isRandom: true,
         largestNodeCount: { arguments in
             guard let radius = arguments.first else { return .max }
-            return Int((Double(maxArcCount) / min(1, Double.pi * radius * radius)).squareRoot())
+            // Each of the n² ordered pairs is linked with about this probability.
+            let linkProbability = min(1, Double.pi * radius * radius)
+            return Int((Double(maxArcCount) / linkProbability).squareRoot())
         },
         generate: { nodeCount, arguments, random in
-            let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
-            let radius = arguments.first ?? (Double(bits + 2) / Double(2 * nodeCount)).squareRoot()
+            let radius = arguments.first ?? defaultRadius(nodeCount: nodeCount)
             let points = (0..<nodeCount).map { _ in
                 (x: random.integer(below: resolution), y: random.integer(below: resolution))
             }
+
             var graph = link(points, within: Int(radius * Double(resolution)))
             graph.positions = points.map {
                 TopologyGraph.Position(
@@ -32,23 +34,38 @@ extension GraphGenerator {
     /// The side of the square in whole units, in which distances are exact.
     private static let resolution = 1_000_000
 
-    /// Links the points, comparing only those in adjacent cells of at least the radius in size.
+    private static func defaultRadius(nodeCount: Int) -> Double {
+        // The number of binary digits stands for log2 n.
+        let bitCount = Int.bitWidth - nodeCount.leadingZeroBitCount
+        return (Double(bitCount + 2) / Double(2 * nodeCount)).squareRoot()
+    }
+
+    /// Returns the graph that links all points at most `radius` apart.
+    ///
+    /// To avoid comparing all pairs, it divides the square into cells that are at least `radius`
+    /// wide. The neighbours of a point can then be only in its own cell and the eight around it.
     private static func link(_ points: [(x: Int, y: Int)], within radius: Int) -> TopologyGraph {
-        let side = max(1, min(resolution / radius, Overlay.gridSide(nodeCount: points.count)))
-        var cells = [[Int]](repeating: [], count: side * side)
+        let cellsPerSide = max(
+            1, min(resolution / radius, Overlay.gridSide(nodeCount: points.count)))
+        // The nodes so far in each cell, row by row. A node meets only earlier nodes, so each pair
+        // is compared once.
+        var cells = [[Int]](repeating: [], count: cellsPerSide * cellsPerSide)
         var builder = UndirectedGraph(nodeCount: points.count)
+
         for (node, point) in points.enumerated() {
-            let (column, row) = (point.x * side / resolution, point.y * side / resolution)
-            for nearRow in max(0, row - 1)...min(side - 1, row + 1) {
-                for nearColumn in max(0, column - 1)...min(side - 1, column + 1) {
-                    for other in cells[nearRow * side + nearColumn] {
-                        let (x, y) = (points[other].x - point.x, points[other].y - point.y)
-                        let square: Int = x * x + y * y
-                        if square <= radius * radius { builder.link(node, other) }
+            let column = point.x * cellsPerSide / resolution
+            let row = point.y * cellsPerSide / resolution
+            for nearRow in max(0, row - 1)...min(cellsPerSide - 1, row + 1) {
+                for nearColumn in max(0, column - 1)...min(cellsPerSide - 1, column + 1) {
+                    for other in cells[nearRow * cellsPerSide + nearColumn] {
+                        let x = points[other].x - point.x
+                        let y = points[other].y - point.y
+                        let squaredDistance: Int = x * x + y * y
+                        if squaredDistance <= radius * radius { builder.link(node, other) }
                     }
                 }
             }
-            cells[row * side + column].append(node)
+            cells[row * cellsPerSide + column].append(node)
         }
         return builder.graph
     }

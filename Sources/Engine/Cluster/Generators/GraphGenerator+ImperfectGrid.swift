@@ -1,4 +1,5 @@
-/// Lattices with one more, random neighbour per node.
+/// The "imperfect" topologies: a regular lattice, such as the grid or the line, in which each node
+/// gets one more neighbour, chosen at random.
 extension GraphGenerator {
     static let imperfectGrid = imperfect(
         .grid, name: "imperfect-grid",
@@ -14,22 +15,22 @@ extension GraphGenerator {
         honeycomb.overlay(), name: "imperfect-honeycomb",
         synonyms: ["randhoneycomb", "randomhoneycomb", "honeycombrand", "honeycombrandom"])
 
-    /// Returns the generator that adds to `lattice` a random matching of nodes that are not linked
-    /// yet. A few nodes may be left without a partner.
+    /// Returns the generator that adds to `lattice` a random matching: it pairs nodes that are not
+    /// linked yet, and links each pair. A few nodes may be left without a partner.
     private static func imperfect(
         _ lattice: Overlay, name: String, synonyms: [String]
     ) -> GraphGenerator {
-        // Random links would hide a line.
+        // Only a square lattice keeps its layout in the drawing. Random links would hide a line.
         let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in
             var builder = UndirectedGraph(neighbors: lattice.neighbors(nodeCount: nodeCount))
-            var single = Array(0..<nodeCount)
-            random.shuffle(&single)
-            while let node = single.popLast() {
+            var unpaired = Array(0..<nodeCount)
+            random.shuffle(&unpaired)
+            while let node = unpaired.popLast() {
                 // A node has at most six neighbours, so the search ends within seven steps.
-                if let partner = single.lastIndex(where: { builder.canLink(node, $0) }) {
-                    builder.link(node, single.remove(at: partner))
+                if let partnerIndex = unpaired.lastIndex(where: { builder.canLink(node, $0) }) {
+                    builder.link(node, unpaired.remove(at: partnerIndex))
                 }
             }
             return builder.graph

@@ -1,4 +1,5 @@
-/// Regular arrangements. With a number of nodes that does not fill them, the last nodes are absent.
+/// The generators of regular lattices. Nodes are numbered row by row. If there are too few nodes to
+/// fill the square or cube, the last places stay empty.
 extension GraphGenerator {
     /// The grid, with the ends of each row and of each column linked.
     static let torus = GraphGenerator(
@@ -10,8 +11,10 @@ extension GraphGenerator {
         for node in 0..<nodeCount {
             let column = node % side
             let endsRow = column == side - 1 || node == nodeCount - 1
-            builder.linkIfPossible(node, endsRow ? node - column : node + 1)
-            builder.linkIfPossible(node, node + side < nodeCount ? node + side : column)
+            let right = endsRow ? node - column : node + 1
+            let below = node + side < nodeCount ? node + side : column
+            builder.linkIfPossible(node, right)
+            builder.linkIfPossible(node, below)
         }
         return builder.graph
     }
@@ -21,16 +24,21 @@ extension GraphGenerator {
         cube(nodeCount: count, wraps: false)
     }
 
-    /// The same, with the ends of each line linked in all three directions.
+    /// The three-dimensional grid, with the ends of each line linked in all three directions.
     static let torus3D = GraphGenerator(name: "torus3d", synonyms: ["3dtorus", "3dtorusgrid"]) {
         count, _, _ in cube(nodeCount: count, wraps: true)
     }
 
+    /// Returns a three-dimensional grid. If it `wraps`, the last node of each line links to the
+    /// first.
     private static func cube(nodeCount: Int, wraps: Bool) -> TopologyGraph {
         var side = 1
         while side * side * side < nodeCount { side += 1 }
+
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
+            // The step is the distance to the next node in the row, in the column, and across
+            // layers.
             for step in [1, side, side * side] {
                 let position = (node / step) % side
                 if position < side - 1 && node + step < nodeCount {
@@ -45,15 +53,23 @@ extension GraphGenerator {
 
     /// Hexagons, laid out like a brick wall: the grid without every second link between its rows.
     /// A node has up to three neighbours.
+    ///
+    ///     0 ─ 1 ─ 2
+    ///     │       │
+    ///     3 ─ 4 ─ 5
+    ///         │
+    ///     6 ─ 7 ─ 8
     static let honeycomb = GraphGenerator(name: "honeycomb", outline: .square) { nodeCount, _, _ in
         let side = Overlay.gridSide(nodeCount: nodeCount)
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
             let (row, column) = node.quotientAndRemainder(dividingBy: side)
             if column > 0 { builder.link(node - 1, node) }
-            // A last row with a single node has no other link.
+
+            // A node that is alone in the last row would otherwise have no link.
             let isAlone = column == 0 && node == nodeCount - 1
-            if row > 0 && ((row + column) % 2 == 1 || isAlone) { builder.link(node - side, node) }
+            let linksUpwards = (row + column) % 2 == 1 || isAlone
+            if row > 0 && linksUpwards { builder.link(node - side, node) }
         }
         return builder.graph
     }
@@ -63,6 +79,7 @@ extension GraphGenerator {
         nodeCount, _, _ in
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
+            // Clearing a bit gives a lower node, so each link is added once, from its higher end.
             var bit = 1
             while bit <= node {
                 if node & bit != 0 { builder.link(node, node ^ bit) }

@@ -4,23 +4,30 @@ extension GraphGenerator {
     /// less.
     static let randomRegular = GraphGenerator(
         name: "random-regular", synonyms: ["regular", "random", "expander"],
-        parameters: [Parameter(name: "degree", standard: 4, range: 2...100)], isRandom: true,
-        largestNodeCount: { maxArcCount / Int($0[0]) },
+        parameters: [Parameter(name: "degree", defaultValue: 4, range: 2...100)], isRandom: true,
+        largestNodeCount: { arguments in maxArcCount / Int(arguments[0]) },
         generate: { nodeCount, arguments, random in
             let degree = min(Int(arguments[0]), nodeCount - 1)
             var degrees = [Int](repeating: degree, count: nodeCount)
-            degrees[nodeCount - 1] -= degree * nodeCount % 2
-            // A dense graph has little room for switches, so its complement is drawn.
+            // Each link has two ends, so the sum of the degrees must be even.
+            degrees[nodeCount - 1] -= (degree * nodeCount) % 2
+
             let isDense = 2 * degree >= nodeCount
-            if isDense { degrees = degrees.map { nodeCount - 1 - $0 } }
-            let drawn = graph(withDegrees: degrees, &random)
-            guard isDense else { return drawn.graph }
+            guard isDense else { return graph(withDegrees: degrees, &random).graph }
+
+            // A dense graph has little room for the switches of `addLinkBySwitching`. So its
+            // complement is drawn, and the nodes are linked where the complement has no link.
+            let complement = graph(withDegrees: degrees.map { nodeCount - 1 - $0 }, &random)
             return TopologyGraph(
                 neighbors: degrees.indices.map { node in
-                    degrees.indices.filter { drawn.canLink(node, $0) }.map(NodeID.init)
+                    degrees.indices.filter { complement.canLink(node, $0) }.map(NodeID.init)
                 })
         })
 
+    /// The number of random links that are tried for one switch.
+    private static let maxSwitchAttemptCount = 200
+
+    /// Returns a random graph in which node i has `degrees[i]` links, trying until it finds one.
     private static func graph(
         withDegrees degrees: [Int], _ random: inout RandomStream
     ) -> UndirectedGraph {
@@ -37,30 +44,46 @@ extension GraphGenerator {
         var ends: [Int] = []
         for (node, degree) in degrees.enumerated() { ends += repeatElement(node, count: degree) }
         random.shuffle(&ends)
+
         var builder = UndirectedGraph(nodeCount: degrees.count)
-        var rejected: [(Int, Int)] = []
+        var rejected: [(one: Int, other: Int)] = []
         for index in stride(from: 0, to: ends.count, by: 2) {
-            let (one, other) = (ends[index], ends[index + 1])
+            let one = ends[index]
+            let other = ends[index + 1]
             if builder.canLink(one, other) {
                 builder.link(one, other)
             } else {
                 rejected.append((one, other))
             }
         }
-        pairs: for (one, other) in rejected {
-            for _ in 0..<200 {
-                let third = random.integer(below: degrees.count)
-                let count = builder.neighbors[third].count
-                guard count > 0 else { continue }
-                let fourth = builder.neighbors[third][random.integer(below: count)].index
-                guard builder.canLink(one, third), builder.canLink(other, fourth) else { continue }
-                builder.unlink(third, fourth)
-                builder.link(one, third)
-                builder.link(other, fourth)
-                continue pairs
-            }
-            return nil
+
+        for (one, other) in rejected {
+            guard addLinkBySwitching(one, other, in: &builder, &random) else { return nil }
         }
         return builder
+    }
+
+    /// Gives `one` and `other`, which cannot be linked to each other, one more link each. Returns
+    /// false if it finds no suitable link to switch with. The other nodes keep their degrees:
+    ///
+    ///     one     other          one     other
+    ///                      →      │        │
+    ///     third ─ fourth        third    fourth
+    private static func addLinkBySwitching(
+        _ one: Int, _ other: Int, in builder: inout UndirectedGraph, _ random: inout RandomStream
+    ) -> Bool {
+        for _ in 0..<maxSwitchAttemptCount {
+            let third = random.integer(below: builder.neighbors.count)
+            let degree = builder.neighbors[third].count
+            guard degree > 0 else { continue }
+            let fourth = builder.neighbors[third][random.integer(below: degree)].index
+            guard builder.canLink(one, third), builder.canLink(other, fourth) else { continue }
+
+            builder.unlink(third, fourth)
+            builder.link(one, third)
+            builder.link(other, fourth)
+            return true
+        }
+        return false
     }
 }

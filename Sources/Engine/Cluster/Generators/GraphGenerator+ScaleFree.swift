@@ -5,21 +5,27 @@ extension GraphGenerator {
     static let scaleFree = GraphGenerator(
         name: "scale-free",
         synonyms: ["barabasialbert", "preferentialattachment", "powerlaw"],
-        parameters: [Parameter(name: "links", standard: 2, range: 1...50)], isRandom: true,
-        largestNodeCount: { maxArcCount / (2 * Int($0[0])) },
+        parameters: [Parameter(name: "links", defaultValue: 2, range: 1...50)], isRandom: true,
+        largestNodeCount: { arguments in maxArcCount / (2 * Int(arguments[0])) },
         generate: { nodeCount, arguments, random in
-            let linkCount = Int(arguments[0])
+            let linksPerNode = Int(arguments[0])
             var builder = UndirectedGraph(nodeCount: nodeCount)
             // Both ends of every link, so that a uniform draw favours nodes by their degree.
             var ends: [NodeID] = []
+
             for node in 0..<nodeCount {
-                while builder.neighbors[node].count < min(node, linkCount) {
-                    let target =
-                        node <= linkCount
-                        ? builder.neighbors[node].count
-                        : ends[random.integer(below: ends.count)].index
-                    builder.linkIfPossible(node, target)
+                if node <= linksPerNode {
+                    // There is no choice yet: the node needs all earlier nodes.
+                    for earlier in 0..<node { builder.linkIfPossible(node, earlier) }
+                } else {
+                    // A node that is drawn twice adds no link, so another is drawn.
+                    while builder.neighbors[node].count < linksPerNode {
+                        let target = ends[random.integer(below: ends.count)]
+                        builder.linkIfPossible(node, target.index)
+                    }
                 }
+
+                // Record both ends of the new links.
                 ends += builder.neighbors[node]
                 ends += repeatElement(NodeID(node), count: builder.neighbors[node].count)
             }

@@ -5,25 +5,38 @@ extension GraphGenerator {
     static let smallWorld = GraphGenerator(
         name: "small-world", synonyms: ["wattsstrogatz"],
         parameters: [
-            Parameter(name: "degree", standard: 4, range: 2...100, step: 2),
-            Parameter(name: "probability", standard: 0.1, range: 0...1, step: nil),
-        ], isRandom: true, outline: .circle, largestNodeCount: { maxArcCount / Int($0[0]) },
+            Parameter(name: "degree", defaultValue: 4, range: 2...100, step: 2),
+            Parameter(name: "probability", defaultValue: 0.1, range: 0...1, step: nil),
+        ], isRandom: true, outline: .circle,
+        largestNodeCount: { arguments in maxArcCount / Int(arguments[0]) },
         generate: { nodeCount, arguments, random in
-            let distances = 1...Int(arguments[0]) / 2
+            let degree = Int(arguments[0])
+            let distances = 1...degree / 2
+
+            // Link each node to the next nodes around the ring. The previous nodes link to it.
             var builder = UndirectedGraph(nodeCount: nodeCount)
             for node in 0..<nodeCount {
-                for step in distances { builder.linkIfPossible(node, (node + step) % nodeCount) }
+                for distance in distances {
+                    builder.linkIfPossible(node, (node + distance) % nodeCount)
+                }
             }
-            guard nodeCount > Int(arguments[0]) + 1 else { return builder.graph }
+            let isComplete = nodeCount <= degree + 1
+            if isComplete { return builder.graph }
+
+            // Rewire the links, the shortest first.
             let rewiring = Probability(arguments[1])
-            for step in distances {
-                for node in 0..<nodeCount where rewiring.happens(using: &random) {
-                    guard builder.neighbors[node].count < nodeCount - 1 else { continue }
+            for distance in distances {
+                for node in 0..<nodeCount {
+                    guard rewiring.happens(using: &random) else { continue }
+                    let isLinkedToAll = builder.neighbors[node].count >= nodeCount - 1
+                    if isLinkedToAll { continue }
+
+                    // Draw until the target is neither the node itself nor one of its neighbours.
                     var target = node
                     while !builder.canLink(node, target) {
                         target = random.integer(below: nodeCount)
                     }
-                    builder.unlink(node, (node + step) % nodeCount)
+                    builder.unlink(node, (node + distance) % nodeCount)
                     builder.link(node, target)
                 }
             }

@@ -1,6 +1,9 @@
 import Text
 
-/// A family of undirected graphs, such as `small-world:4:0.1`.
+/// A family of undirected graphs, such as `small-world`.
+///
+/// Users write the name of a generator with its arguments, as in `small-world:4:0.1`. That makes an
+/// `Overlay`, which calls `generate` when it needs the links for some number of nodes.
 ///
 /// To add one, define it in a file of its own and list it in `all`. A generator serves any number
 /// of nodes, takes time linear in the number of links, and is the same on every platform.
@@ -12,9 +15,9 @@ package struct GraphGenerator: Hashable, Sendable {
     struct Parameter: Sendable {
         let name: String
         /// The value if none is given; nil if the generator chooses one for the number of nodes.
-        let standard: Double?
+        let defaultValue: Double?
         let range: ClosedRange<Double>
-        /// The number of which values are multiples; nil for any number.
+        /// The number of which a value must be a multiple; nil if fractions are accepted too.
         var step: Int? = 1
 
         func accepts(_ value: Double) -> Bool {
@@ -23,9 +26,14 @@ package struct GraphGenerator: Hashable, Sendable {
             return Int(exactly: value)?.isMultiple(of: step) ?? false
         }
 
-        /// The values that are accepted, in words.
+        /// The values that are accepted, in words, such as "an even number from 2 to 100".
         var expectation: String {
-            let kind = step == nil ? "a" : step == 2 ? "an even" : "a whole"
+            let kind =
+                switch step {
+                case nil: "a"
+                case 2: "an even"
+                default: "a whole"
+                }
             return "\(kind) number from \(text(of: range.lowerBound)) to "
                 + text(of: range.upperBound)
         }
@@ -37,13 +45,17 @@ package struct GraphGenerator: Hashable, Sendable {
     }
 
     package let name: String
-    /// Other names, by their `nameKey`.
+    /// Other names, each written as its `nameKey`: in lower case, and without hyphens.
     var synonyms: [String] = []
     var parameters: [Parameter] = []
+    /// True if the links depend on the seed.
     var isRandom = false
+    /// The layout in which the nodes are drawn.
     var outline = Overlay.Outline.free
     /// Returns the largest number of nodes, so that the links fit into memory.
     var largestNodeCount: @Sendable (_ arguments: [Double]) -> Int = { _ in .max }
+    /// Returns the graph. `arguments` has a value for each parameter, in order, except for one that
+    /// was not given and has no default.
     let generate:
         @Sendable (_ nodeCount: Int, _ arguments: [Double], inout RandomStream) -> TopologyGraph
 
@@ -57,7 +69,8 @@ package struct GraphGenerator: Hashable, Sendable {
         torus3D, honeycomb, imperfectLine, imperfectGrid3D, imperfectHoneycomb,
     ]
 
-    /// The largest number of entries in the neighbour lists of a generated graph.
+    /// The largest number of entries in the neighbour lists of a generated graph. Each link
+    /// has two entries (arcs), one for each direction.
     static let maxArcCount = 40_000_000
 
     /// Returns the generator with this name or synonym, in any case and with any hyphens.
@@ -75,6 +88,7 @@ package struct GraphGenerator: Hashable, Sendable {
         ([name] + parameters.map { $0.name.uppercased() }).joined(separator: ":")
     }
 
+    /// Returns the name with these arguments, such as `small-world:4:0.1`.
     func name(with arguments: [Double]) -> String {
         ([name] + arguments.map(text(of:))).joined(separator: ":")
     }
@@ -86,11 +100,13 @@ package struct GraphGenerator: Hashable, Sendable {
                 parameter.accepts(value),
                 "the \(parameter.name) of \(name) must be \(parameter.expectation), not \(value)")
         }
-        let arguments = given + parameters.dropFirst(given.count).compactMap(\.standard)
+
+        let arguments = given + parameters.dropFirst(given.count).compactMap(\.defaultValue)
         return Overlay(source: .generator(self, arguments: arguments))
     }
 }
 
+/// Returns a number as text, without a fraction if it is whole: `4`, `0.1`.
 private func text(of number: Double) -> String {
     Int(exactly: number).map { "\($0)" } ?? "\(number)"
 }
@@ -99,15 +115,18 @@ extension Overlay {
     /// Returns the generated topology that `text` names, such as `random-regular:4`.
     package static func generated(_ text: String) throws(GraphGenerator.Failure) -> Overlay {
         let words = text.split(separator: ":", omittingEmptySubsequences: false)
-        guard let generator = GraphGenerator.named(words[0]) else {
-            throw GraphGenerator.Failure(description: "there is no generator '\(words[0])'")
+        let name = words[0]
+        let argumentWords = words.dropFirst()
+        guard let generator = GraphGenerator.named(name) else {
+            throw GraphGenerator.Failure(description: "there is no generator '\(name)'")
         }
-        guard words.count - 1 <= generator.parameters.count else {
+        guard argumentWords.count <= generator.parameters.count else {
             throw GraphGenerator.Failure(
                 description: "it has too many parameters: write \(generator.usage)")
         }
+
         var arguments: [Double] = []
-        for (parameter, word) in zip(generator.parameters, words.dropFirst()) {
+        for (parameter, word) in zip(generator.parameters, argumentWords) {
             guard let value = Double(word), parameter.accepts(value) else {
                 throw GraphGenerator.Failure(
                     description: "in \(generator.usage), the \(parameter.name) must be "
@@ -116,37 +135,5 @@ extension Overlay {
             arguments.append(value)
         }
         return generator.overlay(arguments)
-    }
-}
-
-/// An undirected graph under construction, without self-loops and parallel links.
-struct UndirectedGraph {
-    private(set) var neighbors: [[NodeID]]
-
-    init(nodeCount: Int) { neighbors = Array(repeating: [], count: nodeCount) }
-
-    init(neighbors: [[NodeID]]) { self.neighbors = neighbors }
-
-    /// The finished graph, with ascending lists.
-    var graph: TopologyGraph { TopologyGraph(neighbors: neighbors.map { $0.sorted() }) }
-
-    /// Returns true if the nodes differ and have no link yet. O(degree of `one`).
-    func canLink(_ one: Int, _ other: Int) -> Bool {
-        one != other && !neighbors[one].contains(NodeID(other))
-    }
-
-    /// Links two different nodes that have no link yet.
-    mutating func link(_ one: Int, _ other: Int) {
-        neighbors[one].append(NodeID(other))
-        neighbors[other].append(NodeID(one))
-    }
-
-    mutating func linkIfPossible(_ one: Int, _ other: Int) {
-        if canLink(one, other) { link(one, other) }
-    }
-
-    mutating func unlink(_ one: Int, _ other: Int) {
-        neighbors[one].removeAll { $0.index == other }
-        neighbors[other].removeAll { $0.index == one }
     }
 }

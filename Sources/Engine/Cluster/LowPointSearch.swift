@@ -1,0 +1,90 @@
+/// A depth-first search of an undirected graph that finds its components, its cut vertices and its
+/// bridges, for `GraphStatistics`. A cut vertex is a node, and a bridge a link, without which the
+/// graph has more components. O(n + links), without recursion.
+///
+/// The method is that of Hopcroft and Tarjan. The search numbers the nodes as it discovers them,
+/// and the links over which it does so form a tree. The low point of a node is the lowest number
+/// that its subtree contains, or reaches over one link outside the tree. For a node and its parent:
+///
+/// - If the low point is not below the parent's number, the subtree reaches the rest of the graph
+///   only through the parent. The parent separates it.
+/// - If the low point is above the parent's number, the link to the parent is also a bridge.
+struct LowPointSearch {
+    /// The number of nodes in each component, in the order of their lowest nodes.
+    private(set) var componentSizes: [Int] = []
+    /// The bridges, ascending.
+    private(set) var bridges: [GraphStatistics.Bridge] = []
+
+    /// Entry i is the number of nodes that were discovered before node i; -1 until it is
+    /// discovered.
+    private var numbers: [Int]
+    private var lowPoints: [Int]
+    private var discoveredCount = 0
+    /// Entry i is the index in the graph's `targets` of the next link to follow from node i.
+    private var nextLinks: [Int]
+    /// Entry i is the number of components that removing node i would add.
+    private var separatedCounts: [Int]
+
+    /// Searches `graph`, which must have each link in both directions.
+    init(_ graph: CompactGraph) {
+        numbers = [Int](repeating: -1, count: graph.nodeCount)
+        lowPoints = numbers
+        nextLinks = graph.starts
+        separatedCounts = [Int](repeating: 0, count: graph.nodeCount)
+
+        for root in 0..<graph.nodeCount where numbers[root] < 0 {
+            searchComponent(of: graph, from: root)
+        }
+        bridges.sort { ($0.first, $0.second) < ($1.first, $1.second) }
+    }
+
+    /// The cut vertices, ascending.
+    var cutVertices: [NodeID] {
+        separatedCounts.indices.filter { separatedCounts[$0] > 0 }.map(NodeID.init)
+    }
+
+    private mutating func searchComponent(of graph: CompactGraph, from root: Int) {
+        discover(root)
+        // Nothing is above a root, so it is a cut vertex only if it has at least two children.
+        separatedCounts[root] = -1
+
+        // The nodes from the root down to the current one, in place of a call stack.
+        var path = [root]
+        while let node = path.last {
+            let parent = path.count > 1 ? path[path.count - 2] : -1
+            let hasLinksLeft = nextLinks[node] < graph.starts[node + 1]
+            guard hasLinksLeft else {
+                path.removeLast()
+                if parent >= 0 { finish(node, childOf: parent) }
+                continue
+            }
+
+            let other = Int(graph.targets[nextLinks[node]])
+            nextLinks[node] += 1
+            if numbers[other] < 0 {
+                discover(other)
+                path.append(other)
+            } else if other != parent {
+                lowPoints[node] = min(lowPoints[node], numbers[other])
+            }
+        }
+        componentSizes.append(discoveredCount - numbers[root])
+    }
+
+    private mutating func discover(_ node: Int) {
+        numbers[node] = discoveredCount
+        lowPoints[node] = discoveredCount
+        discoveredCount += 1
+    }
+
+    /// Applies the two rules to a node whose subtree has been searched.
+    private mutating func finish(_ node: Int, childOf parent: Int) {
+        lowPoints[parent] = min(lowPoints[parent], lowPoints[node])
+        if lowPoints[node] >= numbers[parent] { separatedCounts[parent] += 1 }
+        if lowPoints[node] > numbers[parent] {
+            bridges.append(
+                GraphStatistics.Bridge(
+                    first: NodeID(min(node, parent)), second: NodeID(max(node, parent))))
+        }
+    }
+}
