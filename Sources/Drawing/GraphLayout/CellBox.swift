@@ -1,11 +1,15 @@
-/// The cells of a terminal that a node covers. Rows grow downwards.
+/// The rectangle of terminal cells that a node covers in the drawing of a graph. Rows grow
+/// downwards. `LayoutGraph.boxes(at:sizes:in:)` finds a box for each node.
 package struct CellBox: Hashable, Sendable {
     /// A number of columns and rows.
     package struct Size: Hashable, Sendable {
         package var columns: Int
         package var rows: Int
 
-        package init(columns: Int, rows: Int) { (self.columns, self.rows) = (columns, rows) }
+        package init(columns: Int, rows: Int) {
+            self.columns = columns
+            self.rows = rows
+        }
     }
 
     /// The upper left cell, counted from 0.
@@ -13,10 +17,12 @@ package struct CellBox: Hashable, Sendable {
     package var row: Int
     package let size: Size
 
-    /// The middle cell, at which links end; of two, the right or lower one.
+    /// The middle cell, at which links end. If two cells share the middle, it is the right or the
+    /// lower one.
     package var center: (column: Int, row: Int) { (column + size.columns / 2, row + size.rows / 2) }
 
-    /// The middle cell in widths of a cell, which is twice as high as wide.
+    /// The middle cell as a point whose unit is the width of a cell on both axes. A cell is twice
+    /// as high as wide, so each row counts as 2.
     var point: LayoutPoint { LayoutPoint(x: Double(center.column), y: Double(2 * center.row)) }
 
     /// Returns the free columns and rows between two boxes; both are negative if they overlap.
@@ -29,15 +35,27 @@ package struct CellBox: Hashable, Sendable {
 
     /// Returns true if the straight line between the centres of two boxes passes through this one.
     package func isOnLink(from start: CellBox, to end: CellBox) -> Bool {
-        // In half cells, so that the centre of the box is a whole number.
-        let (startX, startY) = (2 * start.center.column + 1, 2 * start.center.row + 1)
-        let (endX, endY) = (2 * end.center.column + 1, 2 * end.center.row + 1)
-        let (x, y) = (2 * column + size.columns, 2 * row + size.rows)
-        guard x + size.columns > min(startX, endX), x - size.columns < max(startX, endX),
-            y + size.rows > min(startY, endY), y - size.rows < max(startY, endY)
+        // All coordinates are in half cells, so that the centre of the box is a whole number. In
+        // this unit, the box extends by `size` to each side of its centre.
+        let startX = 2 * start.center.column + 1
+        let startY = 2 * start.center.row + 1
+        let endX = 2 * end.center.column + 1
+        let endY = 2 * end.center.row + 1
+        let centerX = 2 * column + size.columns
+        let centerY = 2 * row + size.rows
+
+        // The box must overlap the bounding box of the link.
+        guard centerX + size.columns > min(startX, endX),
+            centerX - size.columns < max(startX, endX),
+            centerY + size.rows > min(startY, endY), centerY - size.rows < max(startY, endY)
         else { return false }
-        let (width, height) = (endX - startX, endY - startY)
-        let distance: Int = abs(width * (y - startY) - height * (x - startX))
-        return distance < abs(width) * size.rows + abs(height) * size.columns
+
+        // At right angles to the link, the box must extend from its centre beyond the line. Both
+        // lengths are multiplied by the length of the link, which keeps them whole numbers.
+        let linkX = endX - startX
+        let linkY = endY - startY
+        let distanceToLine: Int = abs(linkX * (centerY - startY) - linkY * (centerX - startX))
+        let extentTowardsLine: Int = abs(linkX) * size.rows + abs(linkY) * size.columns
+        return distanceToLine < extentTowardsLine
     }
 }

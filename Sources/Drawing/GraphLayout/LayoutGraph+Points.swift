@@ -1,48 +1,95 @@
+/// Positions in the plane for the nodes of any graph.
+///
+/// Each connected component is laid out alone, as `LayoutGraph+ConnectedLayout.swift` describes.
+/// This file puts the components together. It computes in units of one link, and converts from and
+/// to the unit of the positions that the caller gives.
 extension LayoutGraph {
+    /// A component in which no node has a given position, with a layout of its own.
+    private struct LooseComponent {
+        let nodes: [Int]
+        /// Entry i is the position of `nodes[i]`.
+        let points: [LayoutPoint]
+    }
+
     /// Returns a position for each node.
     ///
     /// Nodes with an entry in `given` stay there, and the others are placed among their neighbours.
-    /// Without any, links are about 1 long, and the longer axis is horizontal. Components are side
-    /// by side. The time is quadratic up to 700 nodes, and about linear above.
+    /// If no position is given, links are about 1 long, and the longer axis is horizontal.
+    /// Components are side by side. The time is quadratic up to 700 nodes, and about linear above.
     package func points(keeping given: [LayoutPoint?] = []) -> [LayoutPoint] {
         precondition(
             given.isEmpty || given.count == nodeCount,
             "\(given.count) positions for \(nodeCount) nodes")
         let known = given.compactMap { $0 }
         if known.count == nodeCount { return known }
-        let unit = linkLength(at: given)
+
+        // A component with a given position is anchored there. The others are loose.
+        let unit = typicalLinkLength(at: given)
         var points = [LayoutPoint](repeating: .zero, count: nodeCount)
-        var (anchored, loose) = ([LayoutPoint](), [(nodes: [Int], points: [LayoutPoint])]())
-        for (nodes, graph) in components {
-            guard !known.isEmpty, nodes.contains(where: { given[$0] != nil }) else {
+        var anchored: [LayoutPoint] = []
+        var loose: [LooseComponent] = []
+        for component in components {
+            let nodes = component.nodes
+            let isAnchored = !known.isEmpty && nodes.contains { given[$0] != nil }
+            if isAnchored {
+                let givenInLinks = nodes.map { node in given[node].map { $0 * (1 / unit) } }
+                let placed = component.graph.completing(givenInLinks)
+                for (node, point) in zip(nodes, placed) {
+                    points[node] = given[node] ?? point * unit
+                }
+                anchored += placed
+            } else {
+                let share = Double(nodes.count) / Double(nodeCount)
                 loose.append(
-                    (nodes, graph.freeLayout(share: Double(nodes.count) / Double(nodeCount))))
-                continue
+                    LooseComponent(
+                        nodes: nodes, points: component.graph.freeLayout(timeShare: share)))
             }
-            let placed = graph.completing(nodes.map { given[$0].map { $0 * (1 / unit) } })
-            for (node, point) in zip(nodes, placed) { points[node] = given[node] ?? point * unit }
-            anchored += placed
         }
-        // Shelves, which start to the right of the nodes that have their places.
-        let gap = 1.2
-        let (origin, size) = anchored.bounds
-        let corner = origin + LayoutPoint(x: anchored.isEmpty ? 0 : size.x + gap, y: size.y)
-        let boxes = loose.map { $0.points.bounds }
-        let area: Double = boxes.reduce(0) { $0 + ($1.size.x + gap) * ($1.size.y + gap) }
-        let width = anchored.isEmpty ? (2.5 * area).squareRoot() : area / (size.y + gap)
-        var (cursor, shelfHeight) = (LayoutPoint.zero, 0.0)
-        for (part, box) in zip(loose, boxes) {
-            if cursor.x > 0 && cursor.x + box.size.x > width {
-                (cursor, shelfHeight) = (LayoutPoint(x: 0, y: cursor.y - shelfHeight - gap), 0)
-            }
-            let shift = corner + cursor - box.origin - LayoutPoint(x: 0, y: box.size.y)
-            for (node, point) in zip(part.nodes, part.points) {
+
+        for (component, shift) in zip(loose, Self.shifts(packing: loose, beside: anchored)) {
+            for (node, point) in zip(component.nodes, component.points) {
                 points[node] = (point + shift) * unit
             }
-            cursor.x += box.size.x + gap
-            shelfHeight = max(shelfHeight, box.size.y)
         }
         return points
+    }
+
+    /// Returns the vector by which to move each loose component, so that the components stand in
+    /// rows to the right of the `anchored` points (shelf packing):
+    ///
+    ///     ┌──────────┐ ┌─────┐ ┌───┐
+    ///     │          │ │  1  │ │ 2 │
+    ///     │ anchored │ └─────┘ └───┘
+    ///     │          │ ┌───┐ ┌───┐
+    ///     │          │ │ 3 │ │ 4 │
+    ///     └──────────┘ └───┘ └───┘
+    private static func shifts(
+        packing loose: [LooseComponent], beside anchored: [LayoutPoint]
+    ) -> [LayoutPoint] {
+        let gap = 1.2
+        let (origin, size) = anchored.bounds
+        let upperLeft = origin + LayoutPoint(x: anchored.isEmpty ? 0 : size.x + gap, y: size.y)
+
+        // Aim at a block as high as the anchored points, or without any, 2.5 times as wide as high.
+        let boxes = loose.map { $0.points.bounds }
+        let area: Double = boxes.reduce(0) { $0 + ($1.size.x + gap) * ($1.size.y + gap) }
+        let rowWidth = anchored.isEmpty ? (2.5 * area).squareRoot() : area / (size.y + gap)
+
+        var shifts: [LayoutPoint] = []
+        // The upper left corner of the next box, relative to `upperLeft`.
+        var cursor = LayoutPoint.zero
+        var rowHeight = 0.0
+        for box in boxes {
+            let startsNewRow = cursor.x > 0 && cursor.x + box.size.x > rowWidth
+            if startsNewRow {
+                cursor = LayoutPoint(x: 0, y: cursor.y - rowHeight - gap)
+                rowHeight = 0
+            }
+            shifts.append(upperLeft + cursor - box.origin - LayoutPoint(x: 0, y: box.size.y))
+            cursor.x += box.size.x + gap
+            rowHeight = max(rowHeight, box.size.y)
+        }
+        return shifts
     }
 
     /// Returns the positions after an edit. `previous` has an entry for each node, nil for a new
@@ -51,25 +98,33 @@ extension LayoutGraph {
     package func points(after previous: [LayoutPoint?]) -> [LayoutPoint] {
         var points = points(keeping: previous)
         guard previous.contains(where: { $0 != nil }) else { return points }
-        let unit = linkLength(at: previous)
-        for (nodes, graph) in components where nodes.count > 2 {
-            var model = StressModel(graph)
+
+        let maxMove = typicalLinkLength(at: previous) / 3
+        for component in components where component.nodes.count > 2 {
+            let nodes = component.nodes
             let old = nodes.map { points[$0] }
-            var relaxed = model.scaled(old)
-            let (before, extent) = (relaxed, relaxed.bounds.size.length)
-            guard extent > 0 else { continue }
+
+            // Relax the layout gently, at the scale of the stress model.
+            var model = StressModel(component.graph)
+            let scaled = model.scaled(old)
+            let scaledExtent = scaled.bounds.size.length
+            guard scaledExtent > 0 else { continue }
+            var relaxed = scaled
             model.relax(&relaxed, firstStep: 0.3)
-            let scale = old.bounds.size.length / extent
-            let moves = zip(relaxed, before).map { ($0 - $1) * scale }
-            let longest: Double = moves.reduce(1e-100) { max($0, $1.length) }
-            let share = min(1, unit / 3 / longest)
+
+            // Scale the moves back, and shorten them all alike if one would exceed `maxMove`.
+            let scale = old.bounds.size.length / scaledExtent
+            let moves = zip(relaxed, scaled).map { ($0 - $1) * scale }
+            let longestMove: Double = moves.reduce(1e-100) { max($0, $1.length) }
+            let share = min(1, maxMove / longestMove)
             for index in nodes.indices { points[nodes[index]] = old[index] + moves[index] * share }
         }
         return points
     }
 
-    /// Returns the median length of the links whose ends have different positions, or an estimate.
-    private func linkLength(at given: [LayoutPoint?]) -> Double {
+    /// Returns the median length of the links whose ends have two different positions in `given`.
+    /// Without such links, it estimates a length from the extent of the positions, or returns 1.
+    private func typicalLinkLength(at given: [LayoutPoint?]) -> Double {
         guard !given.isEmpty else { return 1 }
         var lengths: [Double] = []
         for (first, second) in links {
@@ -77,86 +132,12 @@ extension LayoutGraph {
                 lengths.append((a - b).length)
             }
         }
+
         let extent = given.compactMap { $0 }.bounds.size.length
+        if lengths.isEmpty { return extent > 0 ? extent / Double(nodeCount).squareRoot() : 1 }
+
+        let median = lengths[sortedIndices(by: lengths)[lengths.count / 2]]
         // The lower limit keeps the squares of distances, in links, from overflowing.
-        if !lengths.isEmpty {
-            return max(1e-9 * extent, lengths[ascending(lengths)[lengths.count / 2]])
-        }
-        return extent > 0 ? extent / Double(nodeCount).squareRoot() : 1
-    }
-
-    // MARK: Connected graphs
-
-    /// Returns the best of several layouts. `share` is the part of the time that it may take.
-    private func freeLayout(share: Double) -> [LayoutPoint] {
-        guard nodeCount > 2 else { return (0..<nodeCount).map { LayoutPoint(x: Double($0), y: 0) } }
-        var model = StressModel(self)
-        var random = LayoutRandom()
-        let pivots = Pivots(of: self, count: max(6, min(40, 2_000_000 / nodeCount)))
-        // Pivot MDS gives the leaves of one parent the same place.
-        var first = model.scaled(pivots.scaling()).map { $0 + random.point() * 1e-3 }
-        model.relax(&first, firstStep: max(4, model.longestDistance))
-        var layouts = [first]
-        let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
-        let cost = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
-        for _ in 0..<min(11, Int(share * 120_000 / cost)) {
-            var points: [LayoutPoint] = neighbors.map { _ in random.point() }
-            model.relax(&points, firstStep: model.longestDistance * model.longestDistance)
-            layouts.append(points)
-        }
-        guard layouts.count > 1 else { return upright(first) }
-        // Half as many crossings are worth a fifth more stress.
-        let scores: [Double] = layouts.map { points in
-            let crossings = Double(crossingCount(at: points) + 2)
-            return (model.stress(of: points) + 0.01) * crossings.squareRoot().squareRoot()
-        }
-        return upright(layouts[ascending(scores)[0]])
-    }
-
-    /// Returns the layout with its principal axis horizontal, and the first node in the upper left.
-    /// A layout without such an axis, such as a square grid, is turned so that its links are level.
-    private func upright(_ points: [LayoutPoint]) -> [LayoutPoint] {
-        let center = points.centroid
-        var (squares, spread) = (LayoutPoint.zero, 0.0)
-        for point in points {
-            let offset = point - center
-            squares = squares + offset.rotated(by: offset)
-            spread += offset.length * offset.length
-        }
-        var fourthPowers = LayoutPoint.zero
-        let links = links
-        for (first, second) in links {
-            let link = points[first] - points[second]
-            let square = link.rotated(by: link) * (1 / max(1e-100, link.length * link.length))
-            fourthPowers = fourthPowers + square.rotated(by: square)
-        }
-        var axis = squares.halfAngle
-        if squares.length < 0.05 * spread || fourthPowers.length > 0.8 * Double(links.count) {
-            let level = fourthPowers.halfAngle
-            let isAcross = level.x * squares.x + level.y * squares.y < 0
-            axis = (isAcross ? level * -1 : level).halfAngle
-        }
-        let turned = points.map { ($0 - center).rotated(by: LayoutPoint(x: axis.x, y: -axis.y)) }
-        let flip = LayoutPoint(x: turned[0].x > 0 ? -1 : 1, y: turned[0].y < 0 ? -1 : 1)
-        return turned.map { LayoutPoint(x: $0.x * flip.x, y: $0.y * flip.y) }
-    }
-
-    /// Returns `given`, which has at least one position, with the missing positions filled in.
-    private func completing(_ given: [LayoutPoint?]) -> [LayoutPoint] {
-        var points = given.map { $0 ?? .zero }
-        let fixed = given.map { $0 != nil }
-        let anchors = fixed.indices.filter { fixed[$0] }
-        guard anchors.count < nodeCount else { return points }
-        var hops = [Int](repeating: -1, count: nodeCount)
-        var random = LayoutRandom()
-        for node in search(from: anchors, hops: &hops).dropFirst(anchors.count) {
-            let placed = neighbors[node].filter { hops[$0] < hops[node] }.map { points[$0] }
-            points[node] = placed.centroid + random.point()
-        }
-        // On a map, the number of hops to a distant node says little about its place.
-        let isMap = 2 * anchors.count > nodeCount
-        var model = StressModel(self, fixed: fixed, reach: isMap ? 2 : .max)
-        model.relax(&points, firstStep: 2 * model.longestDistance * model.longestDistance)
-        return points
+        return max(1e-9 * extent, median)
     }
 }

@@ -1,27 +1,43 @@
 /// A graph to be drawn or cut. Directions, self-loops and duplicate links make no difference.
 ///
-/// All results are deterministic.
+/// Nodes are numbers from 0. The extensions offer three operations, which are all deterministic:
+///
+/// - `points(keeping:)` gives each node a position in the plane.
+/// - `boxes(at:sizes:in:)` fits those positions into the cells of a terminal.
+/// - `bisection()` cuts the graph into two halves.
+///
+/// This file has the graph itself, and the searches that the operations share.
 package struct LayoutGraph: Sendable {
+    /// A connected part of a graph, with its nodes numbered from 0 again.
+    struct Component {
+        /// Entry i is the number that node i of `graph` has in the whole graph.
+        let nodes: [Int]
+        let graph: LayoutGraph
+    }
+
     /// Entry i holds the nodes that share a link with node i, in ascending order.
     let neighbors: [[Int]]
 
     /// Creates the graph in which node i is linked to `neighbors[i]`.
     package init(neighbors: [[Int]]) {
-        var incoming = [[Int]](repeating: [], count: neighbors.count)
+        // Enter each link at both of its ends.
+        var unsorted = [[Int]](repeating: [], count: neighbors.count)
         for node in neighbors.indices {
             for other in neighbors[node] where other != node {
-                incoming[other].append(node)
-                incoming[node].append(other)
+                unsorted[other].append(node)
+                unsorted[node].append(other)
             }
         }
-        // Transposing a symmetric graph sorts its lists.
-        var lists = [[Int]](repeating: [], count: neighbors.count)
-        for node in incoming.indices {
-            for other in incoming[node] where lists[other].last != node {
-                lists[other].append(node)
+
+        // Visit the nodes in ascending order, and append each to the lists of its neighbours. This
+        // sorts the lists, and a duplicate can only be the last entry.
+        var sorted = [[Int]](repeating: [], count: neighbors.count)
+        for node in unsorted.indices {
+            for other in unsorted[node] where sorted[other].last != node {
+                sorted[other].append(node)
             }
         }
-        self.neighbors = lists
+        self.neighbors = sorted
     }
 
     private init(sorted neighbors: [[Int]]) { self.neighbors = neighbors }
@@ -29,8 +45,8 @@ package struct LayoutGraph: Sendable {
     package var nodeCount: Int { neighbors.count }
 
     /// Each link once, with the lower node first.
-    var links: [(Int, Int)] {
-        var links: [(Int, Int)] = []
+    var links: [(first: Int, second: Int)] {
+        var links: [(first: Int, second: Int)] = []
         for node in neighbors.indices {
             for other in neighbors[node] where other > node { links.append((node, other)) }
         }
@@ -42,17 +58,24 @@ package struct LayoutGraph: Sendable {
         let links = links
         var count = 0
         for (index, (a, b)) in links.enumerated() {
-            for (c, d) in links[..<index]
-            where LayoutPoint.cross(points[a], points[b], points[c], points[d]) { count += 1 }
+            for (c, d) in links[..<index] {
+                if LayoutPoint.segmentsCross(points[a], points[b], points[c], points[d]) {
+                    count += 1
+                }
+            }
         }
         return count
     }
 
-    /// Returns up to `limit` nodes in breadth-first order, and sets their `hops`. Nodes whose
-    /// `hops` are not negative count as visited.
+    /// Returns up to `limit` nodes in breadth-first order, beginning with `origins`.
+    ///
+    /// For each node returned, the entry in `hops` becomes the distance from the nearest origin.
+    /// The search enters only nodes whose entry is negative, so callers start with -1 everywhere.
     func search(from origins: [Int], hops: inout [Int], limit: Int = .max) -> [Int] {
-        var (queue, head) = (origins, 0)
+        var queue = origins
+        var head = 0
         for origin in origins { hops[origin] = 0 }
+
         while head < queue.count && queue.count < min(limit, nodeCount) {
             let node = queue[head]
             head += 1
@@ -65,27 +88,34 @@ package struct LayoutGraph: Sendable {
         return queue
     }
 
+    /// Returns the distance from `origin` to each node; -1 where there is no path.
     func hops(from origin: Int) -> [Int] {
         var hops = [Int](repeating: -1, count: nodeCount)
         _ = search(from: [origin], hops: &hops)
         return hops
     }
 
-    /// The connected components, largest first. Node i of `graph` is `nodes[i]` of the whole.
-    var components: [(nodes: [Int], graph: LayoutGraph)] {
+    /// The connected components, largest first.
+    var components: [Component] {
         var hops = [Int](repeating: -1, count: nodeCount)
-        var rank = hops
-        var parts: [(nodes: [Int], graph: LayoutGraph)] = []
+        var numberInComponent = hops
+        var parts: [Component] = []
         for root in 0..<nodeCount where hops[root] < 0 {
             let found = search(from: [root], hops: &hops)
-            if found.count == nodeCount { return [(Array(0..<nodeCount), self)] }
+            if found.count == nodeCount {
+                return [Component(nodes: Array(0..<nodeCount), graph: self)]
+            }
+
             let nodes = found.sorted()
-            for index in nodes.indices { rank[nodes[index]] = index }
-            parts.append((nodes, LayoutGraph(sorted: nodes.map { neighbors[$0].map { rank[$0] } })))
+            for index in nodes.indices { numberInComponent[nodes[index]] = index }
+            let lists = nodes.map { node in neighbors[node].map { numberInComponent[$0] } }
+            parts.append(Component(nodes: nodes, graph: LayoutGraph(sorted: lists)))
         }
-        return ascending(parts.map { -Double($0.nodes.count) }).map { parts[$0] }
+
+        let largestFirst = sortedIndices(by: parts.map { -Double($0.nodes.count) })
+        return largestFirst.map { parts[$0] }
     }
 }
 
 /// Returns the indices of `keys` in ascending order of the keys; equal keys keep their order.
-func ascending(_ keys: [Double]) -> [Int] { keys.indices.sorted { keys[$0] < keys[$1] } }
+func sortedIndices(by keys: [Double]) -> [Int] { keys.indices.sorted { keys[$0] < keys[$1] } }

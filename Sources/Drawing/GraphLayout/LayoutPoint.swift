@@ -1,9 +1,15 @@
-/// A position in the plane, with y growing upwards.
+/// A position or a vector in the plane, with y growing upwards.
+///
+/// For rotations it also serves as the complex number x + iy, so that the layout needs no
+/// trigonometric functions.
 package struct LayoutPoint: Hashable, Sendable {
     package var x: Double
     package var y: Double
 
-    package init(x: Double, y: Double) { (self.x, self.y) = (x, y) }
+    package init(x: Double, y: Double) {
+        self.x = x
+        self.y = y
+    }
 
     static let zero = LayoutPoint(x: 0, y: 0)
 
@@ -19,57 +25,51 @@ package struct LayoutPoint: Hashable, Sendable {
         Self(x: point.x * factor, y: point.y * factor)
     }
 
-    /// Returns the product of two complex numbers, which adds their angles.
+    /// Returns the dot product.
+    func dot(_ other: Self) -> Double { x * other.x + y * other.y }
+
+    /// Returns the vector turned by the angle of `other`, and scaled by the length of `other`. This
+    /// is the product of the two as complex numbers.
     func rotated(by other: Self) -> Self {
         Self(x: x * other.x - y * other.y, y: x * other.y + y * other.x)
     }
 
-    /// The unit vector with half the angle.
+    /// The unit vector whose angle to the x axis is half that of this vector.
     var halfAngle: Self {
-        let sum = Self(x: x + length, y: y)
-        return sum.length > 1e-9 * length
-            ? sum * (1 / sum.length) : Self(x: x < 0 ? 0 : 1, y: x < 0 ? 1 : 0)
+        // The sum of two vectors of equal length bisects the angle between them.
+        let bisector = Self(x: x + length, y: y)
+        if bisector.length > 1e-9 * length { return bisector * (1 / bisector.length) }
+
+        // The sum vanishes if the vector points to the left, or is zero.
+        return x < 0 ? Self(x: 0, y: 1) : Self(x: 1, y: 0)
     }
 
-    /// Returns true if the segments from `a` to `b` and from `c` to `d` cross inside both.
-    static func cross(_ a: Self, _ b: Self, _ c: Self, _ d: Self) -> Bool {
+    /// Returns true if the segments from `a` to `b` and from `c` to `d` cross. Segments that only
+    /// touch do not cross.
+    static func segmentsCross(_ a: Self, _ b: Self, _ c: Self, _ d: Self) -> Bool {
+        /// Returns a positive number if `point` is left of the line, and a negative one if right.
         func side(_ start: Self, _ end: Self, _ point: Self) -> Double {
-            let (along, across) = (end - start, point - start)
+            let along = end - start
+            let across = point - start
             return along.x * across.y - along.y * across.x
         }
+        // The ends of each segment must lie on opposite sides of the other segment.
         return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0
     }
 }
 
 extension [LayoutPoint] {
+    /// The mean of the points; zero if there are none.
     var centroid: LayoutPoint { reduce(.zero, +) * (1 / Double(Swift.max(1, count))) }
 
     /// The lower left corner and the size of the bounding box.
     var bounds: (origin: LayoutPoint, size: LayoutPoint) {
-        var (low, high) = (first ?? .zero, first ?? .zero)
+        var low = first ?? .zero
+        var high = low
         for point in self {
             low = LayoutPoint(x: Swift.min(low.x, point.x), y: Swift.min(low.y, point.y))
             high = LayoutPoint(x: Swift.max(high.x, point.x), y: Swift.max(high.y, point.y))
         }
         return (low, high - low)
     }
-}
-
-/// SplitMix64. With it, and without the C library's functions, a layout is the same everywhere.
-struct LayoutRandom {
-    private var state: UInt64 = 0
-
-    /// Returns a number in 0..<`limit`, which is below 2³².
-    mutating func next(below limit: Int) -> Int {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = (state ^ state >> 30) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ mixed >> 27) &* 0x94D0_49BB_1331_11EB
-        return Int(((mixed >> 32) &* UInt64(limit)) >> 32)
-    }
-
-    /// Returns a number in 0..<1.
-    mutating func fraction() -> Double { Double(next(below: 1 << 30)) / Double(1 << 30) }
-
-    /// Returns a point in the unit square around the origin.
-    mutating func point() -> LayoutPoint { LayoutPoint(x: fraction() - 0.5, y: fraction() - 0.5) }
 }

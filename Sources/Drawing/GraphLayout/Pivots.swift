@@ -1,63 +1,96 @@
 /// A few nodes that are far from each other, and the hops from them to all nodes of a connected
 /// graph.
+///
+/// The distances to these pivots stand in for the distances between all pairs of nodes, which would
+/// take quadratic time. They give a first layout, and the long distances in a large `StressModel`.
 struct Pivots {
+    /// Entry k is the node that is pivot k.
     private(set) var nodes: [Int] = []
     /// `hops[k][i]` is the distance from pivot k to node i.
     private(set) var hops: [[Int]] = []
     /// Entry i is the index of the pivot nearest to node i.
     private(set) var nearest: [Int]
 
-    /// Chooses each pivot as far as possible from the previous ones.
+    /// Chooses node 0, and then each further pivot as far as possible from the previous ones.
     init(of graph: LayoutGraph, count: Int) {
         nearest = [Int](repeating: 0, count: graph.nodeCount)
-        var distances = [Int](repeating: .max, count: graph.nodeCount)
-        var next = 0
+        var hopsToNearest = [Int](repeating: .max, count: graph.nodeCount)
+        var farthest = 0
         for pivot in 0..<min(count, graph.nodeCount) {
-            let row = graph.hops(from: next)
-            nodes.append(next)
+            let row = graph.hops(from: farthest)
+            nodes.append(farthest)
             hops.append(row)
-            for node in row.indices where row[node] < distances[node] {
-                (distances[node], nearest[node]) = (row[node], pivot)
+
+            for node in row.indices where row[node] < hopsToNearest[node] {
+                hopsToNearest[node] = row[node]
+                nearest[node] = pivot
             }
-            for node in row.indices where distances[node] > distances[next] { next = node }
+            for node in row.indices where hopsToNearest[node] > hopsToNearest[farthest] {
+                farthest = node
+            }
         }
     }
 
-    /// Returns a layout of any scale by pivot MDS (Brandes and Pich, "Eigensolver methods for
-    /// progressive multidimensional scaling of large data", 2006). O(n k²) for k pivots.
-    func scaling() -> [LayoutPoint] {
-        let (count, nodeCount) = (nodes.count, nearest.count)
-        // The squared distances, centred in both directions.
-        var rows: [[Double]] = hops.map { $0.map { Double($0 * $0) } }
-        var means = [Double](repeating: 0, count: nodeCount)
-        for pivot in 0..<count {
-            let mean = rows[pivot].reduce(0, +) / Double(nodeCount)
-            Self.add(-mean, times: [Double](repeating: 1, count: nodeCount), to: &rows[pivot])
-            Self.add(1 / Double(count), times: rows[pivot], to: &means)
-        }
-        for pivot in 0..<count { Self.add(-1, times: means, to: &rows[pivot]) }
+    /// Returns a position for each node, at an arbitrary scale. O(n k²) for k pivots.
+    ///
+    /// The method is pivot MDS (Brandes and Pich, "Eigensolver methods for progressive
+    /// multidimensional scaling of large data", 2006). Each node has k coordinates, which are its
+    /// squared distances to the pivots. These are projected onto the two directions in which they
+    /// vary most: the leading eigenvectors of a k × k matrix.
+    func roughLayout() -> [LayoutPoint] {
+        let rows = centeredSquaredDistances()
         let products: [[Double]] = rows.map { row in rows.map { Self.dot(row, $0) } }
 
         var random = LayoutRandom()
-        var (vectors, axes) = ([[Double]](), [[Double]]())
-        for _ in 0..<2 {
-            var vector: [Double] = nodes.map { _ in random.fraction() }
-            for _ in 0..<100 {
-                vector = products.map { Self.dot($0, vector) }
-                for other in vectors {
-                    Self.add(-Self.dot(other, vector), times: other, to: &vector)
-                }
-                let length = max(1e-100, Self.dot(vector, vector).squareRoot())
-                vector = vector.map { $0 / length }
-            }
-            var axis = [Double](repeating: 0, count: nodeCount)
-            for pivot in 0..<count { Self.add(vector[pivot], times: rows[pivot], to: &axis) }
-            // The length is the square of the extent that the axis should have.
-            let root = max(1e-100, Self.dot(axis, axis).squareRoot().squareRoot())
-            vectors.append(vector)
-            axes.append(axis.map { $0 / root })
+        let first = Self.leadingEigenvector(of: products, orthogonalTo: nil, using: &random)
+        let second = Self.leadingEigenvector(of: products, orthogonalTo: first, using: &random)
+
+        let xs = coordinates(of: rows, along: first)
+        let ys = coordinates(of: rows, along: second)
+        return (0..<nodeCount).map { LayoutPoint(x: xs[$0], y: ys[$0]) }
+    }
+
+    private var nodeCount: Int { nearest.count }
+
+    /// Returns the squares of `hops`, shifted so that each row and each column has the mean 0.
+    private func centeredSquaredDistances() -> [[Double]] {
+        var rows: [[Double]] = hops.map { row in row.map { Double($0 * $0) } }
+        var columnMeans = [Double](repeating: 0, count: nodeCount)
+        for pivot in nodes.indices {
+            let rowMean = rows[pivot].reduce(0, +) / Double(nodeCount)
+            Self.add(-rowMean, times: [Double](repeating: 1, count: nodeCount), to: &rows[pivot])
+            Self.add(1 / Double(nodes.count), times: rows[pivot], to: &columnMeans)
         }
-        return (0..<nodeCount).map { LayoutPoint(x: axes[0][$0], y: axes[1][$0]) }
+        for pivot in nodes.indices { Self.add(-1, times: columnMeans, to: &rows[pivot]) }
+        return rows
+    }
+
+    /// Returns one coordinate for each node: its column of `rows`, projected onto `direction`.
+    private func coordinates(of rows: [[Double]], along direction: [Double]) -> [Double] {
+        var axis = [Double](repeating: 0, count: nodeCount)
+        for pivot in nodes.indices { Self.add(direction[pivot], times: rows[pivot], to: &axis) }
+
+        // The distances were squared, so the vector has the square of the length that it should
+        // have.
+        let rootOfLength = max(1e-100, Self.dot(axis, axis).squareRoot().squareRoot())
+        return axis.map { $0 / rootOfLength }
+    }
+
+    // MARK: Linear algebra
+
+    /// Approximates the unit eigenvector with the largest eigenvalue, by power iteration from a
+    /// random vector. If `known` is that eigenvector, the result is the next one.
+    private static func leadingEigenvector(
+        of matrix: [[Double]], orthogonalTo known: [Double]?, using random: inout LayoutRandom
+    ) -> [Double] {
+        var vector: [Double] = matrix.map { _ in random.fraction() }
+        for _ in 0..<100 {
+            vector = matrix.map { dot($0, vector) }
+            if let known { add(-dot(known, vector), times: known, to: &vector) }
+            let length = max(1e-100, dot(vector, vector).squareRoot())
+            vector = vector.map { $0 / length }
+        }
+        return vector
     }
 
     private static func dot(_ left: [Double], _ right: [Double]) -> Double {

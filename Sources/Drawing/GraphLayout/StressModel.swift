@@ -1,12 +1,17 @@
-/// The distances that pairs of nodes in a connected graph should have, and their minimization by
-/// stochastic gradient descent (Zheng, Pawar and Goodman, "Graph drawing by stochastic gradient
-/// descent", 2018).
+/// The distances that pairs of nodes in a connected graph should have in a drawing, and a way to
+/// move the nodes towards them. `LayoutGraph.points(keeping:)` is built on it.
+///
+/// Two nodes that are h hops apart should be drawn at distance h. Each such wish is a term, which
+/// acts like a spring. The stress of a layout is the weighted sum of the terms' squared errors.
+/// `relax` lowers it by stochastic gradient descent (Zheng, Pawar and Goodman, "Graph drawing by
+/// stochastic gradient descent", 2018).
 struct StressModel {
+    /// The wish that two nodes be `distance` apart.
     private struct Term {
         let first: Int32
         let second: Int32
         let distance: Float
-        /// The weight with which the term moves each of its nodes.
+        /// The weight with which the term moves each of its nodes; 0 leaves the node in place.
         let firstWeight: Float
         let secondWeight: Float
     }
@@ -14,8 +19,12 @@ struct StressModel {
     /// The largest number of nodes for which all pairs have a term.
     static let denseLimit = 700
 
+    /// The step size with which `relax` ends.
+    private static let lastStep = 0.004
+
     private var terms: [Term] = []
     private var random = LayoutRandom()
+    /// The largest distance of a term, and at least 1.
     private(set) var longestDistance = 1.0
 
     var termCount: Int { terms.count }
@@ -29,42 +38,64 @@ struct StressModel {
         let fixed = fixed ?? [Bool](repeating: false, count: count)
         let isDense = count <= Self.denseLimit
         let nearCount = isDense ? count : max(4, min(100, 300_000 / count))
+
         var hops = [Int](repeating: -1, count: count)
         for node in 0..<count where !fixed[node] {
+            // The search finds at least the node itself and all its neighbours.
             let limit = max(nearCount, graph.neighbors[node].count + 1)
             for other in graph.search(from: [node], hops: &hops, limit: limit) {
+                // If the search from `other` is sure to find `node` too, the two share one term,
+                // which moves both. The lower node adds it.
                 let isMutual = (isDense || hops[other] == 1) && !fixed[other]
-                if other != node, hops[other] <= reach, !isMutual || other > node {
-                    add(node, other, hops: hops[other], weights: (1, isMutual ? 1 : 0))
+                let isAddedByOther = isMutual && other < node
+                if other != node, hops[other] <= reach, !isAddedByOther {
+                    addTerm(
+                        node, other, hops: hops[other], firstFactor: 1,
+                        secondFactor: isMutual ? 1 : 0)
                 }
+                // Reset the entry for the next search.
                 hops[other] = -1
             }
         }
-        if !isDense && reach == .max { addPivots(of: graph, fixed: fixed) }
+
+        if !isDense && reach == .max { addPivotTerms(of: graph, fixed: fixed) }
         shuffle()
     }
 
-    private mutating func add(_ first: Int, _ second: Int, hops: Int, weights: (Float, Float)) {
+    /// Adds a term whose weights are the two factors divided by the square of `hops`.
+    private mutating func addTerm(
+        _ first: Int, _ second: Int, hops: Int, firstFactor: Float, secondFactor: Float
+    ) {
         let distance = Float(hops)
         let weight = 1 / (distance * distance)
         longestDistance = max(longestDistance, Double(hops))
         terms.append(
             Term(
                 first: Int32(first), second: Int32(second), distance: distance,
-                firstWeight: weights.0 * weight, secondWeight: weights.1 * weight))
+                firstWeight: firstFactor * weight, secondWeight: secondFactor * weight))
     }
 
-    private mutating func addPivots(of graph: LayoutGraph, fixed: [Bool]) {
+    /// Adds terms that move each node to its distance from each pivot, but do not move the pivot.
+    ///
+    /// A pivot's region is the nodes to which it is the nearest pivot. A term over h hops counts as
+    /// many times as the region has nodes within h / 2 hops of the pivot.
+    private mutating func addPivotTerms(of graph: LayoutGraph, fixed: [Bool]) {
         let pivots = Pivots(of: graph, count: max(6, min(150, 600_000 / graph.nodeCount)))
-        for (index, hops) in pivots.hops.enumerated() {
-            // Entry d is the number of the pivot's own nodes within d hops.
-            var within = [Float](repeating: 0, count: (hops.max() ?? 0) + 1)
-            for node in hops.indices where pivots.nearest[node] == index { within[hops[node]] += 1 }
-            for distance in within.indices.dropFirst() { within[distance] += within[distance - 1] }
+        for (pivot, hops) in pivots.hops.enumerated() {
+            // Entry d becomes the number of nodes in the region within d hops of the pivot.
+            var countWithin = [Float](repeating: 0, count: (hops.max() ?? 0) + 1)
+            for node in hops.indices where pivots.nearest[node] == pivot {
+                countWithin[hops[node]] += 1
+            }
+            for distance in countWithin.indices.dropFirst() {
+                countWithin[distance] += countWithin[distance - 1]
+            }
+
+            // The pivot's neighbours already have a term with it.
             for node in hops.indices where hops[node] > 1 && !fixed[node] {
-                add(
-                    node, pivots.nodes[index], hops: hops[node],
-                    weights: (within[hops[node] / 2], 0))
+                addTerm(
+                    node, pivots.nodes[pivot], hops: hops[node],
+                    firstFactor: countWithin[hops[node] / 2], secondFactor: 0)
             }
         }
     }
@@ -73,19 +104,30 @@ struct StressModel {
         for index in terms.indices { terms.swapAt(index, random.next(below: index + 1)) }
     }
 
-    /// Moves the points towards less stress, with links of length 1. A term is satisfied at once
-    /// while the step size is above the square of its distance.
+    /// Moves the points towards less stress, with links of length 1.
+    ///
+    /// Each epoch applies every term once, and the step size falls from epoch to epoch. A term is
+    /// satisfied at once while the step size is above the square of its distance. So a large
+    /// `firstStep` rearranges the whole layout, and a small one only refines it.
     mutating func relax(_ points: inout [LayoutPoint], firstStep: Double) {
-        // The step size falls geometrically, in 2^roots epochs.
-        let roots = terms.count < 5_000 ? 6 : 5
-        var (step, decay) = (firstStep, 0.004 / firstStep)
-        for _ in 0..<roots { decay = decay.squareRoot() }
-        for epoch in 0...(1 << roots) {
+        // The step size falls geometrically to `lastStep`. The number of times that it falls is a
+        // power of two, so that repeated square roots give the factor.
+        let rootCount = terms.count < 5_000 ? 6 : 5
+        let lastEpoch = 1 << rootCount
+        var decay = Self.lastStep / firstStep
+        for _ in 0..<rootCount { decay = decay.squareRoot() }
+
+        var step = firstStep
+        for epoch in 0...lastEpoch {
             if terms.count < 50_000 && epoch % 2 == 0 { shuffle() }
             for term in terms {
-                let (first, second) = (Int(term.first), Int(term.second))
+                let first = Int(term.first)
+                let second = Int(term.second)
                 var offset = points[first] - points[second]
+                // Points in the same place need some direction in which to separate.
                 if offset.x == 0 && offset.y == 0 { offset = random.point() * 1e-3 }
+
+                // If both nodes make this whole move, they end up at the term's distance.
                 let length = max(1e-9, offset.length)
                 let move = offset * (0.5 - 0.5 * Double(term.distance) / length)
                 points[first] = points[first] - move * min(1, step * Double(term.firstWeight))
@@ -95,7 +137,7 @@ struct StressModel {
         }
     }
 
-    /// Returns the weighted sum of the squared errors.
+    /// Returns the weighted sum of the squared errors of all terms.
     func stress(of points: [LayoutPoint]) -> Double {
         var sum = 0.0
         for term in terms {
@@ -108,7 +150,10 @@ struct StressModel {
 
     /// Returns the points at the scale that has the least stress.
     func scaled(_ points: [LayoutPoint]) -> [LayoutPoint] {
-        var (product, square) = (0.0, 1e-100)
+        // By least squares, the factor is Σ(weight × distance × length) / Σ(weight × length²). The
+        // divisor starts just above 0, in case all lengths are 0.
+        var product = 0.0
+        var square = 1e-100
         for term in terms {
             let length = (points[Int(term.first)] - points[Int(term.second)]).length
             product += Double(term.firstWeight * term.distance) * length
