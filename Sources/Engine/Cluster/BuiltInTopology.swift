@@ -95,7 +95,7 @@ extension Overlay {
 
     /// Returns true if this is `total` with more nodes than `nodeCounts` allows. The links are then
     /// implicit: a simulation does not store them one by one, and nothing may flood it.
-    package func isImplicit(nodeCount: Int) -> Bool {
+    package func isImplicitCompleteGraph(nodeCount: Int) -> Bool {
         nodeCount > nodeCounts.upperBound && self == .total
     }
 
@@ -125,8 +125,12 @@ extension Overlay {
     /// Node i sends to (2i+1) mod n and (2i+2) mod n. The links are directed, and do not form a
     /// tree.
     ///
-    /// It is a generalised de Bruijn graph with 2n arcs and diameter ceil(log2 n). The modulus
-    /// makes nodes n-1 and n-2 neighbours of themselves.
+    /// In k hops, a value reaches 2^k consecutive node numbers, modulo n, so ceil(log2 n) hops are
+    /// enough from any origin. For 25 nodes, that is five hops where the grid needs eight. In
+    /// return, the heap has fewer redundant paths.
+    ///
+    /// It is a generalised de Bruijn graph with 2n arcs. The modulus makes nodes n-1 and n-2
+    /// neighbours of themselves.
     package static let heap = Overlay("heap", drawnAs: .tree(2), isUndirected: false) {
         index, nodeCount in [(2 * index + 1) % nodeCount, (2 * index + 2) % nodeCount]
     }
