@@ -143,7 +143,7 @@ package struct ClusterCaption {
 
         // The nodes of a protocol file may reach fewer nodes than their links do, or more.
         guard !snapshot.blockedLinks.isEmpty, !snapshot.runsProtocolFile else { return nil }
-        let reachableCount = snapshot.audience(of: focus).count
+        let reachableCount = snapshot.reachableNodes(of: focus).count
         guard reachableCount < live, focus.holderCount > 0 else { return nil }
 
         let share = StyledText.metric("\(reachableCount.grouped) of \(live.grouped)")

@@ -10,7 +10,7 @@ import Engine
 /// Every part comes as a list of alternatives, longest or best first. The functions here combine
 /// the lists in order of preference, and `line(of:after:within:)` picks what fits. "Essential"
 /// entries explain numbers in the picture, such as the `[3]` of a batch, and outrank the others.
-/// `symbolLegend` explains the symbols with which a protocol marks nodes; it may be empty.
+/// `nodeMarkLegend` explains the symbols with which a protocol marks nodes; it may be empty.
 extension ClusterPane {
     /// The width of the space between two parts of the legend.
     private static let gapColumns = 2
@@ -25,8 +25,8 @@ extension ClusterPane {
         guard arrivalMap != nil else { return .empty }
 
         let essentials = essentialEntries(in: layout)
-        let withNodeMarks = essentials.map { StyledText.joining([symbolLegend, $0]) }
-        let onlyNodeMarks = StyledText.joining([symbolLegend, .empty])
+        let withNodeMarks = essentials.map { StyledText.joining([nodeMarkLegend, $0]) }
+        let onlyNodeMarks = StyledText.joining([nodeMarkLegend, .empty])
         let choices = withNodeMarks + essentials + [onlyNodeMarks]
         return line(of: choices, after: scales(in: layout), within: columns)
     }
@@ -94,7 +94,7 @@ extension ClusterPane {
         let starts = snapshot.sendsBatches ? [longestEssential] : essentials
         let withSymbols = starts.flatMap { start in symbols.map { StyledText.joining([start, $0]) }
         }
-        let withNodeMarks = essentials.map { StyledText.joining([symbolLegend, $0]) }
+        let withNodeMarks = essentials.map { StyledText.joining([nodeMarkLegend, $0]) }
         let preferred = leavingRoomForHeading(withSymbols + withNodeMarks.dropLast())
         let choices = preferred + withNodeMarks + essentials
 
@@ -166,7 +166,7 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let main = mainEntries(in: layout)
         let mesh = meshSymbols(in: layout)
-        let nodeMarks = symbolLegend
+        let nodeMarks = nodeMarkLegend
 
         var repair: StyledText?
         if explainsRepair, let arrivalMap, !arrivalMap.repairedNodes.isEmpty,

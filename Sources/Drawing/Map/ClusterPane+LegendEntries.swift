@@ -152,7 +152,7 @@ extension ClusterPane {
         let signs = ClusterGlyphs(glyphs)
         let bracketed = ClusterGlyphs.batch(of: 3)
         let overlay = snapshot.drawnOverlay.base
-        if overlay.hasMinorLinks, layout.size.columns == 3 { return [bracketed] }
+        if overlay.hasLinksOutsideTree, layout.size.columns == 3 { return [bracketed] }
         guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
             return [bracketed]
         }

@@ -21,7 +21,7 @@ extension ClusterPane {
     }
 
     /// The meanings of the marks without colours. Those of a protocol file have none.
-    var symbolLegend: StyledText {
+    var nodeMarkLegend: StyledText {
         let groups = snapshot.runsProtocolFile ? [] : symbolMarking?.groups ?? []
         return .joining(
             groups.map { .sign($0.mark.symbol, .metric) + .faint(" \($0.mark.meaning)") })
@@ -74,12 +74,12 @@ extension ClusterPane {
     }
 
     /// Returns the protocol's sentence below the picture in at most `columns`; nil if it has none.
-    /// With `hasHeadline`, it states the protocol's result, because no other pane does.
-    package func protocolCaption(within columns: Int, hasHeadline: Bool = true) -> StyledText? {
+    /// With `givesResult`, it states the protocol's result, because no other pane does.
+    package func protocolCaption(within columns: Int, givesResult: Bool = true) -> StyledText? {
         var versions = marking?.caption?.versions ?? []
         var tone = marking?.caption?.tone ?? .neutral
         // A headline about another value than the one in focus is not shown.
-        if hasHeadline, let headline = snapshot.protocolState.headline, !headline.captions.isEmpty,
+        if givesResult, let headline = snapshot.protocolState.headline, !headline.captions.isEmpty,
             headline.value == nil || headline.value == focus?.value
         {
             versions = headline.captions

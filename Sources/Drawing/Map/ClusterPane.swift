@@ -238,7 +238,7 @@ package struct ClusterPane {
                 input.ranks = nodes.indices.map { overlay.editNumber(of: NodeID($0)) }
             }
         }
-        input.isHeap = overlay.base.hasMinorLinks
+        input.isHeap = overlay.base.hasLinksOutsideTree
         input.isSerpentine = overlay.base.outline == .line
         input.added = overlay.addedArcs
         return LinkPlan.plan(for: input)

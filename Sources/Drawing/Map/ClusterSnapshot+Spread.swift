@@ -59,7 +59,7 @@ extension ClusterSnapshot {
     }
 
     /// Returns the live nodes that have a value or can still get it despite the current cuts.
-    package func audience(of spread: ValueSpread) -> NodeSet {
+    package func reachableNodes(of spread: ValueSpread) -> NodeSet {
         let liveNodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
         // A message that was under way at the cut may still arrive.
         let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
@@ -94,7 +94,9 @@ extension ClusterSnapshot {
     }
 
     /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
-    package var hasImplicitLinks: Bool { overlay.isImplicit(nodeCount: neighbors.count) }
+    package var hasImplicitLinks: Bool {
+        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
+    }
 
     /// True if nodes collect values, and send them in batches.
     package var sendsBatches: Bool { scenario.broadcastProtocol.batching != .eager }

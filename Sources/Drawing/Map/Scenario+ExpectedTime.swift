@@ -61,7 +61,7 @@ extension Scenario {
         let side = Overlay.gridSide(nodeCount: nodeCount)
         guard side > Self.leastHopCount, overlay != .grid else { return side }
         // An implicit topology is a complete graph.
-        guard !overlay.isImplicit(nodeCount: nodeCount) else { return 1 }
+        guard !overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return 1 }
 
         let diameter = Self.diameters.value(for: Graph(overlay: overlay, nodeCount: nodeCount)) {
             overlay.graph(nodeCount: nodeCount).hopStatistics(stepLimit: 0, sampleLimit: 1)?

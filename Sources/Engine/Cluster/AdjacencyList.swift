@@ -31,7 +31,7 @@ struct AdjacencyList: Sendable {
 
     /// Creates the links of `overlay` between `nodeCount` nodes.
     init(_ overlay: Overlay, nodeCount: Int) {
-        if overlay.isImplicit(nodeCount: nodeCount) {
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             // A complete graph that is too large to store link by link.
             self.init(completeGraphOf: nodeCount)
         } else if let formula = overlay.formula {

@@ -13,14 +13,14 @@ extension Overlay {
 
     /// True if the nodes are drawn as a tree, but the links of `base` do not form that tree. This
     /// is the case for `heap`, whose directed links also lead from the leaves back up.
-    package var hasMinorLinks: Bool {
+    package var hasLinksOutsideTree: Bool {
         if case .tree = outline { !source.isUndirected } else { false }
     }
 
-    /// Returns true if the link is minor: the topology `hasMinorLinks`, and this link does not lead
+    /// Returns true if the link is minor: the topology `hasLinksOutsideTree`, and this link does not lead
     /// from a parent to its child in the tree in which the nodes are drawn.
     package func isMinor(from source: NodeID, to destination: NodeID) -> Bool {
-        guard hasMinorLinks, case .tree(let arity) = outline else { return false }
+        guard hasLinksOutsideTree, case .tree(let arity) = outline else { return false }
         let parent = (destination.index - 1) / arity
         return parent != source.index
     }

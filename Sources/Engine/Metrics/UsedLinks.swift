@@ -10,18 +10,18 @@ struct UsedLinks: Sendable {
     static let maxNodes = 200
 
     /// The adjacency lists of the suggested topology.
-    let told: [[NodeID]]
+    let suggested: [[NodeID]]
     /// The nodes to which each node is linked, in either direction.
     private var used: [NodeSet]
     /// True while all messages have followed the suggested topology.
-    private(set) var areTold = true
+    private(set) var followsSuggestion = true
     /// The time at which the newest link was first used.
     private var latest = Instant.zero
 
     /// Creates the links of a cluster of `nodeCount` nodes. `overlay` is the suggested topology;
     /// nil if there is none.
     init(nodeCount: Int, overlay: Overlay?) {
-        told =
+        suggested =
             overlay?.neighbors(nodeCount: nodeCount) ?? Array(repeating: [], count: nodeCount)
         used = Array(repeating: NodeSet(), count: nodeCount)
     }
@@ -36,15 +36,17 @@ struct UsedLinks: Sendable {
         latest = now
 
         // Either direction of a suggested link counts, because replies go back over the same link.
-        if !told[source.index].contains(destination) && !told[destination.index].contains(source) {
-            areTold = false
+        if !suggested[source.index].contains(destination)
+            && !suggested[destination.index].contains(source)
+        {
+            followsSuggestion = false
         }
     }
 
     /// Returns the neighbours of each node at `now`, and the topology that they form if it differs
     /// from the suggested topology.
     func shown(at now: Instant) -> (neighbors: [[NodeID]], observedOverlay: Overlay?) {
-        if areTold { return (told, nil) }
+        if followsSuggestion { return (suggested, nil) }
         guard let overlay = overlay(at: now) else { return (used.map(Array.init), nil) }
         return (overlay.neighbors(nodeCount: used.count), overlay)
     }

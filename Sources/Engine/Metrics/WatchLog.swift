@@ -23,7 +23,7 @@ struct WatchLog: Sendable {
     /// The links that a protocol file uses; nil unless it ignores the topology.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
-    private(set) var alarms: SuspicionLog
+    private(set) var suspicions: SuspicionLog
     /// The latest message delivered, which brought the values learned next.
     private var carrier = (
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
@@ -44,7 +44,7 @@ struct WatchLog: Sendable {
     /// Creates an empty log of a cluster of `nodeCount` nodes.
     init(nodeCount: Int) {
         loads = Array(repeating: NodeLoad(), count: nodeCount)
-        alarms = SuspicionLog(nodeCount: nodeCount)
+        suspicions = SuspicionLog(nodeCount: nodeCount)
         redundancy = RedundancyLog(nodeCount: nodeCount)
     }
 
@@ -73,9 +73,9 @@ struct WatchLog: Sendable {
         case .learned(let node, let value, let source):
             learn(value, by: node, from: source, at: instant)
         case .believed(let node, let status, let other):
-            alarms.add(StatusChange(at: instant, by: node, status: status, node: other))
+            suspicions.add(StatusChange(at: instant, by: node, status: status, node: other))
         case .nodes(let nodes, let change):
-            alarms.add(OutageChange(at: instant, nodes: nodes, change: change))
+            suspicions.add(OutageChange(at: instant, nodes: nodes, change: change))
         case .changed(let change):
             defer { change.apply(to: &scenario) }
             guard change.beginsPeriod(in: scenario) else { break }

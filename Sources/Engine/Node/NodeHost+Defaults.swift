@@ -51,7 +51,7 @@ extension NodeHost {
 
     package var isLookingAhead: Bool { mutating get { false } }
 
-    package var isStopped: Bool { mutating get { false } }
+    package var hasFailed: Bool { mutating get { false } }
 
     package mutating func expect(_ event: ExpectedEvent) {}
 

@@ -98,7 +98,7 @@ package protocol NodeHost {
     /// to `expect`, and runs no handler.
     var isLookingAhead: Bool { mutating get }
     /// True once `stop` has been called.
-    var isStopped: Bool { mutating get }
+    var hasFailed: Bool { mutating get }
 
     /// Collects an event while the host is looking ahead.
     mutating func expect(_ event: ExpectedEvent)

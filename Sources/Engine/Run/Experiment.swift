@@ -36,7 +36,9 @@ public struct Experiment: Sendable {
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
         let states = cluster.valueStates(inFlight: nil, groups.measurements)
-        return (report.addingConvergence(of: cluster, states, groups.measurements), groups.report)
+        return (
+            report.addingSimulationResults(of: cluster, states, groups.measurements), groups.report
+        )
     }
 
     /// Repeats the same run and returns the journey of one value through it: how the value spread,

@@ -189,7 +189,8 @@ package struct MeteredRun: Sendable {
 
     /// The number of directed links. An implicit topology links all nodes, and stores no links.
     private var linkCount: Int {
-        let isImplicit = cluster.simulation.current.overlay.isImplicit(nodeCount: nodeCount)
+        let isImplicit = cluster.simulation.current.overlay.isImplicitCompleteGraph(
+            nodeCount: nodeCount)
         return isImplicit ? nodeCount * (nodeCount - 1) : cluster.simulation.links.storedCount
     }
 

@@ -1,7 +1,7 @@
 /// The results of one run, from which the programs print their reports and compute most metrics.
 ///
 /// A report is built in two steps. The initializer takes what follows from the trace, which real
-/// nodes have too. For a simulated run, `addingConvergence` then adds what only the simulation
+/// nodes have too. For a simulated run, `addingSimulationResults` then adds what only the simulation
 /// knows, such as why a value is missing.
 ///
 /// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
@@ -184,7 +184,7 @@ public struct RunReport: Sendable {
 
     /// Returns the report with the results that only the simulation of `cluster` knows. A run that
     /// does not measure itself needs `measurements`.
-    func addingConvergence(
+    func addingSimulationResults(
         of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
     ) -> RunReport {
         var report = self
@@ -266,7 +266,7 @@ extension SimulatedCluster {
             on: simulation.measurements,
             workload: simulation.measurements.workload(in: simulation.holdings),
             of: simulation.scenario, digest: simulation.digest.value, at: now, in: phase
-        ).addingConvergence(of: self, states)
+        ).addingSimulationResults(of: self, states)
         if simulation.isObserved {
             report.valueCost = valueCost(of: report.traffic, since: .zero, states)
         }

@@ -176,7 +176,7 @@ public struct WatchedRun: Sendable {
         report.valueCost = cluster.valueCost(of: report.traffic, since: .zero, states)
 
         guard let simulated = cluster as? SimulatedCluster else { return report }
-        return report.addingConvergence(of: simulated, states)
+        return report.addingSimulationResults(of: simulated, states)
     }
 
     /// The report if the run ends now, as it does at the end of a dashboard session. The nodes of a

@@ -30,7 +30,7 @@ extension Simulation {
     }
 
     /// True if the run has no stream of operations. `startRounds` arranges its only value, if any.
-    private var sendsSingleValue: Bool { scenario.endsAtConvergence && !isLive }
+    private var sendsSingleValue: Bool { scenario.endsAtConvergence && !hasRealNodes }
 
     /// Starts the operation that is due now. If all clients are busy, the first to become idle
     /// starts it.
@@ -110,7 +110,7 @@ extension Simulation {
     /// Starts the final reads. With real nodes, it first waits until no client has an open
     /// operation.
     mutating func beginFinalReads(_ nodes: inout some ClusterNodes) {
-        if isLive && clients.openCount > 0 {
+        if hasRealNodes && clients.openCount > 0 {
             return queue.insert(.finalReads, at: now + .milliseconds(10))
         }
         awaitsLastReplies = true
@@ -137,7 +137,7 @@ extension Simulation {
 
         // On an ideal network, a running simulated node is sure to reply. `hold` schedules the
         // time-out if the node turns out to be stopped.
-        let needsTimeout = !isIdeal || isLive
+        let needsTimeout = !isIdeal || hasRealNodes
         if areClientsTimed && needsTimeout {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }

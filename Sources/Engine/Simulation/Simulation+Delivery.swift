@@ -147,7 +147,7 @@ extension Simulation {
     /// the node is down.
     mutating func hold(_ item: TransitItem) {
         // On an ideal network, `invoke` schedules no time-out, because a running node replies.
-        if isIdeal && !isLive, case .request(let operation) = item {
+        if isIdeal && !hasRealNodes, case .request(let operation) = item {
             queue.insert(.timeout(operation), at: now + Self.clientTimeout)
         }
 
@@ -251,12 +251,12 @@ extension Simulation {
     /// machine adds its own delay.
     private mutating func threadDelay() -> TimeSpan {
         let delay = delayRandom.threadDelay()
-        return isLive ? min(delay, .milliseconds(1)) : delay
+        return hasRealNodes ? min(delay, .milliseconds(1)) : delay
     }
 
     /// Returns the time that a simulated node takes to process a message; zero for a real node,
     /// whose processing time is real.
-    private mutating func nodeDelay() -> TimeSpan { isLive ? .zero : delayRandom.nodeDelay() }
+    private mutating func nodeDelay() -> TimeSpan { hasRealNodes ? .zero : delayRandom.nodeDelay() }
 }
 
 extension Message {

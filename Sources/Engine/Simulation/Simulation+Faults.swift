@@ -51,7 +51,7 @@ extension Simulation {
     mutating func endOperations(_ nodes: inout some ClusterNodes) {
         guard scenario.workload.hasFinalReads else { return awaitLastReplies() }
 
-        if isLive {
+        if hasRealNodes {
             // As in Maelstrom, faults end and recovery begins when the last client has its reply or
             // has timed out.
             isEndOverdue = clients.openCount > 0

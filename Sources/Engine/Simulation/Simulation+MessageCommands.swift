@@ -8,7 +8,7 @@ extension Simulation {
     /// Applies `command` to its message in flight, or keeps it until the message is sent. Does
     /// nothing if the message has arrived or is lost. O(pending events).
     mutating func alter(_ command: MessageCommand) {
-        guard !isLive else { return }
+        guard !hasRealNodes else { return }
 
         // A link may carry several messages, and a duplicated message has several copies.
         let oldest = queuedMessages.filter { command.applies(to: $0.message) }

@@ -83,7 +83,7 @@ extension Simulation: NodeHost {
     mutating func expect(_ event: ExpectedEvent) { expectedEvents?.append(event) }
 
     /// True if a mistake in a protocol file has ended the run.
-    var isStopped: Bool { failure != nil }
+    var hasFailed: Bool { failure != nil }
 
     mutating func stop(after failure: ProtocolFailure) {
         var failure = failure

@@ -36,7 +36,7 @@ extension Simulation {
     mutating func startRounds(_ nodes: inout some ClusterNodes) {
         adoptMonitor()
         scheduleEndOfRound()
-        guard scenario.endsAtConvergence, !hasOwnGoal, !isLive else { return }
+        guard scenario.endsAtConvergence, !hasOwnGoal, !hasRealNodes else { return }
 
         // After a warm-up, it is `operate` that broadcasts the value.
         let start = Instant.zero + scenario.workload.warmUp
@@ -57,7 +57,7 @@ extension Simulation {
 
     /// Schedules a test for the last microsecond of the round, if the run needs tests.
     mutating func scheduleEndOfRound() {
-        guard !convergence.isScheduled, !isLive else { return }
+        guard !convergence.isScheduled, !hasRealNodes else { return }
         guard scenario.endsAtConvergence || hasOwnGoal else { return }
 
         convergence.isScheduled = true
@@ -103,7 +103,8 @@ extension Simulation {
 
     /// Starts the monitor of the current protocol, and schedules its first sample if one is needed.
     private mutating func adoptMonitor() {
-        convergence.monitor = isLive ? nil : current.broadcastProtocol.traits.reporting.monitor
+        convergence.monitor =
+            hasRealNodes ? nil : current.broadcastProtocol.traits.reporting.monitor
         convergence.monitor?.restart(at: now)
 
         // Samples are for the dashboard, and for a buffered trace of a protocol file with records.

@@ -45,7 +45,7 @@ struct Simulation: Sendable {
     let isIdeal: Bool
     /// True if the nodes are real processes. They reply asynchronously, and take real time to
     /// process a message.
-    let isLive: Bool
+    let hasRealNodes: Bool
     /// The queues of the nodes on Maelstrom's network; empty in an ideal network.
     var inboxes: [Inbox]
     /// The random numbers for the delays of threads and nodes.
@@ -137,7 +137,7 @@ struct Simulation: Sendable {
     /// do not affect them.
     init(
         _ scenario: Scenario, isMeasured: Bool, isObserved: Bool = false, serviceCount: Int = 0,
-        isLive: Bool = false
+        hasRealNodes: Bool = false
     ) {
         precondition(isMeasured || !isObserved, "a run that a person watches must be measured")
         let addressCount = scenario.nodeCount + serviceCount
@@ -153,7 +153,7 @@ struct Simulation: Sendable {
 
         network = Network(model: scenario.network, seed: scenario.seed)
         isIdeal = scenario.network.delivery == .ideal
-        self.isLive = isLive
+        self.hasRealNodes = hasRealNodes
         inboxes = isIdeal ? [] : Array(repeating: Inbox(), count: addressCount)
         delayRandom = RandomStream(seed: scenario.seed, purpose: .delay)
 
@@ -166,7 +166,7 @@ struct Simulation: Sendable {
         clients = Clients(
             workload: scenario.workload, nodeCount: scenario.nodeCount,
             random: RandomStream(seed: scenario.seed, purpose: .workload))
-        pacer = isLive ? nil : ValuePacer(scenario)
+        pacer = hasRealNodes ? nil : ValuePacer(scenario)
 
         faultRandom = RandomStream(seed: scenario.seed, purpose: .faults)
         timelines = NemesisTimeline.timelines(of: scenario.nemesis)
@@ -193,13 +193,13 @@ struct Simulation: Sendable {
 
     /// Builds the links of the current topology.
     mutating func buildLinks() {
-        if isLive { return }
+        if hasRealNodes { return }
         connectionVersion += 1
         links = AdjacencyList(current.overlay, nodeCount: current.nodeCount)
 
         guard isObserved else { return }
         neighborLists =
-            current.overlay.isImplicit(nodeCount: current.nodeCount)
+            current.overlay.isImplicitCompleteGraph(nodeCount: current.nodeCount)
             ? Array(repeating: [], count: current.nodeCount) : links.lists
     }
 
@@ -215,7 +215,7 @@ struct Simulation: Sendable {
         for timeline in timelines.indices { queue.insert(.fault(.turn(timeline)), at: .zero) }
         if let timeLimit = scenario.workload.timeLimit {
             queue.insert(.endOfOperations, at: .zero + timeLimit)
-            if scenario.workload.hasFinalReads && !isLive {
+            if scenario.workload.hasFinalReads && !hasRealNodes {
                 queue.insert(.finalReads, at: .zero + timeLimit + scenario.recovery)
             }
         }

@@ -54,7 +54,9 @@ final class ValueReach {
         let usesNeighbors = spreading.routing == .given || spreading.gossipsWithNeighbors
         guard usesNeighbors, !spreading.fileIgnoresTopology, !holders.isEmpty else { return false }
         // An implicit topology is a complete graph.
-        if cluster.simulation.current.overlay.isImplicit(nodeCount: nodeCount) { return false }
+        if cluster.simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
+            return false
+        }
         if let isEnclosed = enclosureAnswers[holders] { return isEnclosed }
 
         let links = cluster.simulation.links

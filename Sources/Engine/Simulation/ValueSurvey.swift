@@ -183,7 +183,7 @@ final class ValueSurvey {
         // A value under validation is forwarded and gossiped later, to peers that are not known
         // yet.
         guard spreading.routing == .given, plan.event != .validation,
-            !simulation.current.overlay.isImplicit(nodeCount: nodes.count)
+            !simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count)
         else { return nil }
         return simulation.links.neighbors(of: node) + plan.skippedPeers
     }

@@ -236,7 +236,7 @@ extension GivenSettings {
                 "'--topology \(overlay.name)' needs '--node-count' \(overlay.nodeCounts.lowerBound) "
                     + "or more, not \(nodeCount).")
         }
-        if overlay.isImplicit(nodeCount: nodeCount) {
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             try scenario.checkLargeCompleteGraph()
         } else if nodeCount > overlay.nodeCounts.upperBound {
             throw ValidationError(

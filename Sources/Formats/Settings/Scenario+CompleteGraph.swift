@@ -24,7 +24,7 @@ extension Scenario {
 
     /// Throws a `ValidationError` if the topology is a complete graph too large for an edit.
     func checkEditable() throws {
-        guard overlay.isImplicit(nodeCount: nodeCount) else { return }
+        guard overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return }
         throw ValidationError(
             "a complete graph can be edited with at most \(overlay.nodeCounts.upperBound) nodes")
     }

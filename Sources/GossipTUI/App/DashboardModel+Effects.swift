@@ -29,7 +29,7 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        let wasCombination = state.isCombination
+        let ranSearchResult = state.runsSearchResult
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
@@ -53,7 +53,7 @@ extension DashboardModel {
             // While the user tries one combination of settings from the Pareto search after
             // another, only the user's original cluster is kept on the stack.
             let isUndoable =
-                runsCombination ? !wasCombination : effect.canBeUndone(in: previous.cluster)
+                runsCombination ? !ranSearchResult : effect.canBeUndone(in: previous.cluster)
             if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
             announce(execute(effect, from: previous, notice: notice, drained: drained))
         }

@@ -182,7 +182,7 @@ extension DashboardModel {
     mutating func head(for waypoint: Waypoint) -> Notice? {
         let isReached =
             clusters.first.isFollowingNodes
-            ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: headingBudget)
+            ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: stepBudget)
         guard let isReached else {
             // The step is unfinished, so the next turn calls this method again.
             state.run.clock.playback = .heading(waypoint)

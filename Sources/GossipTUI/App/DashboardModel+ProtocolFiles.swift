@@ -154,7 +154,7 @@ extension DashboardModel {
         let scenarios = zip(previous, files).map { $0.replacingProtocolFile(with: $1) }
         racing.race.names = racing.race.names(changing: previous, to: scenarios)
         racing.race.scenarios = scenarios
-        racing.race.trials = []
+        racing.race.loadTests = []
         racing.race.course = RaceCourse(scenarios)
         state.run.mode = .race(racing)
     }

@@ -123,7 +123,7 @@ extension DashboardModel {
         var trial = clusters.trial.take() ?? RaceTrial(race.scenarios)
         trial.advance { [clock] in clock.now < deadline }
 
-        race.trials = trial.snapshots
+        race.loadTests = trial.snapshots
         state.run.mode = .race(RaceMode(race: race))
         clusters.trial = trial
     }

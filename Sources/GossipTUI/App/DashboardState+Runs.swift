@@ -164,7 +164,7 @@ extension DashboardState {
             return .notice("the cluster is \(name) already")
         }
 
-        paretoSearch.made = scenario
+        paretoSearch.appliedScenario = scenario
         if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
             let notice = "the cluster is now \(name)\(load)\(back)"
             return .perform(.commands(changes.map(LiveCommand.change)), notice: notice)
@@ -179,7 +179,7 @@ extension DashboardState {
     }
 
     /// True if the cluster is a combination that the user has chosen, and not the user's own.
-    var isCombination: Bool { paretoSearch.made == run.cluster.snapshot.scenario }
+    var runsSearchResult: Bool { paretoSearch.appliedScenario == run.cluster.snapshot.scenario }
 
     // MARK: Other modes
 

@@ -119,7 +119,7 @@ struct PrintOptions: ParsableArguments {
         if state.run.views.current == .statistics, case .race(var racing) = state.run.mode {
             var trial = RaceTrial(racing.race.scenarios)
             trial.advance { true }
-            racing.race.trials = trial.snapshots
+            racing.race.loadTests = trial.snapshots
             state.run.mode = .race(racing)
             clusters.trial = trial
         }

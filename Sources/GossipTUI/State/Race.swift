@@ -17,7 +17,7 @@ struct Race: Hashable {
     /// The scenarios of the load test.
     var scenarios: [Scenario] = []
     /// The snapshots of the load test; empty until its statistics are shown.
-    var trials: [ClusterSnapshot] = []
+    var loadTests: [ClusterSnapshot] = []
     /// The time at which the latest value was given to a client.
     var latestStart: Instant?
     /// The time that the slowest cluster is expected to need for a value.
@@ -25,7 +25,7 @@ struct Race: Hashable {
     /// The number of laps when a value was last due.
     var lapCount = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
-    var restTime: Instant?
+    var lapPauseTime: Instant?
     /// The measure of the chart.
     var measure = CurveChart.Measure.reached
 

@@ -186,7 +186,7 @@ extension ServiceHost: NodeHost {
         deadlines[timer] = deadline
     }
 
-    var isStopped: Bool { failure != nil }
+    var hasFailed: Bool { failure != nil }
 
     /// Stops after an error in a protocol file. The lines from before the error are still written.
     mutating func stop(after failure: ProtocolFailure) {

@@ -115,7 +115,9 @@ struct ComparisonSourceTests {
 
         let names = try #require(player.comparison?.change.difference.names)
         #expect(names.baseline.long == "grid, 100 ms per link")
-        #expect(names.changed.long.hasPrefix("heap, latency-map ") && names.changed.isCombination)
+        #expect(
+            names.changed.long.hasPrefix("heap, latency-map ")
+                && names.changed.differsInSeveralSettings)
     }
 
     @Test func `The sentence does not time a graph in a network that its side lacks`() throws {

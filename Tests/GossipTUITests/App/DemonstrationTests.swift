@@ -50,7 +50,7 @@ struct DemonstrationTests {
             case "t": #expect(isNew && snapshot.overlay != previous.overlay, "\(step)")
             default:
                 if previous.blockedLinks.isEmpty {
-                    #expect(snapshot.audience(of: value).count < 25, "\(step)")
+                    #expect(snapshot.reachableNodes(of: value).count < 25, "\(step)")
                 } else {
                     let wasStopped = previous.spread(of: value.value).map { $0.holderCount < 25 }
                     #expect(snapshot.blockedLinks.isEmpty && wasStopped ?? isNew, "\(step)")

@@ -84,11 +84,11 @@ import Testing
                     .change(.rate(100)),
                 ]))
         let notice = "the cluster is now tree4, 100 ms, at 100 requests/s; u brings yours back"
-        #expect(state.notice.text == notice && !state.isCombination)
+        #expect(state.notice.text == notice && !state.runsSearchResult)
         state.run.cluster.snapshot.scenario.topology = .tree4
         state.run.cluster.snapshot.scenario.workload.rate = 100
         state.run.cluster.snapshot.scenario.broadcastProtocol = choice.scenario.broadcastProtocol
-        #expect(state.isCombination)
+        #expect(state.runsSearchResult)
         #expect(press("u", in: &state) == .popRun())
         #expect(press(.enter, in: &state) == nil)
         #expect(state.notice.text == "the cluster is tree4, 100 ms already")
@@ -125,9 +125,9 @@ import Testing
         let spreading = choice.scenario.broadcastProtocol
         #expect(press(.enter, in: &state) == .commands([.change(.broadcastProtocol(spreading))]))
         #expect(state.notice.text == "the cluster is now \(choice.name); u brings yours back")
-        #expect(!state.isCombination)
+        #expect(!state.runsSearchResult)
         state.run.cluster.snapshot.scenario.broadcastProtocol = spreading
-        #expect(state.isCombination)
+        #expect(state.runsSearchResult)
     }
 
     @Test func `A huge cluster has no search, and the reason is on the screen`() {

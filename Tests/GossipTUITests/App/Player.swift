@@ -15,7 +15,7 @@ struct Player {
             DashboardState(
                 snapshot: run.snapshot(columns: columns), columns: columns, rows: rows))
         // Steps and seeks end at once.
-        model.headingBudget = .seconds(3_600)
+        model.stepBudget = .seconds(3_600)
         model.updateState(runningControlFor: nil)
     }
 

@@ -58,7 +58,7 @@ struct RaceOfFourTests {
     func `Every size can be drawn, also with statistics`(words: [String]) throws {
         var state = try race(words).state
         let snapshots = state.run.cluster.snapshots
-        state.race?.trials = snapshots
+        state.race?.loadTests = snapshots
         for (columns, rows) in [(1, 1), (59, 20), (60, 20), (110, 30), (160, 50)] {
             (state.display.columns, state.display.rows) = (columns, rows)
             let race = try #require(state.race)

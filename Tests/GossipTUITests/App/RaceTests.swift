@@ -25,7 +25,7 @@ import Testing
         rival.statistics.stable = latencies
         rival.statistics.traffic.serverSendCount = 45_100
         state.run.cluster.rivals[0] = rival
-        state.race?.trials = [Scene.busy(), rival]
+        state.race?.loadTests = [Scene.busy(), rival]
         return state
     }
 
@@ -199,7 +199,7 @@ import Testing
 
     @Test func aMissingLatencyIsNoEqualOne() throws {
         var state = try racing(columns: 200, rows: 60)
-        state.race?.trials[1].statistics.propagation = LatencyHistogram()
+        state.race?.loadTests[1].statistics.propagation = LatencyHistogram()
         let text = render(state).text
         #expect(text.contains("latencies are not known yet"))
         #expect(!text.contains("latencies are equal"))
@@ -207,15 +207,15 @@ import Testing
 
     @Test func whoLostValuesDoesNotWin() throws {
         var state = try racing()
-        state.race?.trials[1].loseValues(934)
-        state.race?.trials[0].loseValues(0)
+        state.race?.loadTests[1].loseValues(934)
+        state.race?.loadTests[0].loseValues(0)
         var text = render(state).text
         #expect(text.contains("grid is ahead: heap lacks values"))
-        for side in 0...1 { state.race?.trials[side].phase = .finished }
+        for side in 0...1 { state.race?.loadTests[side].phase = .finished }
         text = render(state).text
         #expect(text.contains("grid wins: heap lacks values"))
         #expect(!text.contains("300 ✓"))
-        state.race?.trials[0].loseValues(2)
+        state.race?.loadTests[0].loseValues(2)
         text = render(state).text
         #expect(text.contains("nobody wins: both lack values"))
     }
@@ -223,7 +223,7 @@ import Testing
     @Test func `A cluster that repairs losses is told from one that does not`() throws {
         var state = try racing(columns: 200, rows: 60)
         #expect(!render(state).text.contains("recovers from a partition"))
-        state.race?.trials[1].scenario.broadcastProtocol.antiEntropy = nil
+        state.race?.loadTests[1].scenario.broadcastProtocol.antiEntropy = nil
         #expect(render(state).text.contains("heap is faster; only grid recovers from a partition"))
     }
 
@@ -238,8 +238,8 @@ import Testing
     @Test func aDifferenceBelowThePrecisionIsNone() throws {
         var state = try racing()
         let statistics = state.run.cluster.snapshot.statistics
-        state.race?.trials[1].statistics = statistics
-        state.race?.trials[1].statistics.traffic.serverSendCount += 200
+        state.race?.loadTests[1].statistics = statistics
+        state.race?.loadTests[1].statistics.traffic.serverSendCount += 200
         #expect(render(state).text.contains("no leader yet"))
     }
 }

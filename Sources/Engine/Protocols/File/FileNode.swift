@@ -129,7 +129,7 @@ struct FileNode: DisseminationStrategy {
 
     /// Fires all timers that are due, including those that their handlers set without a delay.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
-        while !host.isStopped, let next = timers.min, next.time <= host.now.microseconds {
+        while !host.hasFailed, let next = timers.min, next.time <= host.now.microseconds {
             timers.removeMin()
             handle(.timer(next.entry), on: &host)
         }
@@ -159,7 +159,7 @@ struct FileNode: DisseminationStrategy {
 
     /// Has the runner handle `event`, and performs the effects. A failure stops the host.
     private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
-        if host.isStopped { return }
+        if host.hasFailed { return }
 
         // 1. Bring the context up to date. It refers to the host's arrays only during the event.
         context.now = host.now

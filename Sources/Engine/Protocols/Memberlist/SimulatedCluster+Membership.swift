@@ -18,7 +18,7 @@ extension SimulatedCluster {
     /// A rumour is active if a belief has changed within `memory`, or a live node still suspects.
     func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
         guard current.detectsFailures else { return nil }
-        let log = watchLog.alarms
+        let log = watchLog.suspicions
         let states = simulation.outages.states
 
         if let unnoticed = log.unnoticedOutage, states[unnoticed.node.index] != .running {
@@ -35,7 +35,8 @@ extension SimulatedCluster {
     /// if no recent suspicion has ended that way.
     func latestDetection(names: NodeNames) -> MonitoredCluster.Detection? {
         let states = simulation.outages.states
-        for rumor in watchLog.alarms.alarms.reversed() where states[rumor.node.index] != .running {
+        for rumor in watchLog.suspicions.alarms.reversed()
+        where states[rumor.node.index] != .running {
             let others = states.indices.filter { $0 != rumor.node.index && states[$0] != .down }
             let verdicts = others.compactMap { rumor.beliefs[$0] }.filter { $0.status == .dead }
             guard verdicts.count == others.count, let lastVerdict = verdicts.map(\.at).max()

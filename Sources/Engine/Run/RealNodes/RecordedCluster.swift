@@ -157,8 +157,8 @@ struct RecordedCluster: WatchedCluster {
     /// Tells the log of late deliveries which links values take. Real nodes are assumed to use all
     /// links of their topology; once they use another link, their routes are unknown.
     private mutating func updateRoutes() {
-        let isKnown = recording.hasTopology && links.areTold
-        measurements.deliveryLog?.routes = Routes(isKnown ? links.told : nil, in: current)
+        let isKnown = recording.hasTopology && links.followsSuggestion
+        measurements.deliveryLog?.routes = Routes(isKnown ? links.suggested : nil, in: current)
     }
 
     /// Returns false for a message from or to a service, whose number follows those of the nodes.
@@ -177,7 +177,7 @@ struct RecordedCluster: WatchedCluster {
         guard change.overlay != nil else { return }
 
         let isFirstTopology = measurements.periods.ended.allSatisfy { $0.change.overlay == nil }
-        if isFirstTopology { hasIgnoredTopology = !links.areTold }
+        if isFirstTopology { hasIgnoredTopology = !links.followsSuggestion }
         links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
 
@@ -248,7 +248,8 @@ struct RecordedCluster: WatchedCluster {
         snapshot.isHealable = isLatest && recording.isHealable
 
         (snapshot.neighbors, snapshot.observedOverlay) = links.shown(at: now)
-        snapshot.ignoresTopology = recording.hasTopology && (hasIgnoredTopology || !links.areTold)
+        snapshot.ignoresTopology =
+            recording.hasTopology && (hasIgnoredTopology || !links.followsSuggestion)
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
 

@@ -20,13 +20,13 @@ extension Clusters {
         racing.race.lapCount = racing.race.course.lapCount(in: state.run.cluster.snapshot)
         if racing.race.lapCount > previousCount {
             racing.race.course.lapEnds.append(now)
-            racing.race.restTime = now
+            racing.race.lapPauseTime = now
             state.run.clock.playback = .paused
             let key = state.keys.label(for: .time(.togglePause))
             return Notice("every origin has raced; \(key) starts another lap", for: nil)
         }
 
-        racing.race.restTime = nil
+        racing.race.lapPauseTime = nil
         racing.race.latestStart = now
         startValue(at: racing.race.course.nextOrigin(in: state.run.cluster.snapshot))
         return nil

@@ -91,11 +91,11 @@ extension RaceMode {
 
     /// A command ends the pause after a lap, so that its effect can be seen.
     func noteCommand(in state: inout DashboardState) {
-        let isPausedAfterLap = race.restTime == state.run.cluster.now
+        let isPausedAfterLap = race.lapPauseTime == state.run.cluster.now
         guard isPausedAfterLap else { return }
 
         var next = self
-        next.race.restTime = nil
+        next.race.lapPauseTime = nil
         // The command may be the next value.
         next.race.latestStart = state.run.cluster.now
         state.run.mode = .race(next)

@@ -187,7 +187,7 @@ struct RaceMode: ModeBehavior, Hashable {
         guard run.views.current == .statistics, run.cluster.fileStatus.failure == nil else {
             return false
         }
-        return race.trials.isEmpty || race.trials.contains { $0.phase != .finished }
+        return race.loadTests.isEmpty || race.loadTests.contains { $0.phase != .finished }
     }
 }
 

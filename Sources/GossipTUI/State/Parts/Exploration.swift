@@ -36,14 +36,14 @@ struct Exploration: Hashable {
     /// its fan-out; nil if they do not.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
         let choosesMode = words.contains(where: ["gossip-mode", "preset", "race"].contains)
-        let isTuning = Setting.chooseAntiEntropy(words) && !choosesMode
+        let isTuning = Setting.isChoiceOfAntiEntropy(words) && !choosesMode
         guard isTuning, awaitsAntiEntropy(in: context) else { return nil }
         return DeferredAntiEntropy(for: context.cluster.snapshot.scenario, isNeeded: true)
     }
 
     /// Records the choices that the `words` of a command make about anti-entropy and the pace.
     mutating func noteCommand(_ words: [String]) {
-        if Setting.chooseAntiEntropy(words) { defersAntiEntropy = false }
+        if Setting.isChoiceOfAntiEntropy(words) { defersAntiEntropy = false }
         if words.contains(where: Setting.paceNames.contains) { hasChosenPace = true }
     }
 }
@@ -86,7 +86,7 @@ extension Setting {
         ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 
     /// Returns true if the `words` of a typed command make a choice about anti-entropy.
-    static func chooseAntiEntropy(_ words: [String]) -> Bool {
+    static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
         words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }
     }
 }

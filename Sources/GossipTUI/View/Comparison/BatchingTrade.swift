@@ -38,7 +38,9 @@ struct BatchingTrade {
     var hasLoadEnded: Bool { snapshot.scenario.workload.rest != nil && interval == .zero }
 
     /// True if other settings have changed too, so that the batches alone explain nothing.
-    var hasOtherChanges: Bool { comparison.change.difference.names.changed.isCombination }
+    var hasOtherChanges: Bool {
+        comparison.change.difference.names.changed.differsInSeveralSettings
+    }
 
     /// The title while no saving is known.
     var title: String {

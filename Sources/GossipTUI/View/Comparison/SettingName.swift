@@ -18,7 +18,7 @@ struct SettingName: Hashable {
     /// True if the sides differ in several independent settings, so that none of them alone
     /// explains the result. Both sides have the same value here. This has nothing to do with the
     /// combinations of a Pareto search.
-    var isCombination = false
+    var differsInSeveralSettings = false
 }
 
 /// The naming of the two sides, `baseline` and `changed`. A label lists the topology, the
@@ -40,7 +40,7 @@ extension ScenarioDifference {
                 let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
                 let own =
                     isDistinct ? parts[side] : [SettingName("\(side.age) setting", article: "the ")]
-                return SettingName(joining: own, isCombination: differsInSeveralSettings)
+                return SettingName(joining: own, differsInSeveralSettings: differsInSeveralSettings)
             }
         }
     }
@@ -117,11 +117,12 @@ extension SettingName {
         self.init(long: name, short: short ?? name, phrase: "with \(article)\(name)")
     }
 
-    fileprivate init(joining parts: [SettingName], isCombination: Bool) {
+    fileprivate init(joining parts: [SettingName], differsInSeveralSettings: Bool) {
         self.init(
             long: parts.map(\.long).joined(separator: ", "),
             short: parts.map(\.short).joined(separator: ", "),
-            phrase: parts.map(\.phrase).joined(separator: ", "), isCombination: isCombination)
+            phrase: parts.map(\.phrase).joined(separator: ", "),
+            differsInSeveralSettings: differsInSeveralSettings)
     }
 
     /// Creates the name of the value of `setting` in `scenario`. `isAlone` is true if the label has

@@ -36,7 +36,9 @@ struct TopologyExplanation {
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
     /// True if the sides differ in more than their links.
-    private var hasOtherSettings: Bool { comparison.change.difference.names.changed.isCombination }
+    private var hasOtherSettings: Bool {
+        comparison.change.difference.names.changed.differsInSeveralSettings
+    }
 
     /// True if both sides flood and differ only in their links, so that the graphs decide.
     private var isDecidedByGraphs: Bool { verdict.isAboutFlood && !hasOtherSettings }

@@ -21,7 +21,7 @@ extension MapView {
         let givesResult = !layout.shows(.statistics)
 
         if layout.shows(.cluster),
-            let own = pane.protocolCaption(within: columns, hasHeadline: givesResult)
+            let own = pane.protocolCaption(within: columns, givesResult: givesResult)
         {
             return own
         }

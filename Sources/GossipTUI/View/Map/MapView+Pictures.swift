@@ -74,7 +74,7 @@ extension MapView {
         }
 
         pane.chosenLinks = details.nodeReport?.links
-        run.suspicionView?.show(in: &pane, hasHeadline: layout?.shows(.statistics) == false)
+        run.suspicionView?.show(in: &pane, givesResult: layout?.shows(.statistics) == false)
         return pane
     }
 

@@ -3,7 +3,7 @@ import Engine
 import Text
 
 /// The statistics of the clusters of a race over thousands of values: a table, and a latency
-/// histogram for each cluster. The numbers come from `Race.trials`, a load test of each scenario,
+/// histogram for each cluster. The numbers come from `Race.loadTests`, a load test of each scenario,
 /// and not from the single values on the maps.
 ///
 /// ```
@@ -29,8 +29,9 @@ struct RaceMetrics {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         let count = race.names.count
-        guard race.trials.count == count else { return }
-        let table = RaceTable(names: race.names, snapshots: race.trials, glyphs: preferences.glyphs)
+        guard race.loadTests.count == count else { return }
+        let table = RaceTable(
+            names: race.names, snapshots: race.loadTests, glyphs: preferences.glyphs)
 
         // A small screen has only the table, without a frame.
         let spareRows = area.rows - 3 - LatencyChart.smallest.rows
@@ -68,7 +69,7 @@ struct RaceMetrics {
 
     /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
-        let count = race.trials.map(\.valueCount).max() ?? 0
+        let count = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
         // The load test has only the faults of the scenario, and not those that the user has added.
         let lacksFaults =
@@ -84,7 +85,7 @@ struct RaceMetrics {
 
     /// Draws a cluster's latency histogram. All clusters use the same axes.
     private func drawLatencies(_ side: Int, on canvas: inout Canvas, in area: Rect) {
-        let latencies = race.trials.map(\.statistics.propagation)
+        let latencies = race.loadTests.map(\.statistics.propagation)
         guard latencies[side].count > 0 else {
             let text = "The time that values take to reach every node will show here."
             return canvas.write(text, wrappedIn: area)

@@ -1,3 +1,12 @@
+/// The four directions on the screen, clockwise. The raw values index tables such as
+/// `ClusterGlyphs.arrows`.
+package enum Direction: Int, Sendable {
+    case right
+    case down
+    case left
+    case up
+}
+
 /// The geometry of a step from one cell to the next, with which the map builds the lines of links
 /// and partitions. Columns grow to the right, and rows downwards.
 extension Direction {

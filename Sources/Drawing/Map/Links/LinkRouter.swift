@@ -30,7 +30,7 @@ struct LinkRouter {
     /// The bundle of the line in a cell; -1 for none.
     private var bundles: CellMap<Int>
     /// True for cells that a detour should avoid: the ends of lines.
-    private(set) var isReserved: CellMap<Bool>
+    private(set) var isLineEnd: CellMap<Bool>
     /// The number of states that the searches for detours may still visit, which bounds the
     /// time for any graph.
     var searchBudget = 400_000
@@ -44,7 +44,7 @@ struct LinkRouter {
         owners = CellMap(Self.noOwner, columns: bounds.columns, rows: bounds.rows)
         bundles = owners
         strokes = CellMap(nil, columns: bounds.columns, rows: bounds.rows)
-        isReserved = CellMap(false, columns: bounds.columns, rows: bounds.rows)
+        isLineEnd = CellMap(false, columns: bounds.columns, rows: bounds.rows)
         for (index, box) in boxes.enumerated() { owners.fill(box, with: index) }
     }
 
@@ -64,8 +64,8 @@ struct LinkRouter {
             default: break
             }
         }
-        isReserved[route.steps[0].cell] = true
-        isReserved[route.steps[route.steps.count - 1].cell] = true
+        isLineEnd[route.steps[0].cell] = true
+        isLineEnd[route.steps[route.steps.count - 1].cell] = true
     }
 
     /// Returns a horizontal or vertical line; nil if the boxes are not aligned, or if it is

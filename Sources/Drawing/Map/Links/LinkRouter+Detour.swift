@@ -117,7 +117,7 @@ extension LinkRouter {
         }
         // An arrowhead is easier to read after a straight piece.
         if heading != next && isCovered(cell.moved(next)) { cost += Self.bendCost }
-        if isReserved[cell] { cost += Self.crossingCost }
+        if isLineEnd[cell] { cost += Self.crossingCost }
         guard let stroke = strokes[cell] else { return cost }
 
         // Another line passes through the cell. At a node, a crossing would look like a junction.

@@ -39,7 +39,7 @@ struct TerritoryPicture {
         shading.draw(map.nodes, on: &canvas)
         if let levels = layout.levels {
             levels.drawOutline(on: &canvas)
-            if snapshot.drawnOverlay.hasMinorLinks { drawNoteOnLeaves() }
+            if snapshot.drawnOverlay.hasLinksOutsideTree { drawNoteOnLeaves() }
         } else {
             drawNodeDots()
         }

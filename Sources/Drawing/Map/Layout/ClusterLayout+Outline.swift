@@ -18,7 +18,7 @@ extension ClusterLayout {
             var region = Region(nodeCount: nodeCount, size: size, area: area)
         else { return nil }
         region.hasMargins = !size.hasValueSet || area.rows >= 24
-        region.hasLabels = size != .dot && overlay.hasMinorLinks
+        region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
 
         var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
         layout.isInRows = overlay.outline != .circle && overlay.outline != .star
