@@ -17,8 +17,8 @@ extension Overlay {
         if case .tree = outline { !source.isUndirected } else { false }
     }
 
-    /// Returns true if the link is minor: the topology `hasLinksOutsideTree`, and this link does not lead
-    /// from a parent to its child in the tree in which the nodes are drawn.
+    /// Returns true if the link is minor: the topology `hasLinksOutsideTree`, and this link does
+    /// not lead from a parent to its child in the tree in which the nodes are drawn.
     package func isMinor(from source: NodeID, to destination: NodeID) -> Bool {
         guard hasLinksOutsideTree, case .tree(let arity) = outline else { return false }
         let parent = (destination.index - 1) / arity

@@ -1,8 +1,8 @@
 /// The results of one run, from which the programs print their reports and compute most metrics.
 ///
 /// A report is built in two steps. The initializer takes what follows from the trace, which real
-/// nodes have too. For a simulated run, `addingSimulationResults` then adds what only the simulation
-/// knows, such as why a value is missing.
+/// nodes have too. For a simulated run, `addingSimulationResults` then adds what only the
+/// simulation knows, such as why a value is missing.
 ///
 /// The spread of values is judged twice: `workload` as Maelstrom's checker infers it from the
 /// clients' reads, and `propagation` as it really happened.

@@ -3,8 +3,8 @@ import Engine
 import Text
 
 /// The statistics of the clusters of a race over thousands of values: a table, and a latency
-/// histogram for each cluster. The numbers come from `Race.loadTests`, a load test of each scenario,
-/// and not from the single values on the maps.
+/// histogram for each cluster. The numbers come from `Race.loadTests`, a load test of each
+/// scenario, and not from the single values on the maps.
 ///
 /// ```
 /// ╭ statistics ── 1,009 values ─────────╮
