@@ -6,41 +6,45 @@ import Text
 /// The label of one side of a comparison. It names that side's value of each setting in which the
 /// two sides differ, such as `heap, tcp on`.
 ///
-/// A name also stands for the defaults that come with it: `push gossip` needs no interval unless
-/// the user has chosen one.
+/// A label is joined from *parts*, here `heap` and `tcp on`, each of which is a `SettingName` too.
+/// `ScenarioDifference.names`, below, creates the labels of both sides.
 struct SettingName: Hashable {
-    /// `50 ms batches`
+    /// The full form: `50 ms batches`.
     let long: String
-    /// `50 ms`
+    /// The form for little room: `50 ms`.
     let short: String
-    /// The words after "the same values": `in 50 ms batches`.
+    /// The form within a sentence, after words such as "the same values": `in 50 ms batches`.
     let phrase: String
     /// True if the sides differ in several independent settings, so that none of them alone
-    /// explains the result. Both sides have the same value here. This has nothing to do with the
-    /// combinations of a Pareto search.
+    /// explains the result. Both sides have the same value here.
     var differsInSeveralSettings = false
 }
 
 /// The naming of the two sides, `baseline` and `changed`. A label lists the topology, the
 /// dissemination rule and the other settings, each only if the sides differ in it.
+///
+/// A *detail* is a setting that differs only as a part of a larger difference. For example, if only
+/// one side has gossip, the interval of that gossip is a detail. A label leaves out a detail that
+/// has its default value, so it says just `push gossip` unless the user has chosen an interval.
 extension ScenarioDifference {
     private static let cache = Cache<ScenarioDifference, Pair<SettingName>>()
 
     /// The labels of the two sides.
     var names: Pair<SettingName> {
         Self.cache.value(for: self) {
-            let settings = settings
-            let parts = Pair { side in names(of: settings, on: side) }
-            let independentCount = settings.count { !isDetail($0, among: settings) }
+            let differing = settings
+            let parts = Pair { side in labelParts(for: differing, on: side) }
+            let independentCount = differing.count { !isDetail($0, among: differing) }
             let differsInSeveralSettings = independentCount + (hasOtherRule ? 1 : 0) > 1
 
             return Pair { side in
-                // A side is called the old or the new setting if its parts do not tell it from the
-                // other side, as with two versions of a file.
+                // The parts may fail to tell the sides apart, as with two versions of one file. The
+                // labels are then `old setting` and `new setting`.
                 let isDistinct = !parts[side].isEmpty && parts.baseline != parts.changed
-                let own =
-                    isDistinct ? parts[side] : [SettingName("\(side.age) setting", article: "the ")]
-                return SettingName(joining: own, differsInSeveralSettings: differsInSeveralSettings)
+                let fallback = SettingName("\(side.oldOrNew) setting", article: "the ")
+                return SettingName(
+                    joining: isDistinct ? parts[side] : [fallback],
+                    differsInSeveralSettings: differsInSeveralSettings)
             }
         }
     }
@@ -48,60 +52,76 @@ extension ScenarioDifference {
     /// True if the sides have different dissemination rules.
     private var hasOtherRule: Bool { scenarios.differs { $0.broadcastProtocol.rule.name } }
 
-    /// Returns the names of the values that `side` has for the differing `settings`.
-    private func names(of settings: [Setting], on side: ComparisonSide) -> [SettingName] {
+    /// Returns the parts of the label of `side`: its topology, its rule, and its values of the
+    /// `differing` settings.
+    private func labelParts(for differing: [Setting], on side: ComparisonSide) -> [SettingName] {
         let scenario = scenarios[side]
-        let topology = changesTopology ? [topologyName(on: side)] : []
-        let protocolSettings = hasOtherRule ? protocolSettings(on: side) : []
+        let topologyPart = changesTopology ? [topologyName(on: side)] : []
 
-        // Leave out the settings that other parts of the label name, those that have an effect only
-        // on the other side, and the details that only have their defaults.
-        let namedElsewhere =
-            ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + protocolSettings : [])
-        let implied = scenario.impliedSettings.map(\.name)
-        var others = settings.filter { setting in
-            let isLacking =
-                !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])
-            let isDefault = isDetail(setting, among: settings) && implied.contains(setting.name)
-            return !namedElsewhere.contains(setting.name) && !isLacking && !isDefault
-        }
-
-        // Leave out a setting without a value too, unless nothing else could name the side.
-        let isAlone = others.count == 1 && !changesTopology && !hasOtherRule
-        if !isAlone { others.removeAll { $0.value(scenario) == .absent } }
-
-        // Nodes that only gossip have no rule to name, so their gossip is their protocol.
+        // Nodes that only gossip have a rule that sends nothing, which is not worth naming.
         let rule = scenario.broadcastProtocol.rule
-        let ruleName = hasOtherRule && !rule.sendsNothing ? [SettingName(rule.name)] : []
-        let values = (protocolSettings.compactMap(Setting.named) + others).map {
-            SettingName(of: $0, in: scenario, isAlone: isAlone)
+        let rulePart = hasOtherRule && !rule.sendsNothing ? [SettingName(rule.name)] : []
+
+        let afterRule = hasOtherRule ? settingsAfterRule(on: side) : []
+        let alreadyNamed =
+            ["topology"] + (hasOtherRule ? ["dissemination", "protocol"] + afterRule : [])
+        var remaining = settingsWorthNaming(among: differing, on: side, except: alreadyNamed)
+
+        // A setting without a value, as in `no bandwidth limit`, is named only if the label would
+        // otherwise be empty.
+        let isOnlyPart = remaining.count == 1 && !changesTopology && !hasOtherRule
+        if !isOnlyPart { remaining.removeAll { $0.value(scenario) == .absent } }
+
+        let valueParts = (afterRule.compactMap(Setting.named) + remaining).map {
+            SettingName(of: $0, in: scenario, isOnlyPart: isOnlyPart)
         }
-        return topology + ruleName + values
+        return topologyPart + rulePart + valueParts
     }
 
-    /// Returns true if `setting` differs only as a part of another of the `settings`: of the
-    /// protocol, of batches or gossip that one side lacks, or of its `leader`, the setting whose
-    /// change also sets it.
-    private func isDetail(_ setting: Setting, among settings: [Setting]) -> Bool {
+    /// Returns the `differing` settings, without those that are `alreadyNamed`, those that have an
+    /// effect only on the other side, and the details that have their defaults.
+    private func settingsWorthNaming(
+        among differing: [Setting], on side: ComparisonSide, except alreadyNamed: [String]
+    ) -> [Setting] {
+        let scenario = scenarios[side]
+        let namesAtDefault = scenario.impliedSettings.map(\.name)
+        return differing.filter { setting in
+            let affectsOnlyOtherSide =
+                !setting.isActive(in: scenario) && setting.isActive(in: scenarios[side.opposite])
+            let isDetailAtDefault =
+                isDetail(setting, among: differing) && namesAtDefault.contains(setting.name)
+            return !alreadyNamed.contains(setting.name) && !affectsOnlyOtherSide
+                && !isDetailAtDefault
+        }
+    }
+
+    /// Returns true if `setting` belongs to the protocol, and differs as a part of a larger
+    /// difference. That is so in three cases:
+    ///
+    /// - The sides have different rules.
+    /// - The setting has an effect on only one side.
+    /// - Its `leader` differs too. That is another setting, whose change also sets this one.
+    private func isDetail(_ setting: Setting, among differing: [Setting]) -> Bool {
         guard setting.isOfProtocol else { return false }
         return hasOtherRule || scenarios.differs(in: setting.isActive)
-            || settings.contains { $0.name == setting.leader }
+            || differing.contains { $0.name == setting.leader }
     }
 
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
     /// `new links`.
     private func topologyName(on side: ComparisonSide) -> SettingName {
         guard scenarios.differs(in: \.overlay.title) else {
-            return SettingName("\(side.age) links", article: "the ")
+            return SettingName("\(side.oldOrNew) links", article: "the ")
         }
         let overlay = scenarios[side].overlay
         return SettingName(
             long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
     }
 
-    /// Returns the settings that follow the name of a protocol even if they are its defaults: the
-    /// batches and the gossip that the other side does not share.
-    private func protocolSettings(on side: ComparisonSide) -> [String] {
+    /// Returns the settings that a label names after the rule, even if they have their defaults:
+    /// the side's batches and its gossip, unless the other side has the same. Nodes that only
+    /// gossip always have their gossip named, in place of a rule.
+    private func settingsAfterRule(on side: ComparisonSide) -> [String] {
         let protocols = scenarios.map(\.broadcastProtocol)
         let own = protocols[side]
         let hasOwnBatches = own.batching != .eager && protocols.differs { $0.batching.interval }
@@ -125,9 +145,9 @@ extension SettingName {
             differsInSeveralSettings: differsInSeveralSettings)
     }
 
-    /// Creates the name of the value of `setting` in `scenario`. `isAlone` is true if the label has
-    /// no other part, so that `on` is clear enough where room is short.
-    fileprivate init(of setting: Setting, in scenario: Scenario, isAlone: Bool) {
+    /// Creates the name of the value of `setting` in `scenario`. `isOnlyPart` is true if the label
+    /// has no other part. The short form can then be a bare `on` or a bare number.
+    fileprivate init(of setting: Setting, in scenario: Scenario, isOnlyPart: Bool) {
         let label = Parameter(setting).label
         let value = Parameter(setting).phrase(for: setting.value(scenario).text)
 
@@ -138,7 +158,8 @@ extension SettingName {
             self.init(
                 long: name, short: interval ?? "unbatched",
                 phrase: interval == nil ? name : "in \(name)")
-        case ("send-empty-batches", .flag(true)) where !isAlone:
+        case ("send-empty-batches", .flag(true)) where !isOnlyPart:
+            // As in `50 ms batches, empty ones too`.
             self.init(long: "empty ones too", short: "empty too", phrase: "empty ones too")
         case ("latency", _): self.init("\(value) per link", short: "\(value) links")
         case ("loss", _): self.init(scenario.network.loss > 0 ? "\(value) loss" : "no loss")
@@ -150,17 +171,18 @@ extension SettingName {
         case (_, .absent): self.init("no \(label)")
         case (_, .flag(let isSet)):
             let state = isSet ? "on" : "off"
-            self.init("\(label) \(state)", short: isAlone ? state : nil)
+            self.init("\(label) \(state)", short: isOnlyPart ? state : nil)
         default:
-            // Among other parts, a number without a unit would name nothing.
-            let needsLabel = !isAlone && Double(value) != nil
+            // In a short label such as `heap, 3`, the reader could not tell what the 3 counts.
+            let isBareNumber = Double(value) != nil
+            let needsLabel = isBareNumber && !isOnlyPart
             self.init("\(label) \(value)", short: needsLabel ? nil : value)
         }
     }
 }
 
 extension ComparisonSide {
-    fileprivate var age: String { self == .baseline ? "old" : "new" }
+    fileprivate var oldOrNew: String { self == .baseline ? "old" : "new" }
 }
 
 extension Setting {

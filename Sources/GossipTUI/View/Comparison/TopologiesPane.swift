@@ -6,17 +6,19 @@ import Text
 ///
 /// ```
 ///   topology  links  diameter  worst latency  messages  latency
-///   grid         40    8 hops         800 ms        56  ████████
-/// › heap         48    5 hops         500 ms     49-50  █████
+///   grid         40    8 hops         800 ms        56  ■■■■■■■■
+/// › heap         48    5 hops         500 ms     49-50  ■■■■■
 /// heap beats grid: no node is more than 5 hops from another, …
 /// ```
 ///
-/// The figures are not measured, but computed from each graph for a flood from its worst origin.
+/// The figures are not measured, but computed from each graph for a flood from its worst origin,
+/// the node from which a value takes longest. The *verdict* is the sentence below the table.
 /// `›` marks the present topology.
 struct TopologiesPane: Pane {
     let table: TopologyTable
     let snapshot: ClusterSnapshot
-    /// The topologies of the latest change; nil if that changed something else.
+    /// The previous and the present topology; nil unless the user's latest change included the
+    /// topology.
     let comparison: TopologyComparison?
 
     init(_ table: TopologyTable, of cluster: ClusterState) {
@@ -25,14 +27,15 @@ struct TopologiesPane: Pane {
         comparison = cluster.comparison?.change.topologies
     }
 
-    private var spreading: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
+    private var broadcastProtocol: BroadcastProtocol { snapshot.scenario.broadcastProtocol }
 
     var title: String { title(within: .max) }
 
-    /// The title says how the times are computed, since they exceed those that are measured.
+    /// Returns the longest title that fits. It names the worst case for which the times are
+    /// computed, because the times that other panes measure are often shorter.
     func title(within columns: Int) -> String {
         var titles = ["topologies ── a flood from the worst origin", "topologies ── worst origin"]
-        if let wait = spreading.batching.interval?.spaced {
+        if let wait = broadcastProtocol.batching.interval?.spaced {
             titles = [
                 "topologies ── worst origin, a whole \(wait) batch wait per hop",
                 "topologies ── +\(wait) batch wait per hop", "+\(wait) batch wait per hop",
@@ -45,7 +48,8 @@ struct TopologiesPane: Pane {
         .metric(verdicts.first { $0.columns <= columns } ?? "")
     }
 
-    /// The verdict on the present and the previous topology, longest first.
+    /// The wordings of the verdict, longest first. If the nodes do not send over the topology's
+    /// links, a warning takes the place of the verdict.
     private var verdicts: [String] {
         if snapshot.isTopologyUnused {
             return [
@@ -66,7 +70,12 @@ struct TopologiesPane: Pane {
         table.isShown ? 1 + table.rows.count + verdictRows : 0
     }
 
+    /// The rows that are reserved for the verdict.
     private static let verdictRows = 3
+    /// The rows of the heading and of the two compared topologies.
+    private static let minTableRows = 3
+    /// The fewest spare columns in which the bars stand beside the table.
+    private static let minColumnsBesideTable = 10
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard table.isShown else {
@@ -75,14 +84,16 @@ struct TopologiesPane: Pane {
 
         // The heading and the two compared rows have priority. Then comes the verdict, and the
         // other rows take what is left.
-        let tableRows = min(1 + table.rows.count, max(3, area.rows - Self.verdictRows))
+        let tableRows = min(
+            1 + table.rows.count, max(Self.minTableRows, area.rows - Self.verdictRows))
         let verdictRoom = max(1, area.rows - tableRows)
         let verdict =
             verdicts.map { $0.wrapped(to: area.columns, style: .metric) }
             .first { $0.count <= verdictRoom } ?? []
-        let shown = shownRows(count: max(1, area.rows - verdict.count - 1))
 
-        var text = linesWithBars(of: shown, columns: area.columns, rows: area.rows - verdict.count)
+        let rowsAboveVerdict = area.rows - verdict.count
+        let shown = shownRows(count: max(1, rowsAboveVerdict - 1))
+        var text = linesWithBars(of: shown, columns: area.columns, rows: rowsAboveVerdict)
         if text.count + verdict.count < area.rows { text.append(.empty) }
         canvas.write(text + verdict, in: area)
     }
@@ -90,37 +101,40 @@ struct TopologiesPane: Pane {
     /// Returns the heading and the `shown` rows. Each row has its bar beside it or else below it,
     /// if there is room for either.
     private func linesWithBars(of shown: [Int], columns: Int, rows: Int) -> [StyledText] {
-        let lines = lines(of: shown, within: columns)
-        let heading = lines[0]
-        let spareColumns = columns - heading.columns
+        let (heading, lines) = tableLines(of: shown, within: columns)
         let indent = StyledText.label("  ")
 
-        if spareColumns >= 10 {
-            var text = [heading + .label(spareColumns >= 15 ? "  worst latency" : "  latency")]
-            for (index, line) in zip(shown, lines.dropFirst()) {
-                text.append(line + (indent + bar(index, cells: spareColumns - 2)))
+        let spareColumns = columns - heading.columns
+        if spareColumns >= Self.minColumnsBesideTable {
+            let longHeading = "  worst latency"
+            let barHeading = longHeading.columns <= spareColumns ? longHeading : "  latency"
+            var text = [heading + .label(barHeading)]
+            for (index, line) in zip(shown, lines) {
+                text.append(line + (indent + bar(index, cells: spareColumns - indent.columns)))
             }
             return text
         }
 
-        guard rows >= 1 + 2 * shown.count else { return lines }
+        let hasRoomForBarsBelow = rows >= 1 + 2 * shown.count
+        guard hasRoomForBarsBelow else { return [heading] + lines }
         var text = [heading]
-        for (index, line) in zip(shown, lines.dropFirst()) {
-            text += [line, indent + bar(index, cells: heading.columns - 2)]
+        for (index, line) in zip(shown, lines) {
+            text += [line, indent + bar(index, cells: heading.columns - indent.columns)]
         }
         return text
     }
 
-    /// Returns the indices of `count` rows in order: the two that are compared, and the newest.
+    /// Returns the indices of the `count` topologies to show, ascending. The two compared
+    /// topologies are chosen first, and then the others from the end of the table.
     private func shownRows(count: Int) -> [Int] {
-        let rival = comparison?.graphs.baseline
-        let previous = table.rows.firstIndex { $0.overlay == rival?.overlay }
+        let baseline = comparison?.graphs.baseline
+        let previous = table.rows.firstIndex { $0.overlay == baseline?.overlay }
         let compared = [table.current, previous].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }
         return (compared + others).prefix(count).sorted()
     }
 
-    /// Returns the bar of a row's worst latency.
+    /// Returns the bar of a row's worst latency. The slowest topology's bar fills all `cells`.
     private func bar(_ index: Int, cells: Int) -> StyledText {
         let times = table.rows.map { $0.profile.worstLatency?.inSeconds ?? 0 }
         guard let longest = times.max(), times[index] > 0 else { return .empty }
@@ -146,46 +160,76 @@ struct TopologiesPane: Pane {
         Form(headings: ["", "links", "hops", "worst", "msgs"], gap: 1, hasUnits: false),
     ]
 
-    /// Returns the heading and the rows, with the longest headings and units that fit.
-    private func lines(of shown: [Int], within columns: Int) -> [StyledText] {
-        let markerColumns = 2
-        let gapCount = 4
+    /// The texts of the table in one form, and the widths that they need.
+    private struct Cells {
+        let heading: [String]
+        let rows: [[String]]
+        let gap: Int
+        /// The width of the longest text in each column. The first column has the names.
+        let widths: [Int]
 
-        // Take the first form that fits, or else the last.
-        var cells: [[String]] = []
-        var widths: [Int] = []
-        var gap = 0
-        for form in Self.forms {
-            var heading = form.headings
-            if shown.count < table.rows.count {
-                heading[0] = "\(shown.count) of \(table.rows.count)"
+        init(heading: [String], rows: [[String]], gap: Int) {
+            self.heading = heading
+            self.rows = rows
+            self.gap = gap
+            widths = heading.indices.map { column in
+                rows.map { $0[column].columns }.reduce(heading[column].columns, max)
             }
-            cells =
-                [heading] + shown.map { self.cells(of: table.rows[$0], hasUnits: form.hasUnits) }
-            widths = heading.indices.map { column in cells.map { $0[column].columns }.max() ?? 0 }
-            gap = form.gap
-            if markerColumns + widths.reduce(0, +) + gapCount * gap <= columns { break }
         }
 
-        // If the table is still too wide, the names in the first column are shortened.
-        let numberColumns = widths.dropFirst().reduce(0, +) + gapCount * gap
-        let nameColumns = max(4, min(widths[0], columns - markerColumns - numberColumns))
-        return cells.enumerated().map { position, row in
-            let isCurrent = position > 0 && shown[position - 1] == table.current
-            let name = row[0].shortened(to: nameColumns).padded(to: nameColumns)
-            let numbers = zip(row, widths).dropFirst().map { $0.rightAligned(to: $1 + gap) }
-            let rowStyle: Style = isCurrent ? .metric : .plain
-            let style = position == 0 ? .label : rowStyle
-            return StyledText((isCurrent ? "› " : "  ") + name + numbers.joined(), style)
+        /// The width of the columns after the names, each with the gap before it.
+        var numberColumns: Int { widths.dropFirst().reduce(0) { $0 + gap + $1 } }
+    }
+
+    /// Returns the table in the widest form that fits, or else in the narrowest form.
+    private func tableLines(of shown: [Int], within columns: Int)
+        -> (heading: StyledText, rows: [StyledText])
+    {
+        let room = columns - Self.currentMarker.columns
+        var cells = cells(of: shown, in: Self.forms[0])
+        for narrower in Self.forms.dropFirst() {
+            if cells.widths[0] + cells.numberColumns <= room { break }
+            cells = self.cells(of: shown, in: narrower)
         }
+
+        // If the table is still too wide, the names are shortened.
+        let nameColumns = max(Self.minNameColumns, min(cells.widths[0], room - cells.numberColumns))
+        func text(of row: [String]) -> String {
+            let name = row[0].shortened(to: nameColumns).padded(to: nameColumns)
+            let numbers = zip(row, cells.widths).dropFirst().map { number, width in
+                number.rightAligned(to: width + cells.gap)
+            }
+            return name + numbers.joined()
+        }
+
+        let heading = StyledText("  " + text(of: cells.heading), .label)
+        let rows = zip(shown, cells.rows).map { index, row in
+            index == table.current
+                ? StyledText(Self.currentMarker + text(of: row), .metric)
+                : StyledText("  " + text(of: row), .plain)
+        }
+        return (heading, rows)
+    }
+
+    private static let currentMarker = "› "
+    private static let minNameColumns = 4
+
+    private func cells(of shown: [Int], in form: Form) -> Cells {
+        // If topologies are left out, the first heading says so: `2 of 5`.
+        var heading = form.headings
+        if shown.count < table.rows.count { heading[0] = "\(shown.count) of \(table.rows.count)" }
+        let rows = shown.map { texts(of: table.rows[$0], hasUnits: form.hasUnits) }
+        return Cells(heading: heading, rows: rows, gap: form.gap)
     }
 
     /// Returns a topology's name, links, diameter, worst latency and messages.
-    private func cells(of row: TopologyTable.Row, hasUnits: Bool) -> [String] {
+    private func texts(of row: TopologyTable.Row, hasUnits: Bool) -> [String] {
         let profile = row.profile
-        // In a large graph, the longest path that was found is a lower bound.
+        // A large graph is searched from only a few origins, so `+` marks the figures as lower
+        // bounds.
         let bound = profile.isExact ? "" : "+"
         let hops = profile.diameter.map { count -> String in
+            // The blank after `hop` keeps the numbers aligned.
             let unit = count == 1 ? " hop " : " hops"
             return count.grouped + bound + (hasUnits ? unit : "")
         }
@@ -194,10 +238,10 @@ struct TopologiesPane: Pane {
                 ? "\(time.wholeMilliseconds)\(bound) ms" : "\(time.inSeconds.whole)\(bound) s"
         }
 
-        // Nodes that send empty batches send messages with or without values, so they get no count.
-        let counts = spreading.batching.sendsEmpty ? nil : profile.hops?.floodMessageCounts
-        // The count may depend on the origin.
-        let messages = counts?.grouped
+        // The messages per value may depend on the origin, so they are a range. Nodes that send
+        // empty batches send messages even without a value, so they get no such count.
+        let sendsEmptyBatches = broadcastProtocol.batching.sendsEmpty
+        let messages = sendsEmptyBatches ? nil : profile.hops?.floodMessageCounts.grouped
         return [row.overlay.title, profile.linkCount.grouped]
             + [hops, time, messages].map { $0 ?? "–" }
     }

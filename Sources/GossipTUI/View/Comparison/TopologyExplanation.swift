@@ -3,18 +3,28 @@ import Engine
 import Formats
 import Text
 
-/// The sentences of a `ChangeSummary` that explain the measured times of two topologies: the
-/// previous (`baseline`) and the present (`changed`). Each comes in several lengths, longest first,
-/// and is empty if it does not apply.
+/// The sentences that a `ChangeSummary` shows after a change of topology. The summary has two bars,
+/// with the measured times on the previous topology (`baseline`) and on the present one
+/// (`changed`). These sentences explain the bars:
 ///
-/// The usual first sentence is `distances`, and the second `consequence`. They state facts of the
-/// graphs, which hold under any protocol and any fault, and leave it to the bars to give a time or
-/// name a winner. Other sentences replace them if gossip or a fault has distorted the times.
+/// ```
+/// From n0, the grid needs 8 hops and the heap 4.       distances
+/// The heap's reach can double with each hop.           consequence
+/// ```
 ///
-/// The *winner* and the *loser* here are those by the graphs alone, as `TopologyComparison` ranks
-/// them. A *shortcut* is a delivery that gossip made before the dissemination did.
+/// Both usually state facts of the graphs; the bars give the times and decide which side was
+/// faster. If
+/// gossip or a fault has distorted the times, the summary uses `gossipRemark`, or `missedNodes` and
+/// `causeOfMisses`. Each sentence is a list of wordings, longest first, which is empty if the
+/// sentence does not apply.
+///
+/// The *winner* and the *loser* in this file are those by the graphs alone, as `TopologyComparison`
+/// ranks them. An *origin* is the node at which a value starts. A *shortcut* is a delivery that
+/// gossip made before the protocol's usual forwarding did.
 struct TopologyExplanation {
+    /// The two graphs, with the floods that were computed for them.
     private let topologies: TopologyComparison
+    /// The change of settings, with the values that were measured on both sides.
     private let comparison: Comparison
     @Indirect private var snapshot: ClusterSnapshot
 
@@ -33,6 +43,7 @@ struct TopologyExplanation {
 
     /// The names within a sentence: `the grid`.
     private var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
+    /// The bare names, for short wordings: `grid`.
     private var titles: Pair<String> { graphs.map(\.overlay.title) }
 
     /// True if the sides differ in more than their links.
@@ -45,14 +56,16 @@ struct TopologyExplanation {
 
     // MARK: The graphs
 
-    /// The hops that explain the bars: those from the only origin, or else the `longestDistances`.
+    /// The first sentence. It gives the `hopsFromOrigin` if those apply, and otherwise the
+    /// `longestDistances`.
     var distances: [String] {
         guard let (origin, hops) = hopsFromOrigin else { return longestDistances }
         let start = "From \(origin), \(names.baseline) needs \(hops.baseline.grouped("hop"))"
         let end = "and \(names.changed) \(hops.changed.grouped)"
         let counts = Pair { "\(titles[$0]) \(hops[$0])" }
 
-        // Add the worst case if it is longer, so that the reader does not take this origin for it.
+        // If other origins need more hops, say so. The reader might otherwise take the hops from
+        // this origin for the worst case.
         let worstCases = Pair<String> { side in
             let profile = graphs[side].profile
             guard profile.isExact, let worst = profile.diameter, worst > hops[side] else {
@@ -71,17 +84,20 @@ struct TopologyExplanation {
     /// are several, or if the values need not follow the shortest paths.
     private var hopsFromOrigin: (name: String, hops: Pair<Int>)? {
         guard let origin = comparison.sides?.changed.origin, verdict.countsHops,
-            verdict.isAboutFlood, faultClause == nil,
+            verdict.isAboutFlood, !hasFault,
             let hops = graphs.mapBoth({ slowestFlood(in: $0)?.hopCount })
         else { return nil }
         return (snapshot.names[origin], hops)
     }
 
-    /// The longest distance in each graph. Where links differ, that is a time, unless the sides
-    /// have different latencies: the graphs' times are computed for the present network only.
+    /// The sentence about the longest distance in each graph, which is usually counted in hops.
     private var longestDistances: [String] {
+        // A disconnected graph has no diameter, which the verdict reports.
         guard let hops = graphs.mapBoth(\.profile.diameter) else { return verdict.result }
 
+        // If some links are slower than others, times say more than hops. But the times of both
+        // graphs are computed with the present latencies, so they do not describe the baseline if
+        // the user has changed the latencies too.
         let comparesTimes = !verdict.countsHops && !comparison.change.difference.changesLatencies
         if comparesTimes {
             guard !topologies.isTie else { return [] }
@@ -108,15 +124,17 @@ struct TopologyExplanation {
         ]
         guard snapshot.isLargeTree else { return sentences }
 
-        // A large tree has larger numbers, and needs a shorter form to leave room for `doubling` on
-        // a screen of 80 columns.
+        // A large tree has longer numbers. It gets a third, shorter wording, so that the next
+        // sentence, `heapDoubling`, still fits on a screen of 80 columns.
         let counts = Pair { "\(titles[$0]) \(hops[$0].grouped)" }
         return sentences + ["Max hops: \(counts.baseline), \(counts.changed)."]
     }
 
-    /// The most useful fact after the `distances`.
+    /// The second sentence: the first of these facts that applies.
     var consequence: [String] {
-        let facts = [verdict.remainingGap, detour, otherSettings, luckyOrigin, cost, doubling]
+        let facts = [
+            verdict.remainingGap, detour, otherSettings, luckyOrigin, extraMessages, heapDoubling,
+        ]
         return facts.first { !$0.isEmpty } ?? []
     }
 
@@ -129,7 +147,8 @@ struct TopologyExplanation {
         ]
     }
 
-    /// A warning if the only origin hides the longer paths of one graph.
+    /// A warning if the values started at a node from which the loser needs no more hops than the
+    /// winner. The bars then do not show that the loser has longer paths from other nodes.
     private var luckyOrigin: [String] {
         guard !topologies.isTie, let hops = hopsFromOrigin?.hops else { return [] }
         let loser = topologies.winningSide.opposite
@@ -145,7 +164,7 @@ struct TopologyExplanation {
     }
 
     /// The price of the shorter paths, if they take more messages.
-    private var cost: [String] {
+    private var extraMessages: [String] {
         guard isDecidedByGraphs, !snapshot.sendsBatches, !topologies.isTie,
             let winnerCounts = topologies.winner.profile.hops?.floodMessageCounts,
             let loserCounts = topologies.loser.profile.hops?.floodMessageCounts,
@@ -160,13 +179,14 @@ struct TopologyExplanation {
     }
 
     /// The reason for the heap's short paths.
-    private var doubling: [String] {
-        guard topologies.winner.overlay == .heap, topologies.origin != nil, !topologies.isTie,
-            verdict.countsHops
-        else { return [] }
+    private var heapDoubling: [String] {
+        let heapWins = topologies.winner.overlay == .heap && !topologies.isTie
+        let canShowDifference = topologies.origin != nil
+        guard heapWins, canShowDifference, verdict.countsHops else { return [] }
 
-        // The map of a large heap shows the doubling itself, but not how the grid would grow: its
-        // paths have about 2√n hops, and those of the heap log₂ n.
+        // The map of a large heap already shows how the reach doubles, so the sentence compares the
+        // growth instead. With n nodes, the grid needs about 2√n hops, and the heap log₂ n from its
+        // root.
         if snapshot.isLargeTree, topologies.loser.overlay == .grid {
             return [
                 "With 4 times the nodes, the heap needs 2 more hops, and the grid about twice as "
@@ -191,26 +211,28 @@ struct TopologyExplanation {
 
     // MARK: Gossip
 
-    /// Returns a remark on one of the `maxima`, if gossip has made it longer or shorter than the
-    /// links explain.
+    /// Returns a remark if gossip has made a side's time longer or shorter than its links explain.
+    /// `maxima` are the times of the two bars: the longest latency on each side, by `measure`.
     func gossipRemark(on maxima: Pair<TimeSpan>, _ measure: LatencyMeasure) -> [String] {
         guard let figures = comparison.result?.sides else { return [] }
         let times = maxima.map { "\($0.wholeMilliseconds) ms" }
 
-        // Gossip has either sped a side up by a shortcut, or delivered its slowest value.
-        let shortened = figures.sides(where: \.hasShortcut).filter {
+        let spedUpSides = figures.sides(where: \.hasShortcut).filter {
             isTooFast($0, among: maxima, measure)
         }
-        let waiting = figures.sides(where: \.isSlowestByGossip).filter { !shortened.contains($0) }
+        // On these sides, the slowest value had to wait until gossip brought it to its last node.
+        let delayedSides = figures.sides(where: \.isSlowestByGossip).filter {
+            !spedUpSides.contains($0)
+        }
 
-        // Under a fault, the wait for gossip is reported first, for the slower side.
-        if let faultClause, let side = waiting.max(by: { maxima[$0] < maxima[$1] }) {
+        // A delay is reported only if a fault explains it. Of two delayed sides, take the slower.
+        if let faultClause, let side = delayedSides.max(by: { maxima[$0] < maxima[$1] }) {
             let fact = "The \(times[side]) on \(names[side]) includes a wait for gossip"
             return ["\(fact), because \(faultClause).", "\(fact)."]
         }
 
-        guard let side = shortened.first else { return [] }
-        guard shortened.count == 1 else {
+        guard let side = spedUpSides.first else { return [] }
+        guard spedUpSides.count == 1 else {
             return [
                 "The \(times.baseline) and the \(times.changed) are luck: gossip found shortcuts.",
                 "Both are luck: gossip found shortcuts.",
@@ -235,16 +257,18 @@ struct TopologyExplanation {
         if shouldHaveLost(side, among: maxima) { return true }
         guard isDecidedByGraphs, let flood = slowestFlood(in: graphs[side]) else { return false }
 
-        // A random latency or a stable latency may be lower without any gossip.
+        // The product of hops and latency is a lower bound only if each hop takes the same time. It
+        // does not bound a stable latency either, which is estimated from the clients' reads.
         let latency = scenario.network.latency
-        let isExact = verdict.countsHops && latency.distribution == .constant && measure != .stable
-        return isExact && maxima[side] < latency.mean * Int64(flood.hopCount)
+        let hasLowerBound =
+            verdict.countsHops && latency.distribution == .constant && measure != .stable
+        return hasLowerBound && maxima[side] < latency.mean * Int64(flood.hopCount)
     }
 
     /// Returns true if a `side` has the longer path, but not the longer time.
     private func shouldHaveLost(_ side: ComparisonSide, among maxima: Pair<TimeSpan>) -> Bool {
         let other = side.opposite
-        guard isDecidedByGraphs, faultClause == nil, let floods = graphs.mapBoth(slowestFlood),
+        guard isDecidedByGraphs, !hasFault, let floods = graphs.mapBoth(slowestFlood),
             floods[side].length > floods[other].length
         else { return false }
         return maxima[side] < maxima[other] || RaceCourse.areTied(maxima[side], maxima[other])
@@ -252,7 +276,10 @@ struct TopologyExplanation {
 
     // MARK: Faults
 
-    /// The lasting fault that both sides have met, as a clause; nil if there is none.
+    /// True if a node was down while the values spread, or if the network loses messages.
+    private var hasFault: Bool { faultClause != nil }
+
+    /// The fault as a clause that can follow "because"; nil if there is none.
     private var faultClause: String? {
         if let downNodesClause { return downNodesClause }
         return scenario.network.loss > 0 ? "messages get lost" : nil
@@ -277,7 +304,8 @@ struct TopologyExplanation {
         ]
     }
 
-    /// Returns the sentence on the values of the `sides` that some node lacks.
+    /// Returns the sentence for a comparison in which values have not reached every node, on one
+    /// side or on both.
     func missedNodes(of sides: Pair<ComparedValues>) -> [String] {
         let failing = sides.sides(where: \.backlog.isDisturbed)
         guard failing.count == 1, let side = failing.first else {
@@ -290,7 +318,8 @@ struct TopologyExplanation {
 
     /// The reason why some nodes lack values; empty if it is not known.
     var causeOfMisses: [String] {
-        guard graphs.both.allSatisfy({ $0.profile.diameter != nil }) else { return verdict.result }
+        let areBothConnected = graphs.both.allSatisfy { $0.profile.diameter != nil }
+        guard areBothConnected else { return verdict.result }
         guard let faultClause, !scenario.broadcastProtocol.repairsLosses else { return [] }
         return [
             "That is because \(faultClause), and gossip is off.", "That is because \(faultClause).",

@@ -9,6 +9,7 @@ import Text
 ///
 /// The winner is the topology in which a flood from the worst origin is faster. A graph's `profile`
 /// is *exact* if floods from all origins were computed; in a large graph, only a sample is.
+/// The `length` of a flood is its time, or its hops if links take no time.
 struct TopologyVerdict: Equatable {
     let comparison: TopologyComparison
     let scenario: Scenario
@@ -32,7 +33,8 @@ struct TopologyVerdict: Equatable {
     /// True if the protocol is the flood that the figures are computed for.
     var isAboutFlood: Bool { scenario.broadcastProtocol.rule.floods }
 
-    /// The start of a result that is not a tie. Shorter paths win only in a flood.
+    /// The start of a result that is not a tie. Under another protocol than a flood, the topology
+    /// with the shorter paths need not be faster, so the text does not say "beats".
     private var title: String {
         isAboutFlood ? "\(winnerName) beats \(loserName)" : "\(winnerName) has shorter paths"
     }
@@ -40,18 +42,20 @@ struct TopologyVerdict: Equatable {
     /// The start of a short result.
     private var shortTitle: String { isAboutFlood ? "\(winnerName) wins" : winnerName }
 
-    /// The `result`, followed in its longer forms by the `remainingGap` or else the `exception`.
+    /// The whole verdict: the `result`, and in the longer forms a second sentence. That is the
+    /// `remainingGap` if it applies, or else `loserAdvantage`.
     var texts: [String] {
         let results = result
         guard isAboutFlood else { return results }
         let gap = remainingGap
-        let addition = gap.isEmpty ? exception : gap
+        let addition = gap.isEmpty ? loserAdvantage : gap
         guard let longAddition = addition.first, let briefAddition = addition.last else {
             return results
         }
 
+        // A result has two or three lengths, of which the longest two get a second sentence.
         let longResult = results[0]
-        let shorterResult = results[results.count / 2]
+        let shorterResult = results[1]
         return [
             "\(longResult) \(longAddition)", "\(shorterResult) \(longAddition)",
             "\(shorterResult) \(briefAddition)",
@@ -60,7 +64,8 @@ struct TopologyVerdict: Equatable {
 
     /// The result with its reason.
     var result: [String] {
-        // A graph has no diameter if some node cannot reach another.
+        // A graph has no diameter if some node cannot reach another. Such a graph ranks last, so if
+        // the winner is disconnected, the loser is too.
         guard let hops = winner.profile.diameter, let time = winner.profile.worstLatency else {
             return [
                 "Neither \(winnerName) nor \(loserName) links all nodes.", "Both are disconnected.",
@@ -91,8 +96,10 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// Returns the texts for equally fast topologies, between which the cost decides.
+    /// Returns the texts for topologies that are equally fast at worst. They name the topology
+    /// whose flood takes fewer messages, if there is one.
     private func tie(hops: Int) -> [String] {
+        // Both graphs are connected here, so both have a count.
         func messageCount(of topology: TopologyTable.Row) -> Int {
             topology.profile.messageCount ?? 0
         }
@@ -114,12 +121,12 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// The two farthest nodes, if the user has edited links without beating the previous topology.
-    /// They show where the next link belongs.
+    /// The sentence that names the two nodes that are farthest apart, as a hint where the next link
+    /// belongs. It applies if the user has edited links without beating the previous topology.
     var remainingGap: [String] {
         let present = comparison.graphs.changed
-        let isStillSlower = comparison.winningSide == .baseline || comparison.isTie
-        guard isStillSlower, !present.overlay.edits.isEmpty, countsHops,
+        let isNoFaster = comparison.winningSide == .baseline || comparison.isTie
+        guard isNoFaster, present.isEditedByUser, countsHops,
             let longest = present.profile.hops?.longest
         else { return [] }
 
@@ -131,19 +138,22 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// The sentence on the origins from which the loser is faster, with the best as an example.
-    private var exception: [String] {
-        // `own` is a flood in the loser, and `other` the flood from the same origin in the winner.
+    /// The sentence about the origins from which the loser is faster than the winner. Its example
+    /// is the origin with the loser's shortest flood.
+    private var loserAdvantage: [String] {
         let exceptions = comparison.exceptions()
-        guard let best = exceptions.min(by: { $0.own.length < $1.own.length }) else { return [] }
+        let shortest = exceptions.min { $0.own.length < $1.own.length }
+        guard let (loserFlood, winnerFlood) = shortest else { return [] }
 
-        let ownNames = loser.overlay.nodeNames
-        let node = (ownNames.list.isEmpty ? names : ownNames)[best.own.origin]
+        // A topology may come with its own names for the nodes.
+        let loserNodeNames = loser.overlay.nodeNames
+        let nodeNames = loserNodeNames.list.isEmpty ? names : loserNodeNames
+        let node = nodeNames[loserFlood.origin]
+        let example = exceptions.count > 1 ? "such as \(node)" : node
         let margin =
             countsHops
-            ? "\(best.own.hopCount.grouped("hop")) against \(best.other.hopCount.grouped)"
-            : "\(best.own.time.wholeMilliseconds) ms against \(best.other.time.wholeMilliseconds)"
-        let example = exceptions.count > 1 ? "such as \(node)" : node
+            ? "\(loserFlood.hopCount.grouped("hop")) against \(winnerFlood.hopCount.grouped)"
+            : "\(loserFlood.time.wholeMilliseconds) ms against \(winnerFlood.time.wholeMilliseconds)"
 
         guard areAllFromMiddle(exceptions.map(\.own)) else {
             let share =
@@ -157,20 +167,27 @@ struct TopologyVerdict: Equatable {
         ]
     }
 
-    /// Returns true if all of the loser's `floods` start in its middle: at the origins with the
-    /// shortest floods, which must be fewer than half of all origins.
+    /// Returns true if all of these `floods` start in the loser's *middle*: the origins whose
+    /// floods are the shortest. If half of all origins or more are that fast, as in a ring, the
+    /// graph has no middle.
     private func areAllFromMiddle(_ floods: [FloodProfile.Flood]) -> Bool {
-        guard countsHops, loser.profile.isExact, loser.overlay.edits.isEmpty else { return false }
+        guard countsHops, loser.profile.isExact, !loser.isEditedByUser else { return false }
 
         let allFloods = loser.profile.floods
-        let radius = allFloods.map(\.length).min()
-        let middleCount = allFloods.count { $0.length == radius }
-        return floods.allSatisfy { $0.length == radius } && 2 * middleCount < allFloods.count
+        let shortestLength = allFloods.map(\.length).min()
+        let middleCount = allFloods.count { $0.length == shortestLength }
+        return floods.allSatisfy { $0.length == shortestLength }
+            && 2 * middleCount < allFloods.count
     }
 
     private func originCount(of side: TopologyTable.Row) -> String {
         side.profile.floods.count.grouped(side.profile.isExact ? "origin" : "sampled origin")
     }
+}
+
+extension TopologyTable.Row {
+    /// True if the user has edited the topology's graph.
+    fileprivate var isEditedByUser: Bool { !overlay.edits.isEmpty }
 }
 
 extension ClosedRange<Int> {

@@ -12,6 +12,9 @@ import Text
 /// answering           the question and the user's choice, while the run reveals the answer
 /// answered            the user's choice if it was wrong, the right choice, and the explanation
 /// ```
+///
+/// The texts of a chapter can have placeholders, which `shown.readings` fills with values that were
+/// measured in the chapter's run.
 struct ChapterText {
     /// The chapter on the screen.
     @Indirect var shown: ChapterState
@@ -22,17 +25,15 @@ struct ChapterText {
         let chapter = shown.chapter
         let stage = shown.stage(at: now)
 
-        // The user can open the further reading after the answer, and the introduction before it.
+        // The key `m` opens another text: the further reading once the chapter is answered, and
+        // before that the introduction again.
         if shown.showsMore {
             let prose = stage == .answered ? chapter.more : chapter.introduction
             return lines(of: prose, width, style: .plain)
         }
 
         guard let question = chapter.question else {
-            let explanation = explanation(width: width)
-            // A puzzle gets here only if it cannot be run, and must not show its solution.
-            let isExplained = stage == .answered && !explanation.isEmpty && chapter.puzzle == nil
-            return isExplained ? explanation : lines(of: chapter.introduction, width)
+            return linesWithoutQuestion(at: stage, width: width)
         }
 
         switch stage {
@@ -45,16 +46,29 @@ struct ChapterText {
         }
     }
 
+    /// Returns the text of a chapter that asks nothing: the introduction, and at the end of the run
+    /// the explanation if there is one.
+    private func linesWithoutQuestion(at stage: ChapterState.Stage, width: Int) -> [StyledText] {
+        // `PuzzleBoard` normally writes a puzzle's text, so a puzzle gets here only if it cannot be
+        // run. Its explanation would give away the solution.
+        let isPuzzle = shown.chapter.puzzle != nil
+        let explanation = explanation(width: width)
+        let showsExplanation = stage == .answered && !explanation.isEmpty && !isPuzzle
+        return showsExplanation ? explanation : lines(of: shown.chapter.introduction, width)
+    }
+
     /// Returns the index of the choice in this row of the text; nil if the row has none, or if the
     /// question is not being asked.
     func choice(inRow row: Int, width: Int) -> Int? {
         guard shown.stage(at: now) == .asking, !shown.showsMore,
             let question = shown.chapter.question
         else { return nil }
+        // The choices follow the question, one in each row.
         let index = row - lines(of: question.text, width).count
         return question.choices.indices.contains(index) ? index : nil
     }
 
+    /// Returns the text for the stage `answered`.
     private func answerLines(of question: Chapter.Question, width: Int) -> [StyledText] {
         let texts = choiceTexts(of: question)
         guard let rightChoice = question.answer else {
@@ -65,8 +79,11 @@ struct ChapterText {
             return lines + [.label("This copy of the lesson does not say which answer is right.")]
         }
 
-        // The choices are marked only if the run confirms the answer that the lesson gives.
-        guard shown.result?.confirms(question) == true else { return explanation(width: width) }
+        // The lesson's file says which choice is right, but the run may fail to show that result.
+        // No choice is then marked as right or wrong.
+        let runConfirmsAnswer = shown.result?.confirms(question) ?? false
+        guard runConfirmsAnswer else { return explanation(width: width) }
+
         var marks: [StyledText] = []
         if let choice = shown.choice, choice != rightChoice {
             marks.append(StyledText("✗ \(texts[choice])", .fail))

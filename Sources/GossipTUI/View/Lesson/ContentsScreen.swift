@@ -17,24 +17,35 @@ import Text
 struct ContentsScreen {
     let catalog: LessonCatalog
     let display: Display
+    /// The selected course and, if the user has moved to the list at the right, the selected step.
     let selection: ContentsSelection
 
     /// The rows that the lists leave to the summary of the selected course.
     private static let summaryRows = 4
+    /// Shorter lists count as this high if the screen allows, so the summary below them stays in
+    /// place while the user moves among short courses.
+    private static let minListRows = 11
+    private static let maxColumns = 96
+    private static let maxCourseColumns = 32
+    /// The blank columns at each side of the screen, and between the two lists.
+    private static let gapColumns = 2
+    /// The rows of the heading and the empty row below it. The footer takes as many.
+    private static let headingRows = 2
 
-    /// The area between the heading and the footer.
+    /// The centred area between the heading and the footer.
     private var area: Rect {
-        let width = max(1, min(display.columns - 4, 96))
+        let width = max(1, min(display.columns - 2 * Self.gapColumns, Self.maxColumns))
         return Rect(
-            column: (display.columns - width) / 2, row: 2, columns: width,
-            rows: max(0, display.rows - 4))
+            column: (display.columns - width) / 2, row: Self.headingRows, columns: width,
+            rows: max(0, display.rows - 2 * Self.headingRows))
     }
 
-    /// The columns of the courses and of the chapters.
-    private var lists: (courses: Rect, chapters: Rect) {
+    /// The areas of the two lists. They keep at least half the rows, even if the summary is cut
+    /// off.
+    private var lists: (courses: Rect, steps: Rect) {
         let both = area.highest(max(area.rows / 2, area.rows - Self.summaryRows))
-        let courseColumns = min(32, area.columns / 2)
-        return (both.leftmost(courseColumns), both.droppingColumns(courseColumns + 2))
+        let courseColumns = min(Self.maxCourseColumns, area.columns / 2)
+        return (both.leftmost(courseColumns), both.droppingColumns(courseColumns + Self.gapColumns))
     }
 
     /// Returns the index of the first visible entry in a list of `count` entries. A list that does
@@ -51,7 +62,7 @@ struct ContentsScreen {
         canvas.write(
             StyledText("Courses", .title), column: area.column, row: 0, width: area.columns)
         let legend = StyledText("✓", .pass) + .label(" answered correctly or solved   · seen")
-        canvas.write(legend, column: lists.chapters.column, row: 0, width: lists.chapters.columns)
+        canvas.write(legend, column: lists.steps.column, row: 0, width: lists.steps.columns)
 
         let courses = catalog.lessons.enumerated().map { index, lesson in
             line(of: lesson, isSelected: index == selection.lesson, columns: lists.courses.columns)
@@ -63,10 +74,10 @@ struct ContentsScreen {
             line(of: step, isSelected: index == selection.step)
         }
         let firstStep = firstShown(selection.step, of: steps.count)
-        canvas.write(Array(steps[firstStep...]), in: lists.chapters)
+        canvas.write(Array(steps[firstStep...]), in: lists.steps)
 
-        // The summary follows the longer list after an empty row. Short lists count as 11 rows.
-        let listRows = min(max(courses.count, steps.count, 11), lists.courses.rows)
+        // The summary follows the longer list after an empty row.
+        let listRows = min(max(courses.count, steps.count, Self.minListRows), lists.courses.rows)
         canvas.write(
             selectedCourse.summary, wrappedIn: area.droppingRows(listRows + 1), style: .label)
     }
@@ -77,8 +88,9 @@ struct ContentsScreen {
         let progress = "\(doneCount)/\(lesson.chapters.count)".rightAligned(to: 6)
         let titleColumns = max(0, columns - progress.columns)
 
-        // While the arrows choose a step, that step has the highlight instead of its course.
-        let selectedStyle: Style = selection.step == nil ? .selected : .title
+        // If a step is selected, that step has the highlight instead of its course.
+        let isStepSelected = selection.step != nil
+        let selectedStyle: Style = isStepSelected ? .title : .selected
         let title = StyledText(
             lesson.title.shortened(to: titleColumns), isSelected ? selectedStyle : .plain)
         return title.padded(to: titleColumns) + .label(progress)
@@ -86,10 +98,15 @@ struct ContentsScreen {
 
     /// Returns the user's mark for a step, its number, and its title.
     private func line(of step: LessonStep, isSelected: Bool) -> StyledText {
+        // The puzzle after a chapter, an *exercise*, is itself a chapter of the course `puzzles`.
         let (lesson, index) = step.source
         let chapter = lesson.chapters[index]
         let record = catalog.progress[chapter, of: lesson]
-        let isPassed = chapter.puzzle == nil ? record.isCorrect : record.isDone
+
+        // A puzzle is done once it is solved. Any other chapter is done once it has been watched,
+        // but passed only with the correct answer.
+        let isPuzzle = chapter.puzzle != nil
+        let isPassed = isPuzzle ? record.isDone : record.isCorrect
         let mark: StyledText =
             if isPassed {
                 StyledText("✓", .pass)
@@ -101,7 +118,7 @@ struct ContentsScreen {
             + StyledText(chapter.title, isSelected ? .selected : .plain)
     }
 
-    /// Returns the course or the chapter at `point`; nil if there is none.
+    /// Returns the course or the step at `point`; nil if there is none.
     func selection(at point: Point) -> ContentsSelection? {
         let lessons = catalog.lessons
         let row = point.row - area.row
@@ -112,7 +129,7 @@ struct ContentsScreen {
 
         let count = lessons[selection.lesson].steps.count
         let index = firstShown(selection.step, of: count) + row
-        guard lists.chapters.contains(point), index < count else { return nil }
+        guard lists.steps.contains(point), index < count else { return nil }
         return ContentsSelection(lesson: selection.lesson, step: index)
     }
 }

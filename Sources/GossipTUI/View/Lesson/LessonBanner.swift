@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Lessons
 
-/// The large letters of `--projector` above a chapter's picture: its title, and then its answer.
+/// The large letters above a chapter's picture, which the option `--projector` turns on. They show
+/// the chapter's title, and at the end its *outcome*: the right answer, or `SOLVED` for a puzzle.
 ///
 /// `LessonLayout` reserves the banner's `rows`, and `LessonScreen` draws it.
 struct LessonBanner {
@@ -12,20 +13,24 @@ struct LessonBanner {
 
     private static let maxLineCount = 2
 
-    /// The height of the banner. It suits the title and every choice of the question, so it neither
-    /// changes within the chapter nor gives the answer away.
+    /// The height of the banner, which is enough for the title and for each choice of the question.
+    /// So the height stays the same within a chapter, and does not hint at the right choice.
     var rows: Int {
         let choices = shown.chapter.question?.choices.indices ?? 0..<0
-        let lineCount = choices.map { lines(ofChoice: $0).count }.reduce(title.count, max)
+        let mostChoiceLines = choices.map { lines(ofChoice: $0).count }.max() ?? 0
+        let lineCount = max(title.count, mostChoiceLines)
         return lineCount * LargeText.rows
     }
 
     func draw(on canvas: inout Canvas, in area: Rect, at now: Instant) {
         let outcome = outcome(at: now)
-        for (index, line) in (outcome ?? title).enumerated() {
+        let lines = outcome ?? title
+        // An outcome borrows the colour of a value that has reached every node.
+        let style: Style = outcome == nil ? .title : .informed
+        for (index, line) in lines.enumerated() {
             line.drawCentered(
                 on: &canvas, in: area.droppingRows(index * LargeText.rows),
-                style: outcome == nil ? .title : .informed)
+                style: style)
         }
     }
 
@@ -35,21 +40,26 @@ struct LessonBanner {
 
     /// Returns the right answer, or the word for a solved puzzle; nil until then.
     private func outcome(at now: Instant) -> [LargeText]? {
-        if shown.attempts?.current.isSolved == true { return [LargeText("SOLVED")] }
+        let isSolvedPuzzle = shown.attempts?.current.isSolved ?? false
+        if isSolvedPuzzle { return [LargeText("SOLVED")] }
 
-        // The answer appears only if the run confirms it.
-        guard shown.stage(at: now) == .answered, let question = shown.chapter.question,
-            shown.result?.confirms(question) == true
-        else { return nil }
-        return question.answer.map(lines(ofChoice:))
+        guard shown.stage(at: now) == .answered, let question = shown.chapter.question else {
+            return nil
+        }
+        // The lesson's file says which choice is right, but the run may fail to show that result.
+        let runConfirmsAnswer = shown.result?.confirms(question) ?? false
+        guard runConfirmsAnswer, let rightChoice = question.answer else { return nil }
+        return lines(ofChoice: rightChoice)
     }
 
+    /// Returns a choice of the question, with the run's `readings` in place of its placeholders.
     private func lines(ofChoice index: Int) -> [LargeText] {
         let text = shown.chapter.question?.choices[index].text.text(shown.readings)
         return lines(of: text ?? "", or: "Answer \(index + 1)")
     }
 
-    /// Returns `text` in large letters, or `substitute` if the text cannot be shown in them.
+    /// Returns `text` in large letters, or `substitute` if the text is too long or has a character
+    /// that the large font lacks.
     private func lines(of text: String, or substitute: String) -> [LargeText] {
         LargeText.lines(of: text, columns: columns, atMost: Self.maxLineCount)
             ?? [LargeText(substitute.uppercased())]

@@ -16,6 +16,8 @@ struct LessonHelp {
     /// True if all four arrows select the puzzle's nodes.
     let selectsWithArrows: Bool
 
+    /// The keys of a chapter that is no puzzle. A *frame* is a point at which the chapter waits for
+    /// the user, such as its question.
     private static let chapterEntries: [Entry] = [
         ("→", "go on to the question, the answer, the next chapter"),
         ("←", "go back by one of these frames"),
@@ -38,6 +40,7 @@ struct LessonHelp {
         return entries(of: puzzle) + common
     }
 
+    /// Returns the keys of a puzzle. A *move* is one change that the user makes to solve it.
     private func entries(of puzzle: Puzzle) -> [Entry] {
         var entries: [Entry] = []
         if selectsWithArrows {
@@ -47,8 +50,10 @@ struct LessonHelp {
             entries.append(("↑ ↓", "select a node; ← and → then select nodes too"))
         }
         entries += moveEntries(of: puzzle)
+
+        let openCommandLine = Action.input(.type(""))
         entries += [
-            (keys.label(for: .input(.type(""))), "type moves, separated by commas"),
+            (keys.label(for: openCommandLine), "type moves, separated by commas"),
             ("u R", "undo a move; take back all moves"),
             ("space", "play the run again"),
             ("m", "a hint, or the proof of the optimum"),
@@ -57,7 +62,8 @@ struct LessonHelp {
         return entries
     }
 
-    /// Returns the keys for the kinds of changes that the puzzle allows.
+    /// Returns the keys for the kinds of changes that the puzzle allows. The words continue the
+    /// key, as in "(this key) or a click: crash or restore a node".
     private func moveEntries(of puzzle: Puzzle) -> [Entry] {
         var entries: [Entry] = []
         func add(_ action: Action, _ words: String) {
@@ -68,10 +74,12 @@ struct LessonHelp {
             add(.cluster(.toggleLink), "at two nodes, or a drag: add or remove a link")
         }
         if puzzle.changes.contains(.drops) {
+            // A drag drops a message only in a puzzle in which it cannot change a link.
+            let selectNextMessage = Action.message(.move(1))
             let words =
                 puzzle.dragsDrop
                 ? "at two nodes, or a drag: drop or restore a message"
-                : "drop the message that \(keys.label(for: .message(.move(1)))) selects"
+                : "drop the message that \(keys.label(for: selectNextMessage)) selects"
             add(.message(.alter(.drop)), words)
         }
         if puzzle.changes.contains(.crashes) {
@@ -83,16 +91,25 @@ struct LessonHelp {
     }
 
     func draw(on canvas: inout Canvas) {
+        let keyColumns = 9
         let lines = entries.map {
-            StyledText($0.keys.padded(to: 9), .key) + StyledText($0.words, .plain)
+            StyledText($0.keys.padded(to: keyColumns), .key) + StyledText($0.words, .plain)
         }
 
-        // The box is centred below the title. Its border and padding take 4 columns and 2 rows.
-        let columns = min(canvas.columns, (lines.map(\.columns).max() ?? 0) + 4)
+        // The border and its padding.
+        let frameColumns = 4
+        let frameRows = 2
+        let textColumns = lines.map(\.columns).max() ?? 0
+        let columns = min(canvas.columns, textColumns + frameColumns)
+
+        // The box is centred, and leaves the title in the first row and the footer uncovered.
+        let rowsBetweenTitleAndFooter = canvas.rows - 2
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: 1, columns: columns,
-            rows: min(canvas.rows - 2, lines.count + 2))
-        guard box.columns >= 8, box.rows >= 3 else { return }
+            rows: min(rowsBetweenTitleAndFooter, lines.count + frameRows))
+
+        let minTextColumns = 4
+        guard box.columns >= frameColumns + minTextColumns, box.rows > frameRows else { return }
         canvas.drawFrame(box, title: "keys ── any key closes this")
         canvas.write(lines, in: PaneFrame.inside(of: box))
     }

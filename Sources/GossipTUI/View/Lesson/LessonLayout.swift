@@ -4,15 +4,16 @@ import Lessons
 /// The areas of a lesson's screen, in which `LessonScreen` draws.
 ///
 /// ```
-///      title                            row 0
-///      remark                           row 1
+///      title                           row 0
+///      remark                          row 1
 /// ┌─────────────────────────────────┐
 /// │ banner (with --projector)       │
 /// ├────────────────────────┬────────┤
 /// │ picture                │ goal   │   the goal only for a puzzle on a large screen
 /// └────────────────────────┴────────┘
-///      text                             centred, and at most 96 columns wide
-///      footer                           the last row
+///                                      the gap: an empty row
+///      text                            centred
+///      footer                          the last row
 /// ```
 struct LessonLayout: Hashable {
     /// The text below the picture. The title and the footer have the same columns.
@@ -24,31 +25,45 @@ struct LessonLayout: Hashable {
     let goal: Rect?
 
     private static let goalColumns = 44
+    /// The smallest screen on which a puzzle's goal has a pane of its own.
+    private static let minScreenWithGoalPane = (columns: 120, rows: 30)
+    private static let maxTextColumns = 96
+    /// The least number of blank columns at each side of the text.
+    private static let textMargin = 2
+    /// The rows of the title and the remark.
+    private static let topRows = 2
 
     init(_ state: DashboardState, _ shown: ChapterState) {
         let columns = state.columns
         let rows = state.rows
 
-        // The conditions of a puzzle's goal get a pane on a large screen. On a small screen they
-        // join the text, which then has the task, a row for each condition, the scores and the
-        // moves.
+        // A puzzle's goal is a list of conditions. They get a pane on a large screen, and join the
+        // text on a small screen.
         let conditionCount = shown.puzzle?.goal.count ?? 0
-        let hasGoalPane = conditionCount > 0 && columns >= 120 && rows >= 30
-        let hasGoalInText = conditionCount > 0 && !hasGoalPane
-        let puzzleRows = hasGoalInText ? Chapter.taskRows + conditionCount + 2 : 0
-        let textAndFooterRows = max(Chapter.textRows + 1, puzzleRows)
-        let rowAfterGap = max(1, rows - textAndFooterRows)
+        let hasGoal = conditionCount > 0
+        let isLargeScreen =
+            columns >= Self.minScreenWithGoalPane.columns && rows >= Self.minScreenWithGoalPane.rows
+        let hasGoalPane = hasGoal && isLargeScreen
+        let hasGoalInText = hasGoal && !isLargeScreen
 
-        // An empty row separates the picture from the text, unless the goal needs that row too.
-        let textRow = hasGoalInText ? max(1, rowAfterGap - 1) : rowAfterGap
-        let textColumns = max(1, min(columns - 4, 96))
+        // The text ends above the footer. A text with the goal begins in the row of the gap, so it
+        // needs one row less below the gap.
         let footerRow = rows - 1
+        var rowsBelowGap = Chapter.textRows
+        if hasGoalInText {
+            let scoreAndMovesRows = 2
+            let puzzleRows = Chapter.taskRows + conditionCount + scoreAndMovesRows
+            rowsBelowGap = max(rowsBelowGap, puzzleRows - 1)
+        }
+        let gapRow = max(0, footerRow - rowsBelowGap - 1)
+        let textRow = hasGoalInText ? max(1, gapRow) : gapRow + 1
+        let textColumns = max(1, min(columns - 2 * Self.textMargin, Self.maxTextColumns))
         text = Rect(
             column: (columns - textColumns) / 2, row: textRow, columns: textColumns,
             rows: max(0, footerRow - textRow))
 
-        // The body lies between the two rows at the top and that empty row.
-        let body = Rect(row: 2, columns: columns, rows: max(0, rowAfterGap - 3))
+        // The banner, the picture and the goal share the rows between the remark and the gap.
+        let body = Rect(row: Self.topRows, columns: columns, rows: max(0, gapRow - Self.topRows))
         banner =
             LargeText.isOn(in: state)
             ? body.highest(LessonBanner(shown: shown, columns: columns).rows) : nil
@@ -62,9 +77,13 @@ extension ScreenLayout {
     /// Places the panes of a chapter with one cluster: the map, and beside it the pane that the
     /// chapter's `view` asks for.
     mutating func layOutLesson(_ view: Chapter.View) {
-        // A main pane of another view, such as the sequence diagram, brings that view's layout.
-        if content.mainPane.view != .map, body.rows >= 4, columns >= 20 {
-            return content.mainPane.view.definition.layOut(&self)
+        // If the user sees another view of the dashboard, such as the sequence diagram, that view
+        // places its own panes, provided that their frames fit.
+        let dashboardView = content.mainPane.view
+        let hasRoomForFrames = body.rows >= 4 && columns >= 20
+        if dashboardView != .map, hasRoomForFrames {
+            dashboardView.definition.layOut(&self)
+            return
         }
 
         let sidePane: PaneKind? =
@@ -76,23 +95,36 @@ extension ScreenLayout {
             case .map where content.hasUplinkBesideMap: .uplink
             default: nil
             }
-        // Curves are no pane, but `LessonPicture` draws them in the same place.
+        // A chapter's chart of curves is not a pane. It needs the same room beside the map, where
+        // `LessonPicture` draws it.
         let (map, side) = LessonLayout.halves(of: body, hasSide: sidePane != nil || view.hasCurves)
 
-        // The map's frame is not drawn, so its upper and lower edges lie outside the map's area.
+        // A lesson does not draw the map's frame. The frame therefore reaches one row above and
+        // below the map's area, so that its unseen edges take no rows from the picture.
         let frame = Rect(
             column: map.column + 1, row: map.row - 1, columns: max(0, map.columns - 2),
             rows: map.rows + 2)
         place(.cluster, in: frame)
-        if let sidePane, let side { stack([(sidePane, side.rows - 2)], in: side) }
+
+        if let sidePane, let side {
+            let rowsInsideFrame = side.rows - 2
+            stack([(sidePane, rowsInsideFrame)], in: side)
+        }
     }
 }
 
 extension LessonLayout {
+    /// The smallest area that is divided between the map and a side pane.
+    private static let minDividedArea = (columns: 60, rows: 6)
+    /// The side pane's share of the width, and its least width.
+    private static let sidePercent = 42
+    private static let minSideColumns = 36
+
     /// Divides `area` between the map and a pane beside it, if there is one and there is room.
     static func halves(of area: Rect, hasSide: Bool) -> (left: Rect, right: Rect?) {
-        guard hasSide, area.columns >= 60, area.rows >= 6 else { return (area, nil) }
-        let sideColumns = max(36, area.columns * 42 / 100)
+        let hasRoom = area.columns >= minDividedArea.columns && area.rows >= minDividedArea.rows
+        guard hasSide, hasRoom else { return (area, nil) }
+        let sideColumns = max(minSideColumns, area.columns * sidePercent / 100)
         let left = area.leftmost(area.columns - sideColumns)
         return (left, area.droppingColumns(left.columns))
     }

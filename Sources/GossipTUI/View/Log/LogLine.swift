@@ -13,13 +13,18 @@ struct LogLine {
     let entry: NumberedEvent
     let glyphs: GlyphSet
     var names = NodeNames()
-    /// False for real nodes whose workload spreads no values.
+    /// False if the nodes are real programs whose workload broadcasts no values, such as a counter.
     var hasValues = true
     /// The content of a reply in a workload with keys, such as logs or transactions; nil for other
     /// events.
     var answer: KeyedAnswer?
-    /// A summary of the message or request; nil if its values describe it fully.
-    var message: String?
+    /// The text that stands for the event's message, request or reply. Only real nodes that
+    /// broadcast no values have such texts.
+    var summary: String?
+
+    /// The most columns for a list of nodes in the `location`, and for the content of a message.
+    private static let maxNodeListColumns = 12
+    private static let maxContentColumns = 24
 
     var time: String { entry.instant.fineClock }
 
@@ -34,7 +39,8 @@ struct LogLine {
             .failed(let operation, _):
             .label(names[operation.node])
         case .nodes(let nodes, _):
-            .label(names.naming("\(NodeGroup.nodes(nodes))").shortened(to: 12))
+            // `NodeGroup` writes the nodes with their default names, which `naming` replaces.
+            .label(names.naming("\(NodeGroup.nodes(nodes))").shortened(to: Self.maxNodeListColumns))
         case .changed, .cut, .impaired, .entered: .empty
         }
     }
@@ -42,13 +48,13 @@ struct LogLine {
     /// The description of the event, from the most specific source that it has.
     var text: StyledText { textWithSummary ?? textWithoutValues ?? usualText }
 
-    /// The description by the summary in `message`; nil if the event has none.
+    /// The description by the `summary`; nil if the event has none.
     private var textWithSummary: StyledText? {
-        guard let message else { return nil }
+        guard let summary else { return nil }
         return switch entry.event {
-        case .sent: .metric(message)
-        case .invoked: .label("is asked ") + .metric(message)
-        case .completed: .label("replies ") + .metric(message)
+        case .sent: .metric(summary)
+        case .invoked: .label("is asked ") + .metric(summary)
+        case .completed: .label("replies ") + .metric(summary)
         default: nil
         }
     }
@@ -73,8 +79,9 @@ struct LogLine {
         return switch entry.event {
         case .sent(let message), .delivered(let message):
             StyledText(verb + " ", style)
-                + .metric(InFlightPane.text(of: message.content, columns: 24))
-        // The event does not say whether the node has stored values.
+                + .metric(InFlightPane.text(of: message.content, columns: Self.maxContentColumns))
+        // The event's own words are "restarts without any values", which is false for a node that
+        // has stored its values. The event does not say which kind of node it is.
         case .nodes(_, .restarted): StyledText("restarts", style)
         case .learned: StyledText(verb, style) + .label(" " + object)
         case _ where object.isEmpty: StyledText(verb, style)
@@ -86,7 +93,7 @@ struct LogLine {
     private var style: Style {
         switch entry.event {
         case .sent(let message) where message.content.purpose() == .repair: .repair
-        // The end of a fault.
+        // No cut link, or no impaired link, is left: the fault has ended.
         case .cut(.none), .impaired([]): .pass
         case .dropped(_, .cut), .cut: .cut
         case .dropped(_, .down): .crashed
@@ -100,13 +107,20 @@ struct LogLine {
 }
 
 extension KeyedAnswer {
-    /// The reply as a verb and its objects: `shows 9: 3 to 5`, `does 41: r5 w6  40: w13`.
+    /// The reply as a verb and its objects:
+    ///
+    /// ```
+    /// does 41: r5 w6  40: w13          a transaction read 5 and wrote 6 at key 41, and so on
+    /// puts 7 into log 9 at offset 3    the node appended a client's message to a log
+    /// shows 9: 3 to 5                  the node returned the offsets 3 to 5 of log 9
+    /// ```
     fileprivate var words: StyledText {
         switch self {
         case .steps(let steps):
             return .label("does ")
                 + Self.list(steps, by: \.key) { $0.map(\.text).joined(separator: " ") }
         case .messages(let sightings):
+            // A sighting is a message at an offset of a log.
             guard let first = sightings.first else { return .label("has nothing new") }
             if first.isNew {
                 return .label("puts ") + .metric("\(first.message)")
@@ -114,8 +128,8 @@ extension KeyedAnswer {
                     + .metric("\(first.offset)")
             }
             return .label("shows ")
-                + Self.list(sightings, by: \.key) { places in
-                    let offsets = places.map(\.offset)
+                + Self.list(sightings, by: \.key) { sightingsInLog in
+                    let offsets = sightingsInLog.map(\.offset)
                     let least = offsets.min() ?? 0
                     let most = offsets.max() ?? 0
                     return least == most ? "\(least)" : "\(least) to \(most)"

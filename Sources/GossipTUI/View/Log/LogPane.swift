@@ -9,10 +9,11 @@ import Text
 /// ```
 ///  0:12.34  n3→n8    sends {1240}
 ///  0:12.34  n8       learns 1240 from n3
-///  0:12.40  n7→n8    cut
+///  0:12.40  n7→n8    is lost, the link is cut
 ///  0:13.00  n5       crashes
 /// ```
 struct LogPane: Pane {
+    /// The events that pass the `filter`, oldest first.
     let entries: [NumberedEvent]
     let filter: LogFilter
     /// The number of newer events that are scrolled out of view.
@@ -20,9 +21,9 @@ struct LogPane: Pane {
     let glyphs: GlyphSet
     var keys = KeyMap.standard
     var names = NodeNames()
-    /// False for real nodes that spread no values.
+    /// False if the nodes are real programs whose workload broadcasts no values, such as a counter.
     var hasValues = true
-    /// The contents of replies in keyed workloads, by event number.
+    /// The contents of replies to clients, by event number, in workloads with logs or registers.
     var answers: [Int: KeyedAnswer] = [:]
     /// Summaries of messages and requests that carry no values, by event number.
     var messages: [Int: String] = [:]
@@ -36,17 +37,19 @@ struct LogPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        guard let line = rows(1).last else { return .faint("no events") }
+        guard let line = newestRows(1).last else { return .faint("no events") }
         return .joining([.faint(line.time), line.location, line.text], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !entries.isEmpty || !printed.isEmpty else {
+            let filterKey = keys.label(for: .view(.filterLog(nil)))
             return canvas.write(
-                "No such events yet. Press \(keys.label(for: .view(.filterLog(nil)))) for other kinds, or type "
+                "No such events yet. Press \(filterKey) for other kinds, or type "
                     + ":log messages n3 for those of one node.", wrappedIn: area)
         }
-        let lines = rows(max(0, area.rows))
+
+        let lines = newestRows(max(0, area.rows))
         let timeColumns = lines.map(\.time.columns).max() ?? 0
         let locationColumns = lines.map(\.location.columns).max() ?? 0
         let texts = lines.map { line in
@@ -57,17 +60,18 @@ struct LogPane: Pane {
     }
 
     /// Returns the newest `count` events and printed lines, in their order.
-    private func rows(_ count: Int) -> [Row] {
+    private func newestRows(_ count: Int) -> [Row] {
         var events = entries[...]
-        var output = printed[...]
+        var printedLines = printed[...]
         var rows: [Row] = []
 
         // Merge both lists from their ends. A printed line has the number of the event that follows
-        // it, so it is the newer of the two only if its number is greater.
+        // it: the order is event 7, line 8, event 8. So a line is newer than an event only if the
+        // line's number is greater.
         while rows.count < count {
             let newestEventNumber = events.last?.number ?? -1
-            if let newestPrinted = output.last, newestPrinted.number > newestEventNumber {
-                let line = output.removeLast().line
+            if let newestPrinted = printedLines.last, newestPrinted.number > newestEventNumber {
+                let line = printedLines.removeLast().line
                 let text = StyledText("prints ", .warning) + .metric(line.text)
                 rows.append((line.instant.fineClock, .label(names[line.node]), text))
             } else if let entry = events.popLast() {
@@ -83,16 +87,18 @@ struct LogPane: Pane {
     private func line(for entry: NumberedEvent) -> LogLine {
         LogLine(
             entry: entry, glyphs: glyphs, names: names, hasValues: hasValues,
-            answer: answers[entry.number], message: messages[entry.number])
+            answer: answers[entry.number], summary: messages[entry.number])
     }
 }
 
 extension LogPane {
     init(_ cluster: ClusterState, _ log: LogBrowser, _ preferences: Preferences) {
+        // A snapshot has `answers` only if its workload broadcasts no values.
+        let broadcastsValues = cluster.snapshot.answers == nil
         self.init(
             entries: cluster.details.entries, filter: log.filter, offset: log.offset,
             glyphs: preferences.glyphs, keys: preferences.keys, names: cluster.snapshot.names,
-            hasValues: cluster.snapshot.answers == nil, answers: cluster.details.answers,
+            hasValues: broadcastsValues, answers: cluster.details.answers,
             messages: cluster.details.messages, printed: cluster.fileStatus.printed)
     }
 }

@@ -1,8 +1,8 @@
 import Drawing
 import Engine
 
-/// The view `log`: a `LogPane` with the events of the run, beside a small map on a screen of at
-/// least 116 columns.
+/// The view `log`: a `LogPane` with the events of the run, beside a small map if the screen is
+/// wide enough.
 enum LogView: DashboardView {
     static let kind = ViewKind.log
 
@@ -12,8 +12,15 @@ enum LogView: DashboardView {
         }
     ]
 
-    static func layOut(_ layout: inout ScreenLayout) { layout.layOutBesideMap(.log, from: 116) }
+    /// The width of the narrowest screen that shows the map beside the log.
+    private static let minColumnsWithMap = 116
 
+    static func layOut(_ layout: inout ScreenLayout) {
+        layout.layOutBesideMap(.log, from: minColumnsWithMap)
+    }
+
+    /// Returns the actions whose keys the footer lists. They show the next view, filter the log,
+    /// scroll it, pause the run, and take a step.
     static func footer(in state: DashboardState) -> FooterKeys {
         FooterKeys(actions: [
             .view(.next), .view(.filterLog(nil)), .view(.scroll(-10)), .time(.togglePause),

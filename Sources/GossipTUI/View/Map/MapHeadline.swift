@@ -4,6 +4,13 @@ import Text
 
 /// The one result that the map view shows in large digits, such as `time to the last node, value 4:
 /// 600 ms`. This type chooses the result and its words; `MetricsPane` draws it.
+///
+/// Three terms recur:
+///
+/// - A *nominal* time is a measured time without its jitter: 600 ms instead of 603.
+/// - A *challenge* is an exercise of the Maelstrom test bench, with limits on cost and latency.
+/// - *Real nodes* are programs under test, as opposed to simulated nodes. They get a verdict when
+///   their run has been judged.
 struct MapHeadline {
     let cluster: ClusterState
     let selection: Selection
@@ -13,6 +20,9 @@ struct MapHeadline {
     var columns = Int.max
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
+
+    /// True if the cluster consists of real nodes, and they have their verdict.
+    private var hasVerdict: Bool { cluster.realNodes?.verdict != nil }
 
     /// Returns the first of these headlines that exists:
     ///
@@ -26,6 +36,8 @@ struct MapHeadline {
         if let rumor { return rumor.headline }
 
         var headline = valueHeadline ?? judgedHeadline ?? slowestHeadline
+        // With a failure detector, the user expects a time to detection. Without a `rumor` there is
+        // none, so a note says why.
         if snapshot.scenario.detectsFailures {
             let state = snapshot.disturbances.hasFaults ? "nothing detected" : "no failure so far"
             headline.notes.insert("time to detection: \(state)", at: 0)
@@ -38,13 +50,14 @@ struct MapHeadline {
         snapshot.protocolState.headline == nil && valueHeadline?.value == value
     }
 
-    /// The time of the latest finished value; nil under load, where it would change too fast to
-    /// be read, unless the user follows a value.
+    /// The time of the latest value that has reached every live node; nil if there is none.
     private var valueHeadline: ProtocolState.Headline? {
+        // Under load, values finish so often that this time would change too fast to be read. It
+        // stays still if the user has chosen one value to follow.
         let isReadable = selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
         guard isReadable, !snapshot.hasHiddenValues, let finished = cluster.details.finishedArrivals
         else { return nil }
-        let path = snapshot.deliveries(among: finished)
+        let path = snapshot.firstArrivals(among: finished)
         guard path.arrivals.count >= snapshot.liveCount else { return nil }
 
         let time = snapshot.nominalDuration(of: path)
@@ -53,7 +66,8 @@ struct MapHeadline {
         var headline = ProtocolState.Headline(
             heading.columns <= columns ? heading : "time to last node, value \(path.value)",
             time.reading.number, time.reading.unit + rounds, notes: [route(of: path)])
-        if path.arrivals.count < finished.arrivals.count {
+        let omitsRecoveries = path.arrivals.count < finished.arrivals.count
+        if omitsRecoveries {
             headline.notes.append("Recoveries after a crash do not count.")
         }
         headline.value = path.value
@@ -66,6 +80,8 @@ struct MapHeadline {
         let hops = path.lastHopCount.grouped("hop")
         let route = "\(hops) from \(snapshot.label(of: path.origin))"
         guard let last = path.arrivals.last else { return route }
+
+        // Only the kinds of the steps matter here, so the time for validation can be left at zero.
         let steps = path.path(to: last.node, validationTime: .zero)
         let hasRepairStep = steps.contains { $0.arrival.kind != .dissemination }
         guard hasRepairStep else { return route }
@@ -75,18 +91,18 @@ struct MapHeadline {
         return long.columns <= columns ? long : "\(hops) and a wait for \(means)"
     }
 
-    /// Returns the maximum since the last change, as the histogram shows it: a nominal time, or the
-    /// measured time once real nodes have a verdict.
+    /// Returns the maximum since the last change of settings, as the histogram shows it: a nominal
+    /// time, or the measured time once real nodes have a verdict.
     private func maximum(_ measure: LatencyMeasure) -> TimeSpan? {
-        let isJudged = cluster.realNodes?.verdict != nil
-        return snapshot.statistics.latencies(measure).maximum.map {
-            isJudged ? $0 : snapshot.nominalTime($0)
-        }
+        guard let measured = snapshot.statistics.latencies(measure).maximum else { return nil }
+        return hasVerdict ? measured : snapshot.nominalTime(measured)
     }
 
-    /// The stable latencies that the challenges judge; nil for any other cluster or load.
+    /// The stable latencies that the challenges judge; nil unless the cluster and the load are
+    /// those of a challenge. A stable latency is the time until no client's read misses a value.
     private var judgedHeadline: ProtocolState.Headline? {
         guard ChallengeLimits.areMeant(for: snapshot.scenario) else { return nil }
+        // Without the name of an origin, there is only one wording.
         let heading = LatencyMeasure.stable.maximumHeadings(from: nil)[0]
         guard let stable = snapshot.stableLatencies, let maximum = stable.maximum,
             let median = stable.quantile(0.5)
@@ -112,8 +128,8 @@ struct MapHeadline {
             return ProtocolState.Headline(
                 heading, notes: ["Unknown: only reads show when a hidden value arrives."])
         }
-        // Some values will never reach every node, as the verdict says.
-        if cluster.realNodes?.verdict != nil && statistics.incompleteCount > 0 {
+        // If a judged run has left values that some node lacks, there is no time to the last node.
+        if hasVerdict && statistics.incompleteCount > 0 {
             return ProtocolState.Headline(
                 heading, notes: ["Some values have not reached all nodes."])
         }
@@ -122,7 +138,9 @@ struct MapHeadline {
                 heading, notes: ["Shown once a value has reached every node."])
         }
 
-        // A delivery can take longer than any complete value, as to a node that was down.
+        // If the histogram counts single deliveries to nodes, its maximum can exceed `longest`,
+        // which counts only values that have reached all nodes. The headline then shows the
+        // histogram's maximum.
         if measure == .delivery, let slowest = maximum(.delivery), slowest != longest {
             let deliveries = statistics.deliveries.count.grouped("delivery", plural: "deliveries")
             return ProtocolState.Headline(
@@ -131,7 +149,8 @@ struct MapHeadline {
         }
 
         let time = longest.reading
-        let values = statistics.propagation.count.grouped("value")
+        let completeCount = statistics.propagation.count
+        let values = completeCount.grouped("value")
         let note =
             snapshot.missingValues.isEmpty
             ? "the slowest of \(values)" : "of the \(values) that reached all"
@@ -142,12 +161,14 @@ struct MapHeadline {
 extension ClusterSnapshot {
     /// Returns the first arrival at each node, which is all that the histogram counts. A node gets
     /// a value again only after a crash.
-    func deliveries(among path: ValueArrivals) -> ValueArrivals {
+    func firstArrivals(among path: ValueArrivals) -> ValueArrivals {
         guard disturbances.hasFaults else { return path }
         var reached = NodeSet()
-        let first = path.arrivals.filter { arrival in
-            defer { reached.insert(arrival.node) }
-            return !reached.contains(arrival.node)
+        var first: [ValueArrivals.Arrival] = []
+        first.reserveCapacity(path.arrivals.count)
+        for arrival in path.arrivals where !reached.contains(arrival.node) {
+            reached.insert(arrival.node)
+            first.append(arrival)
         }
         return ValueArrivals(of: path.value, first)
     }

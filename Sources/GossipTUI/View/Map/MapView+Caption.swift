@@ -5,19 +5,26 @@ import Engine
 ///
 /// The caption is usually about the value in *focus*, whose spread the map shows. It leaves out a
 /// time that a pane beside the map already shows.
+///
+/// Two traits of the dashboard's mode matter here. A lesson `isNarrated`: it has its own text below
+/// the picture. While its question is open, it `withholdsAnswer`, and the caption must not say
+/// whether or when the value will arrive.
 extension MapView {
     /// Returns the caption of `pane`, by the first rule that applies:
     ///
     /// 1. The protocol's own caption.
-    /// 2. Nothing in a lesson without values, whose chapter has its own words for the cluster.
+    /// 2. Nothing, in a lesson whose cluster has no values.
     /// 3. The caption of a repair, unless a lesson's question is still open.
     /// 4. The progress of the value in focus.
     static func caption(of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout)
         -> StyledText
     {
         let traits = state.run.mode.traits
-        let columns = (layout.frame(of: .cluster)?.inner.columns ?? 0) - 2
-        // Without the pane of statistics, the caption must give the result itself.
+        let marginColumns = 2
+        let mapColumns = layout.frame(of: .cluster)?.inner.columns ?? 0
+        let columns = mapColumns - marginColumns
+        // The pane of statistics shows the main result. Without that pane, the caption must give
+        // it.
         let givesResult = !layout.shows(.statistics)
 
         if layout.shows(.cluster),
@@ -29,35 +36,43 @@ extension MapView {
         if !traits.withholdsAnswer, let repair = pane.repairCaption(within: columns) {
             return repair
         }
-        return valueCaption(of: pane, state, in: layout, givesResult: givesResult).text(
-            within: columns)
+        let caption = valueCaption(of: pane, state, in: layout, givesResult: givesResult)
+        return caption.text(within: columns)
     }
 
+    /// Returns the caption about the progress of the value in focus.
     private static func valueCaption(
         of pane: ClusterPane, _ state: DashboardState, in layout: ScreenLayout, givesResult: Bool
     ) -> ClusterCaption {
         let snapshot = pane.snapshot
         let traits = state.run.mode.traits
         let value = pane.focus?.value
-        let isFollowed = state.run.selection.followedValue != nil
-        let isFinished = pane.focus.map { $0.holderCount >= snapshot.liveCount } ?? false
+        // Unless the user has chosen a value, the dashboard picks the focus.
+        let isChosenByUser = state.run.selection.followedValue != nil
+        let hasReachedAll = pane.focus.map { $0.holderCount >= snapshot.liveCount } ?? false
 
-        // Beside a challenge's stable latencies, a true latency would seem to contradict them.
-        let wouldContradict = !isFollowed && state.latencyMeasure == .stable
-        let hasLatency =
-            isFinished && !wouldContradict && !pathPaneShowsTime(of: value, state, in: layout)
+        // The histogram may show stable latencies, which are estimated from the clients' reads. The
+        // true time of a value differs from them, and would look like a contradiction.
+        let wouldContradict = !isChosenByUser && state.latencyMeasure == .stable
+        let offersLatency =
+            hasReachedAll && !wouldContradict && !pathPaneShowsTime(of: value, state, in: layout)
+        // The caption writes the latency only if the pane of statistics does not have it already.
+        let writesLatency =
+            givesResult || (hasReachedAll && !headline(of: state).isTime(of: value))
         var caption = ClusterCaption(
             snapshot: snapshot, focus: pane.focus,
-            latency: hasLatency ? timeToLastNode(in: pane) : nil,
-            isRepaired: pane.arrivalMap?.isRepaired ?? false,
-            hasTime: givesResult || (isFinished && !headline(of: state).isTime(of: value)))
+            latency: offersLatency ? timeToLastNode(in: pane) : nil,
+            isRepaired: pane.arrivalMap?.isRepaired ?? false, hasTime: writesLatency)
 
+        // The statistics begin anew at each change of settings. If the value finished before that,
+        // the caption can add "before the last change".
         let lastArrival = pane.arrivals?.arrivals.last?.at ?? .distantFuture
-        let precedesStatistics = lastArrival < snapshot.statistics.since
-        let isBesideEmptyHistogram = snapshot.statistics.deliveries.count == 0
-        caption.isFromEarlierSettings = (isFollowed || isBesideEmptyHistogram) && precedesStatistics
+        let precedesChange = lastArrival < snapshot.statistics.since
+        let isHistogramEmpty = snapshot.statistics.deliveries.count == 0
+        caption.isFromEarlierSettings = precedesChange && (isChosenByUser || isHistogramEmpty)
         caption.tellsFate = !traits.withholdsAnswer
 
+        // Outside a lesson, count down to the next value once this value has stopped moving.
         let isMoving = value.map { snapshot.valueStates.state(of: $0).isMoving } ?? false
         if !traits.isNarrated, !isMoving {
             caption.nextValueTime = state.run.cluster.details.nextValueTime
@@ -70,15 +85,18 @@ extension MapView {
         of value: ValueID?, _ state: DashboardState, in layout: ScreenLayout
     ) -> Bool {
         guard layout.shows(.path), let path = state.run.cluster.details.path else { return false }
-        return path.value == value && !path.isChosen
+        // If the user has chosen a node, the path leads there instead.
+        let leadsToLastNode = !path.isChosen
+        return path.value == value && leadsToLastNode
     }
 
     /// Returns the time until the last arrival of the value in focus. Returns nil if that arrival
-    /// is a node's recovery after a crash, whose time could exceed the histogram's maximum.
+    /// is at a node that lost the value in a crash and got it again. The histogram counts only
+    /// first arrivals, so such a time could exceed the histogram's maximum.
     private static func timeToLastNode(in pane: ClusterPane) -> TimeSpan? {
         guard let path = pane.arrivals else { return nil }
-        let endsInFirstDelivery =
-            pane.snapshot.deliveries(among: path).arrivals.last == path.arrivals.last
-        return endsInFirstDelivery ? pane.snapshot.nominalDuration(of: path) : nil
+        let endsInFirstArrival =
+            pane.snapshot.firstArrivals(among: path).arrivals.last == path.arrivals.last
+        return endsInFirstArrival ? pane.snapshot.nominalDuration(of: path) : nil
     }
 }

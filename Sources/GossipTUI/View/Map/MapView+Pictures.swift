@@ -6,7 +6,7 @@ import Engine
 ///
 /// A *map* (`ClusterPane`) has the nodes, links and messages. A *spread* (`SpreadPane`) can take
 /// its place, and has the tree along which a value travelled. Both are about one value, the
-/// `ShownValue`.
+/// `ShownValue`, which a map calls its `focus`.
 extension MapView {
     /// Returns a cluster's map, without the user's selection. Side 0 is the first cluster, and the
     /// sides from 1 are its rivals in a race or a lesson.
@@ -17,6 +17,8 @@ extension MapView {
 
         var pane = ClusterPane(
             snapshot: snapshot, glyphs: state.glyphs, focus: shown.spread(in: snapshot))
+        // Outdated nodes lack a value that is held up or has stopped spreading. Only `mainMap`
+        // reports them.
         pane.snapshot.outdatedNodes = NodeSet()
         pane.hasRivals = !cluster.rivals.isEmpty
 
@@ -24,23 +26,30 @@ extension MapView {
         pane.scale = state.arrivalScale
         pane.arrivalMap = shown.arrivalMaps[side]
         pane.arrivalMap?.namesTimes = !state.run.mode.traits.withholdsAnswer
-        if snapshot.isLargeTree, !pane.hasRivals, !state.run.views.showsSpread,
-            let path = shown.arrivals[side]
-        {
+        let colorsByHop = snapshot.isLargeTree && !pane.hasRivals && !state.run.views.showsSpread
+        if colorsByHop, let path = shown.arrivals[side] {
             pane.arrivalMap?.colorByHop(path, in: snapshot)
         }
 
-        // A message that is faster than one frame of the screen is seen only by its trail.
+        // A message that arrives within one frame of the screen may never be seen in flight. The
+        // map
+        // draws a trail along its link instead.
         let frameTime = state.run.clock.pictureSpeed.trailTimes.frame
         pane.hasFastLinks = snapshot.scenario.network.meanLatencies.upperBound < frameTime
         pane.trails = cluster.details.trails(inCluster: side)
+
+        // Once no link is cut any more, the map marks where the value crossed the former cut.
         if snapshot.blockedLinks.isEmpty {
             pane.crossing = cluster.details.crossing(inCluster: side)
         }
+
+        // The record of which nodes hold which values is fetched only for the first cluster.
         if side == 0 { pane.heldRanges = cluster.details.heldRanges }
 
-        // Real nodes may use other links than those of the topology that they were given.
-        if cluster.realNodes != nil {
+        // Real nodes, which are programs under test, may use other links than those of the topology
+        // that they were given.
+        let hasRealNodes = cluster.realNodes != nil
+        if hasRealNodes {
             let given = snapshot.scenario.overlay.neighbors(nodeCount: snapshot.scenario.nodeCount)
             pane.hasObservedLinks = snapshot.neighbors != given
         }
@@ -54,27 +63,42 @@ extension MapView {
         var pane = map(of: state)
         // `map(of:)` has cleared the outdated nodes, which the main map shows.
         pane.snapshot = run.cluster.snapshot
+
+        // A value that the user has just asked for takes the focus even before a node accepts it.
+        // The fetched arrivals may then still be those of another value.
         pane.focus = run.cluster.awaitedValue ?? pane.focus
-        pane.arrivals = details.arrivals?.value == pane.focus?.value ? details.arrivals : nil
+        let areArrivalsOfFocus = details.arrivals?.value == pane.focus?.value
+        pane.arrivals = areArrivalsOfFocus ? details.arrivals : nil
         pane.followed = run.shownValue.drawnPath
+
+        // The marks for faults, and the animation after a change of topology.
         pane.losses = details.losses
         pane.drops = run.mode.traits.drops
         pane.misbehaving = run.cluster.realNodes?.misbehaving ?? NodeSet()
         pane.transition = run.views.transition
 
-        // Without a selection, a picture of one mesh would have no links at all.
+        // The selection always has a `node`, but maps normally show it only once it is marked. A
+        // map with too many links draws only those of the selected node (`showsOneMesh`), so it
+        // needs that node in any case.
         let selection = run.selection
         pane.selectedNode = pane.snapshot.showsOneMesh ? selection.node : selection.markedNode
         pane.draft = selection.linkDraft
         pane.selectedMessage = run.selectedMessage?.number
 
         if let layout {
-            pane.countsMessages = layout.counterEdge == nil
+            // The map counts the messages itself unless the panes' lower edge has a counter.
+            let hasTrafficCounter = layout.counterEdge != nil
+            pane.countsMessages = !hasTrafficCounter
             pane.caption = caption(of: pane, state, in: layout)
         }
 
+        // The node of a protocol file may have chosen its own peers.
         pane.chosenLinks = details.nodeReport?.links
-        run.suspicionView?.show(in: &pane, givesResult: layout?.shows(.statistics) == false)
+
+        // If the map is about the failure detector, that overrides parts of the above, so it comes
+        // last. Without the pane of statistics, its caption must give the main result.
+        let lacksStatistics = layout.map { !$0.shows(.statistics) } ?? false
+        run.suspicionView?.show(in: &pane, givesResult: lacksStatistics)
         return pane
     }
 
@@ -97,6 +121,7 @@ extension MapView {
     static func spreads(of state: DashboardState, in areas: [Rect]) -> [(
         pane: SpreadPane, area: Rect
     )] {
+        // The area with the fewest rows sets the scale.
         let commonLines = areas.map(\.rows).min() ?? .max
         return zip(spreads(of: state), areas).map { pane, area in
             var pane = pane

@@ -9,15 +9,19 @@ import Engine
 enum MapView: DashboardView {
     static let kind = ViewKind.map
 
+    /// For each kind of pane, the function that creates it from the state and the screen's layout.
     static let panes = [
         PaneSource(.cluster) { state, layout in
             let map = mainMap(of: state, in: layout)
-            // The tree along which the value travelled takes the map's place on request.
-            return spreads(of: state).first?.replacing(map) ?? map
+            // On request, the spread (the tree along which a value travelled) replaces the map.
+            guard let spread = spreads(of: state).first else { return map }
+            return spread.replacing(map)
         },
         PaneSource(.statistics) { state, layout in
             var headline = headline(of: state)
-            headline.columns = layout.frame(of: .statistics).map(PaneFrame.inside)?.columns ?? .max
+            if let frame = layout.frame(of: .statistics) {
+                headline.columns = PaneFrame.inside(of: frame).columns
+            }
             return MetricsPane(
                 snapshot: state.run.cluster.snapshot,
                 headline: headline.content(suspicion: state.run.suspicionView?.rumor),
@@ -29,6 +33,7 @@ enum MapView: DashboardView {
                 glyphs: state.glyphs, keys: state.keys)
         },
         PaneSource(.uplink) { state, _ in
+            // The pane gets the keys for steps only while they step through its queue of messages.
             let keys = state.stepsThroughUplink ? state.keys : nil
             return UplinkPane(state.run.cluster, state.run.selection, stepKeys: keys)
         },
@@ -39,6 +44,7 @@ enum MapView: DashboardView {
             return ChangeSummaryPane(summary, of: state.run.cluster, state.preferences)
         },
         PaneSource(.minimalRun) { state, _ in
+            // Only the mode `minimalRun` has such a run. The log stands in for it in other modes.
             guard case .minimalRun(let mode) = state.run.mode else {
                 return LogPane(state.run.cluster, state.run.views.log, state.preferences)
             }
@@ -52,17 +58,20 @@ enum MapView: DashboardView {
 
     /// Returns the keys of the footer, most important first: a narrow screen keeps the first ones.
     static func footer(in state: DashboardState) -> FooterKeys {
-        var actions = state.run.selectedMessage == nil ? [] : FooterKeys.messageCommands
+        let run = state.run
+        let hasSelectedMessage = run.selectedMessage != nil
+        let hasEditedTopology = !run.cluster.snapshot.overlay.edits.isEmpty
+        let openCommandLine = Action.input(.type(""))
+
+        var actions = hasSelectedMessage ? FooterKeys.messageCommands : []
         actions += [.menu(.open), .cluster(.nextTopology), .cluster(.toggleCut)]
-        if state.run.views.showsSpread { actions.append(.view(.toggleSpread)) }
-        if state.run.cluster.hasMembership { actions += FooterKeys.faults }
+        if run.views.showsSpread { actions.append(.view(.toggleSpread)) }
+        if run.cluster.hasMembership { actions += FooterKeys.faults }
         actions += [
-            .cluster(.cycleBatchInterval), .time(.togglePause), .view(.next), .input(.type("")),
+            .cluster(.cycleBatchInterval), .time(.togglePause), .view(.next), openCommandLine,
         ]
-        if !state.run.cluster.snapshot.overlay.edits.isEmpty {
-            actions.append(.output(.saveTopology(nil)))
-        }
-        if state.run.clock.playback == .paused { actions += FooterKeys.steps }
+        if hasEditedTopology { actions.append(.output(.saveTopology(nil))) }
+        if run.clock.playback == .paused { actions += FooterKeys.steps }
         actions += [.run(.toggleRace), .cluster(.broadcast(at: nil))]
         return FooterKeys(actions: actions)
     }
@@ -75,8 +84,8 @@ extension ViewKind {
 extension PaneKind {
     /// The map itself.
     static let cluster = PaneKind("cluster", in: .map)
-    /// The protocol's headline, and the cost of a value.
+    /// The main result in large digits, and the cost of a value in messages.
     static let statistics = PaneKind("statistics", in: .map)
-    /// The events of the minimal failing run.
+    /// The events of the minimal run: the smallest run found that still shows a failure.
     static let minimalRun = PaneKind("minimal run", in: .map)
 }

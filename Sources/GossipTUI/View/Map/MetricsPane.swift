@@ -19,11 +19,16 @@ struct MetricsPane: Pane {
     let snapshot: ClusterSnapshot
     let headline: ProtocolState.Headline
     let glyphs: GlyphSet
-    /// True to give the cost in duplicates, and not in messages.
+    /// True to give the cost as the duplicates that a node receives, and not in messages.
     var measuresDeliveries = false
 
-    /// The rows in which the pane is complete.
+    /// The rows for the whole example above: the digits, and four more for the heading, one note
+    /// and two lines of cost.
     static let rows = LargeNumber.rows + 4
+
+    /// The least mean number of new values in a batch that the detail of the cost reports. Below
+    /// it, batches are much like single messages, and the detail gives their outcomes instead.
+    private static let minNotableBatchSize = 1.1
 
     var title: String { "statistics" }
 
@@ -42,16 +47,20 @@ struct MetricsPane: Pane {
 
         let cost = costLines(within: area.columns)
         for (index, note) in headline.notes.enumerated() {
-            // The first note may displace the detail of the cost; later notes may not.
+            // A note is shown only if it fits above the cost. The first note is more important than
+            // the cost's second line, so it leaves room only for the cost's first line.
             let reservedRows = index == 0 ? 1 : cost.count
             let wrapped = note.wrapped(to: area.columns, style: .label)
             if wrapped.count <= area.rows - lines.count - reservedRows { lines += wrapped }
         }
         canvas.write(lines, in: area)
 
-        // The cost ends in a fixed row, unless the notes push it down or the pane is lower.
+        // The cost does not follow the notes directly, but ends in a fixed row, one row lower than
+        // in the example above. It moves down if the notes need more rows, and up if the pane is
+        // lower.
+        let usualEndRow = Self.rows + 1
         let costRows = min(cost.count, area.rows - lines.count)
-        let usedArea = area.highest(max(Self.rows + 1, lines.count + costRows))
+        let usedArea = area.highest(max(usualEndRow, lines.count + costRows))
         canvas.write(cost, in: usedArea.lowest(max(0, costRows)))
     }
 
@@ -61,7 +70,9 @@ struct MetricsPane: Pane {
         let large = LargeNumber(number: number, unit: headline.unit, glyphs: glyphs)
         // The large digits have no sign and no exponent.
         let hasPlainDigits = !number.contains { $0 == "-" || $0 == "e" }
-        let fits = large.columns <= area.columns && area.rows >= LargeNumber.rows + 2
+        let headingAndCostRows = 2
+        let fits =
+            large.columns <= area.columns && area.rows >= LargeNumber.rows + headingAndCostRows
         return hasPlainDigits && fits ? large.lines(style: .metric) : [.metric(result)]
     }
 
@@ -71,9 +82,11 @@ struct MetricsPane: Pane {
     /// fits is shown.
     private typealias CostText = (total: StyledText, details: [String])
 
-    /// Returns the cost of a value or, for the challenges, of an operation. A second line has a
-    /// detail, if one fits.
+    /// Returns the line with the cost, and a second line with a detail if one fits. The cost is
+    /// that of a value, except in the challenges of the Maelstrom test bench, which limit the
+    /// messages per client operation.
     private func costLines(within columns: Int) -> [StyledText] {
+        // A protocol that spreads no values has no cost per value, and reports what it has sent.
         guard snapshot.protocolState.hasValues else { return [snapshot.sentText] }
         let cost: CostText =
             if ChallengeLimits.areMeant(for: snapshot.scenario) {
@@ -101,17 +114,17 @@ struct MetricsPane: Pane {
         return (.metric(cost.text) + .label(" messages per operation"), remarkOnArticle + [limits])
     }
 
-    /// The reason why the cost differs from the 16 messages per operation that the article behind
-    /// this project reports for a heap with batches, in several lengths; empty for any other
-    /// cluster.
+    /// The wordings of a remark on the article that this project reproduces. The article reports 16
+    /// messages per operation for a heap with batches. If the cluster has that topology and batch
+    /// interval, the remark says why its cost differs. It is empty if there is nothing to explain.
     private var remarkOnArticle: [String] {
         let article = NamedScenario.blogHeapBatched.scenario
-        let spreading = snapshot.scenario.broadcastProtocol
-        guard snapshot.scenario.overlay == article.overlay, spreading.rule.floods,
-            spreading.batching.interval == article.broadcastProtocol.batching.interval
+        let broadcast = snapshot.scenario.broadcastProtocol
+        guard snapshot.scenario.overlay == article.overlay, broadcast.rule.floods,
+            broadcast.batching.interval == article.broadcastProtocol.batching.interval
         else { return [] }
 
-        guard spreading.batching.sendsEmpty else {
+        guard broadcast.batching.sendsEmpty else {
             return [
                 "The article has 16, because it also sends empty batches.",
                 "article: 16, as it sends empty batches too", "article: 16 with empty batches",
@@ -132,6 +145,7 @@ struct MetricsPane: Pane {
 
     /// The messages per value, with the size of a batch or with the outcomes of the messages.
     private var valueCost: CostText {
+        // These figures are nil until the first value has finished spreading.
         guard let cost = snapshot.statistics.valueCost,
             let mean = snapshot.settled(.messagesPerValue), let counts = snapshot.outcomesPerValue()
         else { return (.label("messages per value: –"), []) }
@@ -142,11 +156,14 @@ struct MetricsPane: Pane {
         guard snapshot.areOutcomesKnown else { return (total, []) }
 
         let valuesPerBatch = cost.newValuesPerUsefulMessage
-        if snapshot.scenario.broadcastProtocol.batching != .eager, valuesPerBatch >= 1.1 {
-            let size = ((valuesPerBatch * 10).rounded() / 10).grouped
-            return (
-                total, ["a useful batch has \(size) new values", "\(size) new values per batch"]
-            )
+        let sendsBatches = snapshot.scenario.broadcastProtocol.batching != .eager
+        if sendsBatches, valuesPerBatch >= Self.minNotableBatchSize {
+            let sizeToOneDecimal = ((valuesPerBatch * 10).rounded() / 10).grouped
+            let details = [
+                "a useful batch has \(sizeToOneDecimal) new values",
+                "\(sizeToOneDecimal) new values per batch",
+            ]
+            return (total, details)
         }
 
         let usefulWords = ["useful (first to arrive)", "useful (new)", "useful"]
@@ -163,13 +180,14 @@ struct MetricsPane: Pane {
             "\(counts[outcome].grouped) \(outcome.rawValue)"
         }
         let rest = total - counts[.useful]
+        // If all messages are useful, the line says `0 redundant`.
         guard rest > 0 else { return [words(.redundant)] }
 
         let shortest = "\(rest.grouped) other"
         let others = counts.occurring.filter { $0 != .useful }
-        guard let first = others.first, counts.total == total else {
-            return [shortest]
-        }
+        // The outcomes are named only if their counts add up to the total in the line above.
+        guard let first = others.first, counts.total == total else { return [shortest] }
+
         let brief = "\(words(first)), \((rest - counts[first]).grouped) other"
         return [others.map(words).joined(separator: ", "), brief, shortest]
     }

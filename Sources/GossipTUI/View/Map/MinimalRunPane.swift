@@ -3,9 +3,10 @@ import Engine
 import Search
 import Text
 
-/// The events of the minimal failing run, to which shrinking has reduced a failure. Below them is
-/// the *conclusion*: the result, the advice, and the command that reproduces the run. While the run
-/// is replayed, the current event is marked and kept in view.
+/// The events of a *minimal run*: the smallest run that a search has found to still show a failure.
+///
+/// Below the events is the *conclusion*: the result, the advice, and the command that reproduces
+/// the run. While the run is replayed, the current event is marked and kept in view.
 ///
 /// ```
 ///   0.125 s  the link n0-n1 is cut
@@ -23,11 +24,17 @@ struct MinimalRunPane: Pane {
     /// True at the end of the run.
     let isOver: Bool
 
-    var title: String { "minimal run ── \(run.share)" }
+    /// The narrowest column in which the text of an event is wrapped.
+    private static let minTextColumns = 12
+
+    /// The text that says how reliably the run fails, such as `fails in 3 of 5 runs`.
+    private var reliability: String { run.share }
+
+    var title: String { "minimal run ── \(reliability)" }
 
     func summary(within columns: Int) -> StyledText {
         let latest = run.lines.prefix(run.lineCount(at: now)).last
-        return .label((latest?.text ?? run.share).abridged(to: columns))
+        return .label((latest?.text ?? reliability).abridged(to: columns))
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -45,9 +52,11 @@ struct MinimalRunPane: Pane {
             let skipped = min(scrollOffset(rows: rows), events.count - rows)
             canvas.write(events.dropFirst(skipped).prefix(rows) + conclusion, in: area)
         } else {
-            // A long conclusion scrolls with the events. At the end, scroll as far as its result.
+            // A long conclusion scrolls with the events. When the run is over, the pane scrolls
+            // past the events and the blank line, towards the result.
             let lines = events + conclusion
-            let wanted = isOver ? events.count + 1 : scrollOffset(rows: area.rows)
+            let resultIndex = events.count + 1
+            let wanted = isOver ? resultIndex : scrollOffset(rows: area.rows)
             let skipped = min(wanted, max(0, lines.count - area.rows))
             canvas.write(Array(lines.dropFirst(skipped)), in: area)
         }
@@ -55,17 +64,21 @@ struct MinimalRunPane: Pane {
 
     /// Returns the lines of all events, and the number of lines up to the end of the current event.
     private func events(within columns: Int) -> (lines: [StyledText], pastLineCount: Int) {
-        let pastCount = run.lineCount(at: now)
+        // An entry of `run.lines` is an event, and may be wrapped into several lines of the pane.
+        let pastEventCount = run.lineCount(at: now)
+
+        // An entry without an instant summarizes other events, and has a label in place of its
+        // time. Such labels do not widen the column of times.
         let timeColumns = run.lines.filter { $0.instant != nil }.map(\.time.columns).max() ?? 0
         let blankTime = String(repeating: " ", count: timeColumns)
-        // The marker and the gap after the time take two columns each.
-        let textColumns = max(12, columns - timeColumns - 4)
+        let markerAndGapColumns = 4
+        let textColumns = max(Self.minTextColumns, columns - timeColumns - markerAndGapColumns)
 
         var lines: [StyledText] = []
         var pastLineCount = 0
         for (index, event) in run.lines.enumerated() {
-            let hasHappened = index < pastCount
-            let isCurrent = index == pastCount - 1 && !isOver
+            let hasHappened = index < pastEventCount
+            let isCurrent = index == pastEventCount - 1 && !isOver
             let usualStyle: Style = hasHappened ? .label : .faint
             let style: Style = isCurrent ? .metric : usualStyle
 
@@ -75,10 +88,10 @@ struct MinimalRunPane: Pane {
             let words = timeFits ? event.text : "\(event.time)  \(event.text)"
 
             let marker = StyledText(isCurrent ? "▶ " : "  ", .pass)
-            let firstLead = marker + .faint("\(timeFits ? time : blankTime)  ")
-            let laterLead = StyledText.label("  ") + .faint("\(blankTime)  ")
+            let firstPrefix = marker + .faint("\(timeFits ? time : blankTime)  ")
+            let laterPrefix = StyledText.label("  ") + .faint("\(blankTime)  ")
             for (row, text) in words.wrapped(to: textColumns).enumerated() {
-                lines.append((row == 0 ? firstLead : laterLead) + StyledText(text, style))
+                lines.append((row == 0 ? firstPrefix : laterPrefix) + StyledText(text, style))
             }
             if hasHappened { pastLineCount = lines.count }
         }
@@ -91,7 +104,9 @@ struct MinimalRunPane: Pane {
             text.isEmpty ? [.empty] : text.wrapped(to: columns, style: style)
         }
 
-        let result = (run.word.map { "\($0): " } ?? "") + run.result
+        // Some runs have a verdict in one word, such as `INVALID`.
+        let verdictPrefix = run.word.map { "\($0): " } ?? ""
+        let result = verdictPrefix + run.result
         var lines: [StyledText] = [.empty]
         lines += paragraph(result, .fail)
         for evidence in run.evidence { lines += paragraph(evidence, .label) }

@@ -11,23 +11,40 @@ import Drawing
 /// ```
 ///
 /// The verdict, which is the pane `.challenge`, gives the reasons for the outcome of a judged run.
+/// It may include advice on how to repair a program under test.
+///
+/// The height of a pane excludes its frame. A column of panes needs `frameSize` more rows for its
+/// top and bottom, and one for each edge between two panes.
 extension ScreenLayout {
+    /// The rows, or the columns, of a frame's two opposite edges.
+    private static let frameSize = 2
     /// The smallest useful picture of the cluster.
     private static let smallestCluster = (columns: 28, rows: 6)
     /// The rows that the value sets and the histogram each need to be legible.
     static let legibleRows = 7
     /// The rows that the map keeps in a single column before another pane gets a frame.
     private static let preferredClusterRows = 14
+    /// The smallest body that has panes beside the map.
+    private static let minTwoColumnBody = (columns: 76, rows: 16)
+    /// The rows of the body that must remain if the verdict gets a frame below the map.
+    private static let minRowsAboveVerdict = 21
 
     mutating func layOutMap() {
-        let smallest = Self.smallestCluster
+        let fitsTwoColumns =
+            columns >= Self.minTwoColumnBody.columns && body.rows >= Self.minTwoColumnBody.rows
+        // A single column needs the smallest map with its frame, and one summary line.
+        let fitsOneColumn =
+            columns >= Self.smallestCluster.columns + Self.frameSize
+            && body.rows >= Self.smallestCluster.rows + Self.frameSize + 1
+
         if content.filling == .minimalRun {
             layOutMinimalRun()
-        } else if columns >= 76 && body.rows >= 16 {
+        } else if fitsTwoColumns {
             layOutTwoColumns()
         } else if content.mainPane == .uplink {
+            // The user has asked for the pane of a node's uplink, which a single column lacks.
             fillWithMainPane()
-        } else if columns >= smallest.columns + 2 && body.rows >= smallest.rows + 3 {
+        } else if fitsOneColumn {
             layOutOneColumn()
         } else {
             addLines([.latency, .traffic, .values, lastSummaryPane, .cluster], row: body.row)
@@ -41,14 +58,15 @@ extension ScreenLayout {
         return content.hasPath ? .path : .messages
     }
 
-    /// Places the map over the verdict, beside the other panes. The map's frame does not depend on
-    /// those panes, so that nodes keep their places.
+    /// Places the map over the verdict, beside the other panes. Which panes stand beside the map
+    /// has no effect on its size, so the nodes keep their places when such a pane comes or goes.
     private mutating func layOutTwoColumns() {
-        let hasVerdict = content.outcomeRows > 0 && body.rows - content.verdictRows >= 21
+        let hasOutcome = content.outcomeRows > 0
+        let hasVerdict = hasOutcome && body.rows - content.verdictRows >= Self.minRowsAboveVerdict
         // Without a frame for the verdict, its advice gets a line below both columns.
         let hasAdviceLine = content.hasAdvice && !hasVerdict
         let area = body.highest(body.rows - (hasAdviceLine ? 1 : 0))
-        let height = area.rows - 2
+        let height = area.rows - Self.frameSize
         let mapColumns = columns - sideColumns
 
         let verdictRows = hasVerdict ? content.verdictRows : 0
@@ -58,28 +76,40 @@ extension ScreenLayout {
         if hasAdviceLine { addLines([.challenge], row: area.endRow) }
     }
 
-    /// The width of the panes beside the map. Workloads that show replies instead of values get
-    /// more.
+    /// The width of the panes beside the map: a share of the screen, within limits. Workloads that
+    /// show replies instead of values get more.
     private var sideColumns: Int {
-        content.answerRows == nil
-            ? min(max(34, columns * 39 / 100), 64) : min(max(40, columns * 45 / 100), 84)
+        func share(percent: Int, atLeast least: Int, atMost most: Int) -> Int {
+            min(max(least, columns * percent / 100), most)
+        }
+        let showsReplies = content.answerRows != nil
+        return showsReplies
+            ? share(percent: 45, atLeast: 40, atMost: 84)
+            : share(percent: 39, atLeast: 34, atMost: 64)
     }
 
-    /// Places the cluster and the log beside the minimal run's events. A narrow screen has a small
-    /// cluster above the events, or no cluster.
+    /// Places the cluster and the log beside the events of a minimal run, which is the smallest run
+    /// found that still shows a failure. A narrow screen has a small cluster above the events, or
+    /// no cluster.
     private mutating func layOutMinimalRun() {
-        let height = body.rows - 2
+        let minColumnsSideBySide = 72
+        let minHeightWithLog = 24
+        let height = body.rows - Self.frameSize
         let smallest = Self.smallestCluster
-        guard columns >= 2 * smallest.columns + 16 else {
-            let hasRoomForCluster = height >= 2 * smallest.rows + 1
-            let clusterRows = hasRoomForCluster ? smallest.rows : 0
-            let eventRows = hasRoomForCluster ? height - clusterRows - 1 : height
-            stack([(.cluster, clusterRows), (.minimalRun, eventRows)], in: body)
+
+        guard columns >= minColumnsSideBySide else {
+            // The events must get at least as many rows as the cluster.
+            let rowsBelowCluster = height - smallest.rows - 1
+            if rowsBelowCluster >= smallest.rows {
+                stack([(.cluster, smallest.rows), (.minimalRun, rowsBelowCluster)], in: body)
+            } else {
+                stack([(.minimalRun, height)], in: body)
+            }
             return
         }
 
-        let leftColumns = max(smallest.columns + 2, columns * 2 / 5)
-        let hasLog = height >= 24
+        let leftColumns = max(smallest.columns + Self.frameSize, columns * 2 / 5)
+        let hasLog = height >= minHeightWithLog
         let logRows = hasLog ? height / 2 : 0
         let clusterRows = hasLog ? height - logRows - 1 : height
         stack([(.cluster, clusterRows), (.log, logRows)], in: body.leftmost(leftColumns))
@@ -88,23 +118,19 @@ extension ScreenLayout {
 
     /// Places the cluster over as many panes as fit, and gives the others a line each.
     private mutating func layOutOneColumn() {
-        // 1. Begin with summary lines only. A low screen keeps those that fit below the smallest
-        //    map.
-        let isTight = body.rows < Self.smallestCluster.rows + 6
-        var asLines: [PaneKind] =
-            isTight
-            ? Array([.latency, .traffic].prefix(body.rows - Self.smallestCluster.rows - 2))
-            : [.values, .latency, .traffic, lastSummaryPane]
-        var clusterRows = body.rows - asLines.count - 2
+        // 1. Begin with summary lines only. If they do not all fit below the smallest map, keep
+        //    at most those of the latency and the traffic.
+        var asLines: [PaneKind] = [.values, .latency, .traffic, lastSummaryPane]
+        let roomForLines = body.rows - Self.smallestCluster.rows - Self.frameSize
+        if roomForLines < asLines.count {
+            asLines = Array([.latency, .traffic].prefix(roomForLines))
+        }
+        var clusterRows = body.rows - asLines.count - Self.frameSize
 
         // 2. Turn lines into framed panes while the map can spare the rows. The row of the line
         //    becomes the pane's edge.
-        let candidates: [PaneHeight] =
-            content.hasPath
-            ? [(lastSummaryPane, PathPane.rows.usual), (.latency, 6), (.values, 4)]
-            : [(.latency, Self.legibleRows), (.values, 4), (lastSummaryPane, 5), (.traffic, 4)]
         var framed: [PaneHeight] = []
-        for candidate in candidates {
+        for candidate in panesBelowMap {
             guard clusterRows - candidate.rows >= Self.preferredClusterRows else { continue }
             clusterRows -= candidate.rows
             framed.append(candidate)
@@ -113,5 +139,19 @@ extension ScreenLayout {
 
         stack([(.cluster, clusterRows)] + framed, in: body)
         addLines(asLines, row: body.endRow - asLines.count)
+    }
+
+    /// The panes that may get a frame in a single column, with their heights, most important first.
+    private var panesBelowMap: [PaneHeight] {
+        if content.hasPath {
+            return [
+                (pane: lastSummaryPane, rows: PathPane.rows.usual), (pane: .latency, rows: 6),
+                (pane: .values, rows: 4),
+            ]
+        }
+        return [
+            (pane: .latency, rows: Self.legibleRows), (pane: .values, rows: 4),
+            (pane: lastSummaryPane, rows: 5), (pane: .traffic, rows: 4),
+        ]
     }
 }

@@ -14,6 +14,9 @@ import Drawing
 ///
 /// Each function divides `height`, which includes one row for each edge between two panes. A pane
 /// with no rows is left out.
+///
+/// `.values` shows the values that each node holds, `.latency` a histogram, and `.path` the hops by
+/// which a value reached its last node.
 extension ScreenLayout {
     /// Returns the panes beside the map, from top to bottom.
     func panesBesideMap(height: Int) -> [PaneHeight] {
@@ -24,12 +27,20 @@ extension ScreenLayout {
     /// for which it leaves room. On a low screen, it shares the column only with the path to its
     /// node.
     private func panesWithUplink(height: Int) -> [PaneHeight] {
+        let minHeightWithSidePanes = 30
+        // The main pane is the one that the user has asked for.
         let isMain = content.mainPane == .uplink
-        guard height >= 30 else {
-            let pathRows = content.hasPath && !isMain ? min(PathPane.rows.usual, height * 4 / 9) : 0
-            return [(.path, pathRows), (.uplink, height - (pathRows > 0 ? pathRows + 1 : 0))]
+
+        guard height >= minHeightWithSidePanes else {
+            // The path takes less than half the column. It is left out if the user wants the
+            // uplink.
+            let showsPath = content.hasPath && !isMain
+            let pathRows = showsPath ? min(PathPane.rows.usual, height * 4 / 9) : 0
+            let edgeRows = pathRows > 0 ? 1 : 0
+            return [(.path, pathRows), (.uplink, height - pathRows - edgeRows)]
         }
 
+        // The uplink stands above the values, or else at the top.
         let rows = isMain ? UplinkPane.rows.most : UplinkPane.rows.usual
         var panes = sidePanes(height: height - rows - 1)
         panes.insert((.uplink, rows), at: panes.firstIndex { $0.pane == .values } ?? 0)
@@ -38,6 +49,7 @@ extension ScreenLayout {
 
     /// Returns the panes other than the uplink.
     private func sidePanes(height: Int) -> [PaneHeight] {
+        // Only a workload that broadcasts no values has `answerRows`, the rows for its replies.
         if let answerRows = content.answerRows {
             return panesOfReplies(answerRows: answerRows, height: height)
         }
@@ -52,42 +64,68 @@ extension ScreenLayout {
         return panes
     }
 
-    /// Returns the panes of a workload that broadcasts no values: perhaps its keys, in the place of
-    /// the values; its replies, in the place of the latency; and the log.
+    /// Returns the panes of a workload that broadcasts no values. In such a workload, the pane
+    /// `.latency` shows the replies to clients, and `.values` shows the keys if there are any. The
+    /// log takes the rest.
     private func panesOfReplies(answerRows: Int, height: Int) -> [PaneHeight] {
-        let replyRows = min(max(2, answerRows), height / 3)
+        let minReplyRows = 2
+        let replyRows = min(max(minReplyRows, answerRows), height / 3)
         let rest = height - replyRows - 1
         guard content.hasKeys else { return [(.latency, replyRows), (.log, rest)] }
 
-        let hasRoomForLog = rest >= 22
-        let keyRows = hasRoomForLog ? 13 : rest
-        return [(.values, keyRows), (.latency, replyRows), (.log, rest - keyRows - 1)]
+        let keyRows = 13
+        let minLogRows = 8
+        let logRows = rest - keyRows - 1
+        guard logRows >= minLogRows else { return [(.values, rest), (.latency, replyRows)] }
+        return [(.values, keyRows), (.latency, replyRows), (.log, logRows)]
     }
 
-    /// Returns the statistics, the value sets, and a latency pane with room for two histograms.
-    /// `StatisticsView.panes` creates the latency pane, which the two views share.
+    /// Returns the statistics, the values and the latency. The latency takes the rows that the
+    /// other two leave.
     private func usualPanes(height: Int) -> [PaneHeight] {
         // Two edges separate the three panes.
         let rows = height - 2
-        let valueRows = rows < 15 ? 2 : min(max(4, rows / 5), 8)
+        let valueRows = Self.valueRows(among: rows)
 
-        // Rows beyond those of a screen of 40 go first to the top pane, for the plot of origins,
-        // and then to the histogram.
-        let wantedTopRows = rows <= 33 ? min(9, rows / 3 + 1) : min(16, max(9, rows - 27))
-        let topRows = max(3, min(wantedTopRows, rows - valueRows - Self.legibleRows))
+        // The statistics give up rows to keep the histogram legible, but not their last three.
+        let minStatisticsRows = 3
+        let roomForStatistics = rows - valueRows - Self.legibleRows
+        let statisticsRows = max(
+            minStatisticsRows, min(Self.wantedStatisticsRows(among: rows), roomForStatistics))
         return [
-            (.statistics, topRows), (.values, valueRows), (.latency, rows - topRows - valueRows),
+            (.statistics, statisticsRows), (.values, valueRows),
+            (.latency, rows - statisticsRows - valueRows),
         ]
     }
 
-    /// Returns the panes if the path of a value or the protocol's charts need the room. The steps
-    /// are in order of priority: on a low screen, the later steps find no spare rows.
+    /// Returns the share of the values in `rows`: a fifth, but from 4 to 8, and 2 in a low column.
+    private static func valueRows(among rows: Int) -> Int {
+        let isLow = rows < 15
+        return isLow ? 2 : min(max(4, rows / 5), 8)
+    }
+
+    /// Returns the share of the statistics in `rows`: about a third, up to their usual height. In a
+    /// very high column they grow further, because the summary of a change can take their place,
+    /// and uses such rows for a plot.
+    private static func wantedStatisticsRows(among rows: Int) -> Int {
+        let usualRows = 9
+        let maxRows = 16
+        let rowsBeforeGrowth = 36
+        guard rows > rowsBeforeGrowth else { return min(usualRows, rows / 3 + 1) }
+        return min(maxRows, usualRows + rows - rowsBeforeGrowth)
+    }
+
+    /// Returns the panes if there is a path, or if the protocol shows its own charts in place of
+    /// the values or the histogram.
+    ///
+    /// The body is a list of claims on the column, most important first. Each claim names the
+    /// height that a pane should reach, and gets as many of those rows as are still spare.
     private func panesOfProtocol(height: Int) -> [PaneHeight] {
         let hasPath = content.hasPath
         var budget = RowBudget(height: height)
 
-        // 1. Open the panes that fit. The path is worth a smaller histogram, and value sets of only
-        //    the newest value.
+        // 1. Open the panes that fit. If there is a path, it comes before a legible histogram, and
+        //    the values begin with just two rows.
         var latency = budget.openPane(rows: 4...4)
         var path = hasPath ? budget.openPane(rows: PathPane.rows.least...PathPane.rows.usual) : 0
         var values = hasPath ? budget.openPane(rows: 2...2) : 0
@@ -101,12 +139,12 @@ extension ScreenLayout {
         budget.grow(&path, to: PathPane.rows.usual + 4)
         budget.grow(&latency, to: 12)
         budget.grow(&values, to: 8)
-        // The value sets get a heading and a row for each node, if there is room for all.
+        // The values get a row for each node and two more, but only if all those rows are there.
         let rowsForAllNodes = content.nodeCount + 2
         if values + budget.spare >= rowsForAllNodes { budget.grow(&values, to: rowsForAllNodes) }
         budget.grow(&latency, to: 18)
 
-        // 3. The rest goes to the value sets or, if they were left out, to the histogram.
+        // 3. The rest goes to the values or, if they were left out, to the histogram.
         budget.grow(&values, to: height)
         budget.grow(&latency, to: height)
         return [(.statistics, statistics), (.path, path), (.values, values), (.latency, latency)]
@@ -116,7 +154,8 @@ extension ScreenLayout {
     private struct RowBudget {
         private(set) var spare: Int
 
-        /// Each pane pays a row for its upper edge, but the topmost edge lies outside `height`.
+        /// `openPane` takes a row for each pane's upper edge. The edge of the top pane lies outside
+        /// `height`, so the budget begins with one row more.
         init(height: Int) { spare = height + 1 }
 
         /// Takes as many of `rows` as are spare, and one more for the pane's edge. Returns the

@@ -18,8 +18,10 @@ struct ArrowLook {
     /// The sign for a message from a node to itself.
     var loop: Unicode.Scalar
     var style: Style
+    /// True if the message was lost or cut, so that the arrow ends in a sign for that fate.
+    private var isDropped = false
 
-    /// The style for the time that a slow message takes: the yellow of a delay.
+    /// The style in which the chart marks a slow message. It is the style of anything that is late.
     static let slowStyle = Style.lagging
 
     /// The kinds of arrows. The raw values are the words of the legend.
@@ -34,7 +36,11 @@ struct ArrowLook {
 
     private init(_ kind: Kind, glyphs: GlyphSet) {
         let isASCII = glyphs == .ascii
-        loop = glyphs == .braille ? "↺" : "@"
+        // `↺`, `◁` and `▷` are used only with the richest glyph set, `braille`.
+        let hasRareSymbols = glyphs == .braille
+
+        // Begin with the plain arrow.
+        loop = hasRareSymbols ? "↺" : "@"
         style = .redundant
 
         switch kind {
@@ -44,8 +50,8 @@ struct ArrowLook {
             style = .useful
         case .inFlight:
             line = isASCII ? "." : "·"
-            leftHead = glyphs == .braille ? "◁" : "("
-            rightHead = glyphs == .braille ? "▷" : ")"
+            leftHead = hasRareSymbols ? "◁" : "("
+            rightHead = hasRareSymbols ? "▷" : ")"
         case .lost: markAsDropped(with: "✗")
         case .cut: markAsDropped(with: "#")
         case .duplicated:
@@ -59,10 +65,13 @@ struct ArrowLook {
         leftHead = sign
         rightHead = sign
         loop = sign
+        // Lost messages share the style of those that a cut has stopped.
         style = .cut
+        isDropped = true
     }
 
-    /// Creates the look of `record`. `role` is its usefulness while it is in flight, if known.
+    /// Creates the look of a message. For a message in flight, `role` says what it will bring its
+    /// receiver, which decides its colour; nil if that is unknown.
     init(_ record: MessageRecord, role: InFlightMessage.Role?, glyphs: GlyphSet) {
         switch record.fate {
         case .dropped(.cut): self.init(.cut, glyphs: glyphs)
@@ -79,12 +88,12 @@ struct ArrowLook {
             if record.content.purpose() == .repair { style = .repair }
         case .delivered:
             self.init(.plain, glyphs: glyphs)
-            // Some messages, such as those of clients, are neither useful nor redundant.
+            // The plain arrow has the style of a redundant message. Messages that are neither
+            // useful nor redundant, such as those of clients, get a neutral style instead.
             if record.outcome != .redundant { style = .plain }
         }
 
         // A duplicated message keeps its shaft, but gets other heads unless it was dropped.
-        let isDropped = style == .cut
         guard record.duplicateCount > 0, !isDropped else { return }
         let duplicated = ArrowLook(.duplicated, glyphs: glyphs)
         leftHead = duplicated.leftHead

@@ -3,7 +3,7 @@ import Drawing
 import Engine
 import Text
 
-/// The messages in flight in order of arrival, followed by messages that a pause blocks.
+/// The messages in flight in order of arrival, followed by those whose receiver is paused.
 ///
 /// ```
 ///  • n1→n6   {1240}                ▰▰▰▰▰▰▰▱▱▱   31 ms
@@ -13,14 +13,17 @@ import Text
 /// ```
 ///
 /// A line has a sign for the message's use or fate, its route, its values, its progress, and the
-/// time until it arrives or the reason why it will not. `MessagesView` shows this pane in other
-/// views than its own, and `NodePane` draws it with the messages of one node.
+/// time until it arrives or the reason why it will not. Outside the view `messages`, this list
+/// takes the place of the sequence diagram. `NodePane` also draws it, with the messages of one
+/// node.
 struct InFlightPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
 
     /// The fewest columns that the progress bar and the time must leave to the payload.
     private static let minPayloadColumns = 6
+    /// The width of the time, or of the word in its place.
+    private static let statusColumns = 8
 
     var title: String { snapshot.messages.isEmpty ? "in flight" : "in flight ── \(countText)" }
 
@@ -40,8 +43,15 @@ struct InFlightPane: Pane {
         canvas.write(lines, in: area)
     }
 
+    /// Returns the line of a message, whose payload gets the room between its two other parts:
+    ///
+    /// ```
+    /// • n1→n6   {1240}      ▰▰▰▰▰▰▰▱▱▱   31 ms
+    /// └─ head ─┘└ payload ┘ └───── tail ─────┘
+    /// ```
     private func line(for message: InFlightMessage, columns: Int) -> StyledText {
         let signs = ClusterGlyphs(glyphs)
+        // A message that will not arrive, or is blocked, has a sign and a word for the reason.
         let dropReason = message.fate.dropReason(in: signs)
         let sign = dropReason?.sign ?? message.sign(in: signs)
         let head = StyledText.sign(sign.glyph, sign.style) + .label(" \(route(of: message))  ")
@@ -53,19 +63,23 @@ struct InFlightPane: Pane {
             isBlocked
             ? .sign(" ", .label, count: cellCount)
             : .bar(filledCount, of: cellCount, sign.style, isThin: true)
-        let isInUplink = message.departure > snapshot.now
-        let time = isInUplink ? "queued" : timeLeft(of: message)
-        var tail = bar + .metric((dropReason?.word ?? time).rightAligned(to: 8))
-        // If space is tight, the payload takes priority over the progress bar and the time.
-        if columns - head.columns - tail.columns - 1 < Self.minPayloadColumns { tail = .empty }
 
-        let tailColumn = columns - tail.columns
-        let payload = Self.text(of: message.content, columns: max(0, tailColumn - head.columns - 1))
+        let isQueuedAtSender = message.departure > snapshot.now
+        let time = isQueuedAtSender ? "queued" : timeLeft(of: message)
+        let status = dropReason?.word ?? time
+        var tail = bar + .metric(status.rightAligned(to: Self.statusColumns))
+
+        // A blank separates the payload from the tail. If space is tight, the tail is left out.
+        let roomAfterHead = columns - head.columns - 1
+        if roomAfterHead - tail.columns < Self.minPayloadColumns { tail = .empty }
+
+        let payload = Self.text(of: message.content, columns: max(0, roomAfterHead - tail.columns))
         let start = head + StyledText(payload, isBlocked ? .label : sign.style)
-        return start.padded(to: tailColumn, style: .plain) + tail
+        return start.padded(to: columns - tail.columns, style: .plain) + tail
     }
 
-    /// Returns the route, such as `n1→n6`, padded as if both ends had the name of the last node.
+    /// Returns the route, such as `n1→n6`, padded as if both ends had the name of the last node. Of
+    /// the default names, none is longer, so the payloads line up.
     private func route(of message: InFlightMessage) -> String {
         let names = snapshot.names
         let route = names[message.source] + glyphs.arrow + names[message.destination]
@@ -73,6 +87,7 @@ struct InFlightPane: Pane {
         return route.padded(to: 2 * lastName.columns + glyphs.arrow.columns)
     }
 
+    /// Returns the width of the progress bar in a line of `columns`; 0 for no bar.
     private static func barColumns(inLineOf columns: Int) -> Int {
         switch columns {
         case 70...: 20
@@ -88,7 +103,10 @@ struct InFlightPane: Pane {
         return moving + waiting.prefix(count - moving.count)
     }
 
-    /// Returns the payload, preceded by the control message's verb if there is one: `graft {17}`.
+    /// Returns the text for a message's content, which is usually its values: `{17}`.
+    ///
+    /// A *control message*, by which a protocol asks or tells a peer something, begins with its
+    /// verb, as in `graft {17}`.
     static func text(of content: Message.Content, columns: Int) -> String {
         guard let controlMessage = content.controlMessage else {
             return payload(content.payload, columns: columns)
@@ -102,13 +120,14 @@ struct InFlightPane: Pane {
             return (label + values).shortened(to: columns)
         }
 
-        // A control message can name values without carrying them. It then shows those values.
+        // A control message can refer to values without carrying them, for example to request them.
+        // The text then lists those values in place of the payload.
         let verb = controlMessage.verb
         let namesValues = !controlMessage.named.isEmpty
-        let values = namesValues ? .batch(controlMessage.named) : content.payload
         let isOnlyVerb = !namesValues && content.valueCount == 0 && content.purpose() == .control
         if isOnlyVerb { return verb.shortened(to: columns) }
 
+        let values = namesValues ? .batch(controlMessage.named) : content.payload
         let list = payload(values, columns: max(0, columns - verb.columns - 1))
         return "\(verb) \(list)".shortened(to: columns)
     }
@@ -123,8 +142,8 @@ struct InFlightPane: Pane {
     private var countText: String {
         let messages = snapshot.messages.count + snapshot.omittedMessageCount
         guard snapshot.omittedMessageCount == 0 else {
-            return "\(messages.grouped) messages, 1 of "
-                + "\((messages / max(1, snapshot.messages.count)).grouped) shown"
+            let messagesPerShown = messages / max(1, snapshot.messages.count)
+            return "\(messages.grouped) messages, 1 of \(messagesPerShown.grouped) shown"
         }
         let values = snapshot.messages.reduce(0) { $0 + $1.content.valueCount }
         return "\(messages.grouped("message")), \(values.grouped("value"))"

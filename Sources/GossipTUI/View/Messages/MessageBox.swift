@@ -15,13 +15,15 @@ struct MessageBox {
     /// False if there is only room for the text.
     private let hasBorder: Bool
 
-    /// The smallest useful box.
+    /// The smallest useful box, with its border.
     private static let smallest = (columns: 24, rows: 5)
-    /// The number of lines that the box has room for, if the screen allows.
-    private static let lineCount = 8
+    /// The most lines of text that the box asks room for.
+    private static let maxLineCount = 8
     /// The rows of the border, and the columns of the border with its padding.
     private static let borderRows = 2
     private static let borderColumns = 4
+    /// The fewest rows below the picture of the nodes that leave room for a border.
+    private static let minRowsForBorder = 6
 
     /// Creates the box; nil if no message is selected, if the diagram shows it, or if there is no
     /// room.
@@ -29,8 +31,9 @@ struct MessageBox {
         for record: MessageRecord?, _ cluster: ClusterState, glyphs: GlyphSet,
         in layout: ScreenLayout
     ) {
-        guard let details = MessageDetails(of: record, in: cluster, glyphs: glyphs),
-            cluster.details.messageWindow.rows.isEmpty,
+        // The rows of the sequence diagram are fetched only while the diagram is open.
+        let showsDiagram = !cluster.details.messageWindow.rows.isEmpty
+        guard !showsDiagram, let details = MessageDetails(of: record, in: cluster, glyphs: glyphs),
             let map = layout.frame(of: .cluster), map.columns >= Self.smallest.columns
         else { return nil }
         self.details = details
@@ -41,21 +44,24 @@ struct MessageBox {
             return
         }
 
+        // Both remaining places are as wide as the map, and reach down to the footer.
         let endRow = layout.footerRow ?? layout.rows
         let areaBelow = { (row: Int) in
             Rect(column: map.column, row: row, columns: map.columns, rows: max(0, endRow - row))
         }
         let belowPicture = areaBelow(ClusterPane.pictureArea(in: map.inner).endRow)
         let belowFrame = areaBelow(map.endRow)
-        let room = belowFrame.rows >= Self.lineCount ? belowFrame : belowPicture
+        let room = belowFrame.rows >= Self.maxLineCount ? belowFrame : belowPicture
 
-        hasBorder = belowPicture.rows >= Self.smallest.rows + 1
-        let lines = details.lines(columns: room.columns - Self.borderColumns, rows: Self.lineCount)
+        hasBorder = belowPicture.rows >= Self.minRowsForBorder
+        let lines = details.lines(
+            columns: room.columns - Self.borderColumns, rows: Self.maxLineCount)
         area = room.highest(lines.count + (hasBorder ? Self.borderRows : 0))
     }
 
     /// Returns the area of the first pane beside the map that has room for `details`, or else of
-    /// all those panes; nil if it is too small. A pane that was half covered would be unreadable.
+    /// all those panes; nil if even that is too small. The box covers whole panes, because a pane
+    /// that is half covered would be unreadable.
     private static func area(for details: MessageDetails, beside map: Rect, in layout: ScreenLayout)
         -> Rect?
     {
@@ -65,18 +71,25 @@ struct MessageBox {
         var wholeColumn = top
         wholeColumn.rows = bottom.endRow - top.row
 
-        // The lower edge of a frame stays uncovered, since it belongs to the next pane as well.
-        let candidates = (frames + [wholeColumn]).map { $0.highest($0.rows - 1) }
-        let lines = details.lines(columns: wholeColumn.columns - borderColumns, rows: lineCount)
+        let lines = details.lines(columns: wholeColumn.columns - borderColumns, rows: maxLineCount)
         let neededRows = lines.count + borderRows
-        return candidates.first { $0.rows >= neededRows }
-            ?? candidates.last { $0.rows >= smallest.rows }
+
+        // The lower edge of a frame stays uncovered, since it belongs to the next pane as well.
+        func withoutLowerEdge(_ frame: Rect) -> Rect { frame.highest(frame.rows - 1) }
+        if let pane = frames.map(withoutLowerEdge).first(where: { $0.rows >= neededRows }) {
+            return pane
+        }
+
+        // The whole column will do even if the text must be shortened to fit.
+        let column = withoutLowerEdge(wholeColumn)
+        return column.rows >= min(neededRows, smallest.rows) ? column : nil
     }
 
     func draw(on canvas: inout Canvas) {
         canvas.fill(area, with: .blank)
         if hasBorder { canvas.drawBox(area, style: .title) }
-        let inside = hasBorder ? PaneFrame.inside(of: area) : area.inset(columns: 2)
+        let inside =
+            hasBorder ? PaneFrame.inside(of: area) : area.inset(columns: Self.borderColumns / 2)
         canvas.write(details.lines(columns: inside.columns, rows: inside.rows), in: inside)
     }
 }
