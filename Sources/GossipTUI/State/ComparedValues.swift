@@ -1,14 +1,17 @@
 import Engine
 
-/// One side of a comparison: some values, and how fast they have spread. They come from a
-/// `ControlledResult`, or else from a *period* of the live run: a span with unchanged settings.
+/// One side of a comparison: some broadcast values, and how fast they have spread.
 ///
-/// A *delivery* is the arrival of one value at one node. Each delivery of these values is in one of
-/// three groups, as the run's record decides:
+/// The values come from one of two sources. A `ControlledResult` has the same values twice: from
+/// the live run, and from a *control run* that repeats them with the old setting. Without a control
+/// run, they are taken from a *period* of the live run, which is a span with unchanged settings.
+///
+/// A *delivery* is the arrival of one value at one node. Each delivery is in one of three groups:
 ///
 /// - *timely*: it has happened, and no fault has delayed it;
 /// - *late*: it has happened, but a fault has delayed it;
-/// - in the `backlog`: it has not happened yet.
+/// - in the `backlog`: it has not happened yet. There it is either under way, or `heldUp` by a
+///   fault so that it will be late, or `missing` because it will never happen.
 struct ComparedValues: Hashable {
     /// The values of a period that are compared.
     enum Selection {
@@ -26,16 +29,17 @@ struct ComparedValues: Hashable {
     let selection: Selection
     /// The number of values that are compared.
     let valueCount: Int
-    /// The number of values that `undisturbed` leaves out; 0 for another selection.
+    /// The number of values of the period that are not compared; 0 for `.paired`.
     let omittedCount: Int
-    /// The node at which the only value began; nil if there are several.
+    /// The node at which the only value began; nil unless there is exactly one value.
     let origin: NodeID?
     /// The latencies of the deliveries that were not late.
     let deliveries: LatencyHistogram
     /// The deliveries that have not happened yet.
     var backlog: Backlog
-    /// False if the backlog may never arrive: the plans of the nodes are unknown or, with a control
-    /// run, a value has stalled.
+    /// False if the backlog may never arrive. For a period, that is the case with real nodes or a
+    /// protocol file, whose next steps we cannot know. For `.paired`, it is the case once a value
+    /// is held up.
     let isForeseeable: Bool
     /// True if a fault that holds deliveries up still lasts.
     let isBlocked: Bool
@@ -47,13 +51,14 @@ struct ComparedValues: Hashable {
     /// True if any delivery is late, will be late, or is missing.
     var isHeldUp: Bool { lateCount(.delivery) > 0 || backlog.isDisturbed }
 
-    /// True if some value has spread as far as it can, and no fault has stopped it. Until then, a
-    /// maximum would be too low.
+    /// True if enough values have finished spreading for a maximum latency to be shown. While the
+    /// first value is still on its way, the longest latency so far would be too low.
     var hasFinishedValue: Bool {
-        // Both maxima must cover the same values, so all of them must have finished.
+        // The two sides of a pair must cover the same values, so all values must have finished.
         if selection == .paired { return valueCount > 0 && backlog.spreadingCount == 0 }
 
-        // With a fault, some value must have reached its last node in time.
+        // A value that a fault has stopped is no longer spreading, but has not finished either. So
+        // look for a value that has reached every node in time.
         if selection == .all, isHeldUp { return period.timely.propagation.count > 0 }
 
         return valueCount > backlog.spreadingCount
@@ -81,9 +86,12 @@ struct ComparedValues: Hashable {
 
     /// Returns the number of late samples: deliveries for `.delivery`, and otherwise values.
     func lateCount(_ measure: LatencyMeasure) -> Int {
+        // The other selections leave out the values that have met a fault.
         guard selection == .all else { return 0 }
-        return measure == .delivery
-            ? period.lateCount : period.propagation.count - period.timely.propagation.count
+        if measure == .delivery { return period.lateCount }
+
+        let completeValueCount = period.propagation.count
+        return completeValueCount - period.timely.propagation.count
     }
 
     /// Returns the number of samples that are late, held up or missing.
@@ -93,13 +101,15 @@ struct ComparedValues: Hashable {
 }
 
 extension Backlog.Count {
-    /// The number of samples in a histogram of `measure`.
+    /// The number of samples in a histogram of `measure`, which has one for each delivery if the
+    /// measure is `.delivery`, and otherwise one for each value.
     subscript(measure: LatencyMeasure) -> Int { measure == .delivery ? deliveries : values }
 }
 
 extension ClusterSnapshot {
-    /// Returns a latency of `side` as the screen shows it. A stable latency is an estimate, and
-    /// has no jitter to remove.
+    /// Returns a latency of `side` as the screen shows it. Where it can, `nominalTime` removes the
+    /// jitter, so that six hops of 100 ms show as 600 ms and not 603. A stable latency is only an
+    /// estimate from the clients' reads, and is shown as measured.
     func shownTime(_ latency: TimeSpan, _ measure: LatencyMeasure, of side: ComparedValues)
         -> TimeSpan
     {

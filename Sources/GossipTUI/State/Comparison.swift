@@ -1,34 +1,41 @@
 import Engine
 
-/// A change, and what was measured without it and with it. The panes only show this, and measure
-/// nothing themselves.
+/// The user's latest change, such as another batch interval or a partition, with the latencies
+/// that were measured without the change (the *baseline*) and with it.
 ///
-/// Each frame builds it anew, in one direction:
+/// It is derived from the history of the run, in two steps:
 ///
 ///     history ──ChangeDetector──▶ LatestChange ──ComparisonRunner──▶ Comparison
 ///
-/// `ChangeSummary` turns it into a title, two bars and two sentences, which `ChangeSummaryPane`
-/// draws. `HistogramPairPane` draws its two histograms.
+/// `ChangeSummary` turns it into words and bars, and `HistogramPairPane` draws its two histograms.
+///
+/// For a changed setting, the baseline usually comes from a *control run*: a second simulation that
+/// repeats the same values with the old setting.
 struct Comparison: Hashable {
     let change: LatestChange
-    /// The grey and the coloured histogram; nil while there is no fair comparison.
+    /// The measurements without the change and with it; nil while there is no fair comparison.
     @Indirect private(set) var sides: Pair<ComparedValues>?
     /// The result from which the sides were taken; nil if the change has no control run.
     @Indirect private(set) var result: ControlledResult?
 
-    /// True if the two histograms of a setting are shown in place of the `EarlierRun`, the run that
-    /// a change in the past has replaced. That run had other values, so it is not a fair baseline.
+    /// True if the screen shows this comparison in place of the `EarlierRun`.
+    ///
+    /// If the user rewinds and then changes a setting, the charts could show either baseline: the
+    /// run as it went before the rewind, or `sides.baseline`. The earlier run had other values, so
+    /// it is the less fair baseline.
     var coversEarlierRun: Bool { sides != nil && !change.isAboutPartition }
 
-    /// True if the control run, which repeats the values with the old setting, has yet to catch up
-    /// with the moment shown.
+    /// True if there is a control run, and it has yet to catch up with the moment shown.
     var awaitsControl: Bool { result?.isBehind == true }
 }
 
 extension Pair<ComparedValues> {
-    /// Returns the maxima as the screen shows them; nil until both are known.
+    /// Returns each side's longest latency as the screen shows it; nil until both are known.
     func maxima(_ measure: LatencyMeasure, in snapshot: ClusterSnapshot) -> Pair<TimeSpan>? {
-        mapBoth { side in side.maximum(measure).map { snapshot.shownTime($0, measure, of: side) } }
+        mapBoth { side -> TimeSpan? in
+            guard let maximum = side.maximum(measure) else { return nil }
+            return snapshot.shownTime(maximum, measure, of: side)
+        }
     }
 
     /// True if a delivery on either side will be late, or will never happen.

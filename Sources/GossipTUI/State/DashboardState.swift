@@ -4,7 +4,8 @@ import Engine
 /// Everything that the screen shows, divided into parts. The picture is a function of this state.
 /// New behaviour belongs in a part: the methods of this type are for what concerns several parts.
 ///
-/// Only `run` belongs to the present run. A new run and undo do not replace the other parts.
+/// Starting a new run, or undoing that, replaces `run`. The other parts, such as the user's
+/// preferences, carry over from run to run.
 struct DashboardState: Hashable {
     var run: RunState
     var preferences: Preferences
@@ -17,12 +18,12 @@ struct DashboardState: Hashable {
         snapshot: ClusterSnapshot, speed: Speed = .opening, glyphs: GlyphSet = .braille,
         columns: Int, rows: Int
     ) {
-        // For a square grid, this node is in the middle.
-        let node = NodeID(snapshot.scenario.nodeCount / 2)
+        // Select the middle node, which in a grid of 5 × 5 is at the centre.
+        let middleNode = NodeID(snapshot.scenario.nodeCount / 2)
         run = RunState(
             cluster: ClusterState(snapshot: snapshot),
             clock: PlaybackClock(speed: speed, pictureSpeed: speed),
-            selection: Selection(node: node))
+            selection: Selection(node: middleNode))
         preferences = Preferences(glyphs: glyphs)
         display = Display(columns: columns, rows: rows, hasUnicode: glyphs != .ascii)
     }
@@ -42,44 +43,62 @@ struct DashboardState: Hashable {
 
     // MARK: Facts that need several parts
 
+    /// The facts that decide whether an action is available.
     var context: ActionContext { ActionContext(mode: run.mode, cluster: run.cluster, keys: keys) }
+
+    /// The commands for the cluster that keys such as `t` stand for in this state.
     var clusterCommands: ClusterCommands {
         ClusterCommands(
             context: context, hasOutcome: hasOutcome, hasChosenPace: run.exploration.hasChosenPace)
     }
+
     var menu: ParameterMenu { ParameterMenu(self) }
     var latencyMeasure: LatencyMeasure { preferences.measure(of: run.cluster, in: run.mode) }
 
-    /// True if the keys for steps move from one queued value to the next in the selected node's
-    /// uplink. A step length other than the default, `wave`, takes priority.
+    /// True if the keys `.` and `,` step from one queued value to the next in the selected node's
+    /// uplink, which is its queue of outgoing messages. They do so while the uplink is on the
+    /// screen, unless the user has chosen another step length.
     var stepsThroughUplink: Bool {
-        run.views.mainPane == .uplink && run.cluster.hasUplinks && preferences.stepUnit == .wave
+        let showsUplink = run.views.mainPane == .uplink && run.cluster.hasUplinks
+        let hasDefaultStep = preferences.stepUnit == .wave
+        return showsUplink && hasDefaultStep
     }
 
-    /// The Gossip Glomers challenges, such as 3d, in which a simulated run is judged.
+    // MARK: Judging the run
+
+    /// The challenges in which a simulated run is judged. They are those of Gossip Glomers, a
+    /// series of exercises in distributed systems, and have names such as 3d.
     var challenges: [BroadcastChallenge] { challenges(for: run.cluster.snapshot.scenario) }
 
     private func challenges(for scenario: Scenario) -> [BroadcastChallenge] {
         let chosen = preferences.challenge
-        // The two challenges with limits, 3d and 3e, have the same run, so choosing either shows
-        // both.
-        let showsBoth = chosen?.limits != nil && ChallengeLimits.areMeant(for: scenario)
-        return BroadcastChallenge.judging(scenario, chosen: showsBoth ? nil : chosen)
+
+        // The challenges 3d and 3e differ only in their limits for latency and messages. If the
+        // user has chosen either, and the scenario suits them, show both, as if none were chosen.
+        let choseChallengeWithLimits = chosen?.limits != nil
+        if choseChallengeWithLimits, ChallengeLimits.areMeant(for: scenario) {
+            return BroadcastChallenge.judging(scenario, chosen: nil)
+        }
+        return BroadcastChallenge.judging(scenario, chosen: chosen)
     }
 
-    /// True if the run is judged: it has real nodes, or a challenge applies to it.
+    /// True if the run is judged: the mode judges runs, and either the nodes are real programs or a
+    /// challenge applies.
     var hasOutcome: Bool { hasOutcome(in: run.cluster.snapshot.scenario) }
 
     /// Returns true if the run is judged once it has the settings of `scenario`.
     func hasOutcome(in scenario: Scenario) -> Bool {
-        run.mode.traits.isJudged
-            && (run.cluster.realNodes != nil || !challenges(for: scenario).isEmpty)
+        guard run.mode.traits.isJudged else { return false }
+        let hasRealNodes = run.cluster.realNodes != nil
+        return hasRealNodes || !challenges(for: scenario).isEmpty
     }
 
     /// The results so far.
     var outcomes: [Outcome] {
         guard hasOutcome else { return [] }
         if let realNodes = run.cluster.realNodes { return realNodes.outcomes }
+
+        // A protocol file that the user has written has stopped the run with a mistake.
         if let failure = run.cluster.fileStatus.failure {
             return [Outcome("ERROR", failure.place, .broken)]
         }

@@ -1,10 +1,13 @@
 import Engine
 
-/// The reach and the cost of a flood over one topology. They are computed from its graph rather
-/// than measured, because the worst case needs every origin. `TopologyTable` has a profile for each
-/// topology that the user has tried, and `RaceCourse` uses it to choose the first origin.
+/// The hops, the time and the messages that a flood needs in one topology. In a *flood*, a value
+/// starts at an *origin*, and every node forwards it to its neighbours.
+///
+/// The figures are computed from the graph rather than measured, because the worst case needs a
+/// flood from every origin. `TopologyTable` has a profile for each topology that the user has
+/// tried, and `RaceCourse` uses a profile to choose the first origin of a race.
 struct FloodProfile: Hashable {
-    /// The way of a value from one node to the last node.
+    /// The hops and the time that a value needs from one origin to the last node.
     struct Flood: Hashable {
         let origin: NodeID
         let hopCount: Int
@@ -12,29 +15,35 @@ struct FloodProfile: Hashable {
         let time: TimeSpan
     }
 
-    /// The number of links; of arcs if the graph is directed.
+    /// The number of links, or of arcs (one-way links) if the graph is directed.
     let linkCount: Int
     /// The paths from all origins or, in a large graph, from a few; nil if some node cannot reach
     /// another.
     let hops: HopStatistics?
-    /// The floods from the same origins, ascending.
+    /// A flood from each origin of `hops`, by ascending origin; empty if `hops` is nil.
     let floods: [Flood]
     /// The time of the slowest flood; nil if there is none.
     let worstLatency: TimeSpan?
 
-    /// The limit of nodes times arcs for a search from every node: a grid of 2,500 nodes.
+    /// The most steps for a search from every node, enough for a grid of 2,500 nodes. A graph that
+    /// needs more steps is searched only from a sample of its nodes.
     static let maxWork = 31_000_000
 
-    /// Creates the profile of the topology of `scenario`. O(n links) within `maxWork`, and O(links)
-    /// beyond.
+    /// Returns the most origins in that sample. Each origin costs a search of the whole graph,
+    /// so the largest clusters get fewer.
+    private static func sampleLimit(nodeCount: Int) -> Int { nodeCount > 20_000 ? 2 : 8 }
+
+    /// Creates the profile of the topology of `scenario`. O(nodes × links) within `maxWork`, and
+    /// O(links) beyond.
     init(_ scenario: Scenario, maxWork: Int = maxWork) {
         let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
         let graph = TopologyGraph(neighbors: neighbors)
         linkCount = graph.linkCount
         hops = graph.hopStatistics(
-            stepLimit: maxWork, sampleLimit: scenario.nodeCount > 20_000 ? 2 : 8)
+            stepLimit: maxWork, sampleLimit: Self.sampleLimit(nodeCount: scenario.nodeCount))
 
-        // One breadth-first search for each origin, including the origin of the longest path.
+        // Take the breadth-first search from each origin. Make sure that the search with the
+        // longest path is among them, exactly once.
         var searches: [BreadthFirstSearch.Reach] = []
         if let hops {
             searches = hops.searches.filter { $0.origin != hops.longest.origin } + [hops.longest]
@@ -66,8 +75,8 @@ private struct FloodTimes {
     private let neighbors: [[NodeID]]
     /// The time of every hop; nil if the links differ.
     private let uniformHopTime: TimeSpan?
-    /// The microseconds of each hop, in the order of `neighbors`; empty if all hops are equal.
-    private let lengths: [[Int64]]
+    /// Entry [i][k] is the time from node i to `neighbors[i][k]`; empty if all hops are equal.
+    private let hopMicroseconds: [[Int64]]
 
     init(over neighbors: [[NodeID]], in scenario: Scenario) {
         let network = scenario.network
@@ -79,11 +88,12 @@ private struct FloodTimes {
 
         self.neighbors = neighbors
         if network.hasEqualLinks {
+            // All links are equal, so any pair of nodes gives their time.
             uniformHopTime = hopTime(from: NodeID(0), to: NodeID(0))
-            lengths = []
+            hopMicroseconds = []
         } else {
             uniformHopTime = nil
-            lengths = neighbors.enumerated().map { source, destinations in
+            hopMicroseconds = neighbors.enumerated().map { source, destinations in
                 destinations.map { hopTime(from: NodeID(source), to: $0).microseconds }
             }
         }
@@ -98,8 +108,8 @@ private struct FloodTimes {
     /// Returns the time of the quickest path to the farthest node, by Dijkstra's algorithm.
     private func longestTime(from origin: NodeID) -> TimeSpan {
         let times = RouteCache.times(from: origin, nodeCount: neighbors.count) { node, relax in
-            for (next, length) in zip(neighbors[node.index], lengths[node.index]) {
-                relax(next, length)
+            for (next, time) in zip(neighbors[node.index], hopMicroseconds[node.index]) {
+                relax(next, time)
             }
         }
         // A node that cannot be reached has the time `.max`.

@@ -1,25 +1,26 @@
 import Drawing
 import Engine
 
-/// The rule that chooses which value the cluster's picture follows.
+/// The rule that chooses which broadcast value the map shows. That value is *in focus*.
 ///
-/// A value stays in focus until every live node has had it for a while, or it has stopped. The
-/// focus then moves to a newer value at once, so that the picture never shows an old value while a
-/// new one is spreading. `Selection` applies the rule.
+/// A value stays in focus while it spreads. Once it is complete or stuck, the focus moves on to a
+/// newer value. `Selection` creates a `Focus` with the facts about the value that is now in focus,
+/// and asks it for the next value.
 struct Focus {
-    /// The time for which the picture of a value that is not moving stays.
-    private static let dwellTime = TimeSpan.milliseconds(1_500)
+    /// The time for which a stuck value stays in focus after its latest activity.
+    private static let stuckTimeout = TimeSpan.milliseconds(1_500)
 
     let snapshot: ClusterSnapshot
     /// The time of the value's latest arrival at a node; nil if unknown.
     let lastArrival: Instant?
     /// The time for which a value stays in focus after it has reached every node.
     let rest: TimeSpan
-    /// The time of the user's latest command about the value; nil for none.
+    /// The time at which the value was asked for as a `Demonstration`, usually by a command of the
+    /// user, such as a broadcast or a new topology; nil for any other value.
     var asked: Instant?
 
-    /// Returns the value that follows `value` in the picture, or `value` itself; nil if there is
-    /// none yet.
+    /// Returns the value to show after `value`, which is `value` itself until it is time to move
+    /// on; nil if no node has accepted a value yet.
     func following(_ value: ValueID?) -> ValueID? {
         guard let newest = snapshot.recentValues.last else { return nil }
         guard let value, let spread = snapshot.spread(of: value) else { return newest.value }
@@ -27,18 +28,21 @@ struct Focus {
         let lastActivity = max(lastArrival ?? spread.acceptedAt, asked ?? .zero)
         let idleTime = snapshot.now - lastActivity
 
-        // Stay with a value that is still spreading. The picture waits for the repair of a stranded
-        // value only if the user has asked for the value.
+        // A value that is under way is *stranded* if the protocol has missed some nodes, so that it
+        // waits for a repair. The map waits with it only if the value was asked for.
         let state = snapshot.valueStates.state(of: value)
-        let isWorthWaitingFor = state.isUnderWay && (!state.isStranded || asked != nil)
-        let isStuck = !isWorthWaitingFor && idleTime >= Self.dwellTime
+        let wasAskedFor = asked != nil
+        let isWorthWaitingFor = state.isUnderWay && (!state.isStranded || wasAskedFor)
+
+        // Stay with the value until it is complete or stuck.
         let isComplete = spread.holderCount >= snapshot.liveCount
+        let isStuck = !isWorthWaitingFor && idleTime >= Self.stuckTimeout
         guard isComplete || isStuck else { return value }
 
         // If clients pause after each value, stay until the next value starts, and follow that from
         // its start.
-        let clientsPause = snapshot.scenario.workload.rest != nil
-        if clientsPause {
+        let clientsPauseBetweenValues = snapshot.scenario.workload.rest != nil
+        if clientsPauseBetweenValues {
             let next = snapshot.recentValues.first {
                 $0.value > value && $0.acceptedAt > lastActivity
             }

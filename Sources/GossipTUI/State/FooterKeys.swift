@@ -3,13 +3,17 @@ import Engine
 
 /// The keys that the footer, the screen's last line, offers: `space pause  t topology  q quit`.
 ///
-/// A view or a mode lists the actions that matter in it. The keys and the usual words for those
-/// actions come from the `KeyMap`, and `words` overrides single words.
+/// A view (a screen, such as the map or the log) or a mode (such as a race) lists the actions that
+/// matter in it. The `KeyMap` has the key and the usual word for each action, and `words` overrides
+/// single words. `Footer` draws as many of the keys as fit.
 struct FooterKeys {
     /// The actions to show, most important first.
     var actions: [Action]
-    /// The words that replace those of the key table. An action without an entry keeps its usual
-    /// word, and an entry of nil leaves the key out.
+    /// The words that replace the usual words. There are three cases for an action:
+    ///
+    ///     no entry     the key has its usual word
+    ///     "close"      the key has this word
+    ///     nil          the key is left out
     var words: [Action: String?] = [:]
 
     /// The actions that every footer begins with.
@@ -32,7 +36,7 @@ struct FooterKeys {
         .message(.alter(.drop)), .message(.alter(.duplicate)), .message(.delay),
     ]
 
-    /// The actions that fill a wide footer in the other views.
+    /// The least important actions, which fill the rest of a wide footer.
     static let common: [Action] = [
         .lesson(.chapter(nil)), .time(.step(nil)), .time(.stepBack(nil)), .input(.type("")),
         .time(.faster), .time(.slower), .time(.skip(.seconds(-1))), .time(.goLive), .run(.again),
@@ -42,12 +46,15 @@ struct FooterKeys {
     /// Returns the footer with `word` for the key of `action`; nil leaves the key out.
     func calling(_ action: Action, _ word: String?) -> FooterKeys {
         var footer = self
-        // A word of nil is stored too, because it differs from having no entry.
+        // `updateValue` stores a word of nil as an entry, which is how a key is left out.
         footer.words.updateValue(word, forKey: action)
         return footer
     }
 
-    /// Returns the bindings with the footer's words.
+    /// Returns the footer without the key of `action`.
+    private func hiding(_ action: Action) -> FooterKeys { calling(action, nil) }
+
+    /// Returns `bindings`, with the entries of `words` in place of their usual words.
     func naming(_ bindings: [KeyBinding]) -> [KeyBinding] {
         bindings.map { binding in
             var named = binding
@@ -62,7 +69,8 @@ struct FooterKeys {
         let view = run.views.current
         var footer = view.definition.footer(in: state)
 
-        // The keys for the uplink go before those of the view.
+        // The uplink is the selected node's queue of outgoing messages. The keys for its pane, or
+        // the key that opens the pane, go before those of the view.
         if run.views.mainPane == .uplink {
             footer.actions = [.view(.toggleUplink), .time(.togglePause)] + steps + footer.actions
             footer = footer.calling(.view(.toggleUplink), "close")
@@ -71,7 +79,9 @@ struct FooterKeys {
         }
 
         footer.actions = first + footer.actions
-        // The map is the first screen, where more keys would hide those that matter.
+
+        // The map is the first screen that a user sees. Its footer stays short, so that the keys
+        // that matter stand out. The other views also offer the general keys.
         if view != .map {
             let pauseAndMenu: [Action] = [.time(.togglePause), .menu(.open)]
             footer.actions += KeyTable.ofViews.map(\.action) + pauseAndMenu + common
@@ -82,11 +92,13 @@ struct FooterKeys {
         if run.cluster.hasPreviousRun { footer = footer.calling(.run(.back), "undo") }
 
         // Leave out the keys for settings that the protocol ignores.
-        if run.cluster.snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
-            footer = footer.calling(.cluster(.cycleBatchInterval), nil)
+        let snapshot = run.cluster.snapshot
+        if snapshot.scenario.broadcastProtocol.traits.sending.decidesWhenToSend {
+            footer = footer.hiding(.cluster(.cycleBatchInterval))
         }
-        // Protocols that choose their own peers ignore the topology.
-        guard run.cluster.snapshot.isTopologyUnused else { return footer }
-        return footer.calling(.cluster(.nextTopology), nil).calling(.cluster(.toggleLink), nil)
+        if snapshot.isTopologyUnused {
+            footer = footer.hiding(.cluster(.nextTopology)).hiding(.cluster(.toggleLink))
+        }
+        return footer
     }
 }

@@ -1,14 +1,16 @@
 /// The key bindings in effect: the defaults of `KeyTable` with the user's configuration applied.
 ///
-/// The user's bindings override the defaults, so a new default key never breaks a configuration
-/// file.
+/// Each binding is a *row* with a name, such as `pause`. If the user gives a row a key that another
+/// row has by default, the other row loses that key. So a default key that a later release adds
+/// cannot conflict with an existing configuration file.
 struct KeyMap: Hashable {
     static let standard = KeyMap()
 
     /// Keys that cannot be changed, so that there is always a way out.
     static let fixed: [(key: Key, action: Action)] = [(.control("c"), .quit), (.escape, .close)]
 
-    /// The keys of the main screen, in the order of the help and the footer.
+    /// The rows of the main screen, on which the user watches the cluster, in the order of the help
+    /// and the footer.
     private(set) var watching = KeyTable.watching
     /// The names of the rows whose keys the user has set.
     private var customizedNames: Set<String> = []
@@ -23,11 +25,12 @@ struct KeyMap: Hashable {
     /// The label of the keys for `action` on the main screen; empty if there are none.
     func label(for action: Action) -> String { watching.first { $0.action == action }?.label ?? "" }
 
-    /// Binds `keys`, which must not be empty, to the row called `name`. The keys are removed from
-    /// rows that the user has not set. Fixed keys are kept.
+    /// Gives `keys`, which must not be empty, to the row called `name`. Other rows lose these keys,
+    /// unless the user has set them too; `conflict` then reports the clash.
     mutating func bind(_ name: String, to keys: [Key]) {
         customizedNames.insert(name)
         for index in watching.indices {
+            // A row without a name cannot be rebound.
             guard let rowName = watching[index].name else { continue }
             if rowName == name {
                 replaceKeys(ofRow: index, with: keys)
@@ -42,14 +45,16 @@ struct KeyMap: Hashable {
         for key in keys where !distinctKeys.contains(key) { distinctKeys.append(key) }
         watching[index].keys = distinctKeys
 
-        // The fixed keys of the action stay, as its only aliases.
+        // Aliases are further keys that the help does not show. The default aliases go, but the
+        // action keeps its fixed keys as aliases: Ctrl-C still quits.
         let action = watching[index].action
         let fixedKeys = Self.fixed.filter { $0.action == action }.map(\.key)
         watching[index].aliases = fixedKeys.filter { !keys.contains($0) }
 
-        // The key that opens the menu closes it too.
+        // The key that opens the partition menu closes it too.
         if action == .cluster(.openPartitionMenu) {
-            partitionMenu[partitionMenu.count - 1].aliases = keys
+            let closingRow = partitionMenu.count - 1
+            partitionMenu[closingRow].aliases = keys
         }
     }
 

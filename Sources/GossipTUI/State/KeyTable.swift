@@ -12,11 +12,15 @@ import Engine
 ///     footer: "faster"    the word in the footer, if it has one
 ///     .time               the section of the help
 ///     .time(.faster)      the action
+///
+/// An argument of nil in an action, as in `.broadcast(at: nil)`, leaves the choice to the
+/// dashboard, which then takes, for example, the selected node or the next theme.
 enum KeyTable {
-    /// The keys of the main screen, in the order of the help and the footer.
+    /// The keys of the main screen, on which the user watches the cluster, in the order of the help
+    /// and the footer.
     static let watching = leading + ofViews + trailing
 
-    /// The rows that the views add.
+    /// The rows that views define for themselves, in their `definition`.
     static let ofViews = ViewKind.allCases.flatMap { $0.definition.keys }
 
     /// The rows before those of the views.
@@ -122,6 +126,7 @@ enum KeyTable {
         .init(
             "command-line", [":"], "command line, Tab completes", footer: "command", .essential,
             .input(.type(""))),
+        // A terminal sends the Tab key as Ctrl-I.
         .init(
             "next-tab", [.control("i")], "next view", footer: "view", .essential, .view(.next)),
         .init("previous-tab", [.backTab], "previous view", .views, .view(.previous)),
@@ -171,7 +176,7 @@ enum KeyTable {
             .quit),
     ]
 
-    /// The keys of the menu of parameters, for the footer.
+    /// The keys of the menu of settings. The footer shows them while that menu is open.
     static let menu: [KeyBinding] = [
         .init(nil, [.up, .down], "choose a line", footer: "choose", .screen, .menu(.choose(1))),
         .init(nil, [.left, .right], "change it", footer: "change", .screen, .menu(.change(1))),

@@ -3,8 +3,8 @@ import Formats
 
 /// The user's latest change of the settings or of the links: what it is, but not yet its effect.
 ///
-/// `ChangeDetector` derives it from the history, so a rewound or replayed run has the same.
-/// `ComparisonRunner` then measures it, which gives a `Comparison`.
+/// `ChangeDetector` derives it from the history, so a rewound or replayed run finds the same
+/// change. `ComparisonRunner` then measures it, which gives a `Comparison`.
 struct LatestChange: Hashable {
     /// The subject of the change.
     enum Kind: Hashable {
@@ -16,7 +16,7 @@ struct LatestChange: Hashable {
         case healing(Healing)
         /// Another batch interval.
         case batching
-        /// Any other setting. The histograms are its whole summary.
+        /// Any other setting. It is shown only by two histograms, without a summary in words.
         case settings
     }
 
@@ -28,9 +28,9 @@ struct LatestChange: Hashable {
         let latestCompletion: Instant?
         /// The start of the oldest pending value; nil if there is none.
         let waitingSince: Instant?
-        /// The value that shows the repair; nil if none was missing.
+        /// The value that the map follows to show the repair; nil if no value was missing.
         let value: ValueID?
-        /// The arrival with which it got across the healed cut; nil if there is none.
+        /// The arrival with which `value` got across the healed cut; nil if there is none.
         let crossing: ValueArrivals.Arrival?
     }
 
@@ -39,12 +39,15 @@ struct LatestChange: Hashable {
     /// The settings without the change and with it. For a partition, they differ only if a setting
     /// has changed since the cut.
     let difference: ScenarioDifference
-    /// The commands of the change; nil for a partition. The *control run*, which repeats the same
-    /// values with the old setting, leaves them out.
+    /// The commands that changed the settings; nil for a cut or a healing. The *control run* leaves
+    /// these commands out, and so repeats the same values with the old settings.
     var setting: SettingChange?
-    /// The latest time at which a command switched anti-entropy on; zero if none has.
+    /// The latest time at which a command switched anti-entropy on; zero if none has. Without a
+    /// control run, the values from before and after that time cannot be compared, because they
+    /// differ in more than this change.
     var antiEntropyStart = Instant.zero
 
+    /// True if the change is a cut or a healing, which are the changes without a `setting`.
     var isAboutPartition: Bool { setting == nil }
 
     /// True if the map has a summary of the change beside it.

@@ -4,7 +4,8 @@ import Text
 
 /// The caption for a `MembershipMatrix`, which has the status that each node's failure detector
 /// gives to each other node. Its `doubts` are the nodes that any node suspects or has declared
-/// dead.
+/// dead. Its `sides` are empty except in a *split brain*, where they are the groups of nodes that
+/// have declared each other dead.
 extension MembershipMatrix {
     /// Returns the most important fact of the matrix, as a sentence with its style.
     ///
@@ -14,7 +15,8 @@ extension MembershipMatrix {
         let states = snapshot.nodeStates
         guard snapshot.liveCount > 0 else { return ("All nodes are down.", .crashed) }
 
-        if !sides.isEmpty {
+        let isSplitBrain = !sides.isEmpty
+        if isSplitBrain {
             let who =
                 sides.count > 2
                 ? "\(sides.count.grouped) groups"
@@ -35,6 +37,7 @@ extension MembershipMatrix {
             return ("\(suspects.count.grouped) nodes are suspected.", .lagging)
         }
         if let node = suspects.first {
+            // Some nodes may still suspect the node while others have already declared it dead.
             let status: MemberStatus = doubts.dead.contains(node) ? .dead : .suspect
             return (sentence(about: node, status, in: snapshot), .lagging)
         }
@@ -42,11 +45,13 @@ extension MembershipMatrix {
         let down = Array(snapshot.downNodes)
         guard let first = down.first else { return ("All nodes consider each other alive.", .pass) }
         if down.count == 1 { return (sentence(about: first, .dead, in: snapshot), .label) }
-        let detected = down.count { count(.dead, of: $0) == snapshot.liveCount }
-        return (
-            "\(down.count.grouped) nodes are down; all have declared \(detected.grouped) of them dead.",
-            .label
-        )
+
+        // A failure is detected once every live node has declared the node dead.
+        let detected = down.count { node in count(.dead, of: node) == snapshot.liveCount }
+        let text =
+            "\(down.count.grouped) nodes are down; "
+            + "all have declared \(detected.grouped) of them dead."
+        return (text, .label)
     }
 
     /// Returns the true state of `node`, and the number of nodes that give it `status`: "n3 is
@@ -57,8 +62,8 @@ extension MembershipMatrix {
         let state = snapshot.nodeStates[node.index]
         let truth =
             if state == .down { "down" } else if state == .paused { "paused" } else { "alive" }
-        let others = snapshot.liveCount - (state == .down ? 0 : 1)
-        let share = "\(count(status, of: node).grouped) of \(others.grouped)"
+        let otherLiveCount = snapshot.liveCount - (state == .down ? 0 : 1)
+        let share = "\(count(status, of: node).grouped) of \(otherLiveCount.grouped)"
         return "\(snapshot.names[node]) is \(truth); \(share) consider it \(status)."
     }
 }

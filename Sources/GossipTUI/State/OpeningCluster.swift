@@ -1,14 +1,15 @@
 import Engine
 import Formats
 
-/// The cluster with which the program opened, to which `:reset` returns. A program that opens with
-/// a race or a lesson has the default cluster.
+/// The cluster with which the program opened, and to which the command `:reset` returns. If the
+/// program opened with a race or a lesson instead, `:reset` uses the defaults below.
 struct OpeningCluster: Hashable {
     @Indirect var scenario = Scenario.playground.withoutAntiEntropy
     var speed = Speed.opening
-    /// True if the cluster starts without anti-entropy, and its first fault switches that on.
+    /// True if the cluster starts without anti-entropy, the periodic exchange that repairs lost
+    /// values, and its first fault switches anti-entropy on.
     var defersAntiEntropy = true
-    /// True if the user has chosen the clients' pace. The `SteadyLoad` then does not replace it
-    /// when the batch interval changes.
+    /// True if the user has chosen how often the clients send values. Otherwise a new batch
+    /// interval may make them send more often, as `SteadyLoad` describes.
     var hasChosenPace = false
 }

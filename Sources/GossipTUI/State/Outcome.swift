@@ -3,8 +3,13 @@ package import Engine
 import Formats
 import Text
 
-/// The result of a run in a few words, the largest on the screen: `3d NOT PASSED  median 449 ms,
-/// limit 400`.
+/// The result of a run in a few words, which the screen shows prominently:
+///
+///     3d NOT PASSED  median 449 ms, limit 400
+///     └─── word ──┘  └─────── reason ───────┘
+///
+/// 3d is a *challenge*: a Gossip Glomers exercise, which prescribes a cluster and a load. Some
+/// challenges also set limits for latency and messages.
 package struct Outcome: Hashable, Sendable {
     /// The verdict in capitals, after the name of the challenge if there is one: `3d NOT PASSED`.
     package let word: String
@@ -18,11 +23,17 @@ package struct Outcome: Hashable, Sendable {
         self.status = status
     }
 
-    /// Creates the result for a challenge, with the first reason.
+    /// Creates the outcome of a challenge. Of several reasons for its verdict, it gives the first.
     package init(_ result: ChallengeResult) {
         let verdict = result.verdict
-        var reason = verdict.reasons.first ?? result.proviso ?? ""
-        if case .excess(let excess)? = verdict.failures.first { reason = excess.text }
+        let reason: String
+        if case .excess(let excess)? = verdict.failures.first {
+            // An exceeded limit has a short form of its own.
+            reason = excess.text
+        } else {
+            // A proviso qualifies a pass: "without partitions".
+            reason = verdict.reasons.first ?? result.proviso ?? ""
+        }
 
         // A gap is a reason why the run cannot be judged, such as that it is unfinished.
         let status: LimitStatus =
@@ -42,12 +53,13 @@ package struct Outcome: Hashable, Sendable {
         let result = challenge.result(of: [ChallengeEvidence(snapshot)])
         let gaps = result.verdict.gaps
         let isRunning = gaps.contains(.unfinished) && snapshot.phase != .finished
-        let hasOtherLoad =
-            challenge.limits != nil && !ChallengeLimits.areMeant(for: snapshot.scenario)
+        let hasLimits = challenge.limits != nil
+        let hasWrongLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
+        let isRuledOut = gaps.contains(.faults) || hasWrongLoad
 
-        if !isRunning || gaps.contains(.faults) || hasOtherLoad {
+        if !isRunning || isRuledOut {
             self.init(result)
-        } else if challenge.limits == nil {
+        } else if !hasLimits {
             self.init("\(challenge.name) RUNNING", "the final reads decide", .unmeasured)
         } else if gaps.contains(.unmeasured) {
             self.init(challenge.name, "not measured yet", .unmeasured)
@@ -60,11 +72,13 @@ package struct Outcome: Hashable, Sendable {
 extension ChallengeLimits.Excess {
     /// The measurement and its limit: `77.6 msgs/op, limit 30`, `median 441 ms, limit 400`.
     var text: String {
+        // The challenges limit three metrics: the messages, and the maximum and the median of the
+        // stable latency. The argument of `.stable` is a quantile.
+        let maximumLatency = Metric.stable(1)
         let measurement =
             switch metric {
             case .messagesPerOperation: "\(value.withOneDecimal) msgs/op"
-            // The quantile 1 is the maximum.
-            case .stable(1): "max \(value.whole) ms"
+            case maximumLatency: "max \(value.whole) ms"
             default: "median \(value.whole) ms"
             }
         return "\(measurement), limit \(limit.whole)"

@@ -3,10 +3,11 @@ import Engine
 
 /// The two exceptions to the playback speed. They change only the wall time, and never the run.
 ///
-/// - Playback *auto-pauses* when the picture of a `Demonstration` is finished. That is the value
-///   that shows the effect of the user's latest key, and the next value would soon replace it.
-/// - Playback *fast-forwards* after a cut has healed, while the missing values only wait for their
-///   repair and nothing happens.
+/// - Playback *auto-pauses* when a `Demonstration` has finished spreading. That is the value that
+///   shows the effect of the user's latest command. Without the pause, the next value would replace
+///   its picture before the user has read it.
+/// - Playback *fast-forwards* after a cut has healed, while the values that some nodes have missed
+///   only wait for the next repair, so that there is nothing to see.
 ///
 /// `DashboardModel` calls `plan(for:)` after the state has changed, and sets `readingEnd` when
 /// playback reaches the `readingStop`.
@@ -18,26 +19,30 @@ struct Pacing {
         case fastForward
     }
 
+    /// Twice real time.
     static let fastForwardSpeed = Speed(thousandths: 2_000)
 
     /// The moment at which playback pauses, so that the finished picture of a result can be read
     /// before the next value begins; nil if there is none ahead.
     private(set) var readingStop: PlaybackStop?
-    /// The end of the wait for reading a result or a line of the minimal run; nil for no wait.
+    /// The wall time at which the latest pause for reading ends; nil if there has been no pause,
+    /// or if it was cancelled.
     var readingEnd: ContinuousClock.Instant?
-    /// The newest value that the repair has yet to deliver. Nil unless the map follows a repair in
-    /// automatic slow motion: a speed that the user has chosen is never fast-forwarded.
-    private var repairedValue: ValueID?
+    /// The newest value that the repair has yet to deliver; nil if playback must not fast-forward.
+    private var newestUnrepairedValue: ValueID?
 
     /// Plans the next pause and the next fast-forward for what `state` shows.
     mutating func plan(for state: DashboardState) {
-        let isAutomaticSlowMotion =
-            state.preferences.hasAutomaticSpeed && !state.run.clock.speed.isReal
-        if isAutomaticSlowMotion, state.run.cluster.demonstration?.isBeingRepaired == true {
+        // Fast-forward only out of a slow motion that the dashboard has chosen. A speed that the
+        // user has chosen is left alone.
+        let isSlowerThanRealTime = !state.run.clock.speed.isReal
+        let isAutomaticSlowMotion = state.preferences.hasAutomaticSpeed && isSlowerThanRealTime
+        let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
+        if isAutomaticSlowMotion, followsRepair {
             let healing = state.run.cluster.comparison?.change.healing
-            repairedValue = healing?.pending.incomplete.last?.value
+            newestUnrepairedValue = healing?.pending.incomplete.last?.value
         } else {
-            repairedValue = nil
+            newestUnrepairedValue = nil
         }
 
         readingStop = Self.readingStop(in: state.run)
@@ -45,13 +50,15 @@ struct Pacing {
 
     /// Returns true if playback is auto-paused at the wall time `now`.
     func isAutoPaused(at now: ContinuousClock.Instant) -> Bool {
-        readingEnd.map { now < $0 } ?? false
+        guard let readingEnd else { return false }
+        return now < readingEnd
     }
 
-    /// Returns true if the map follows a repair, and in `snapshot` all missing values only wait.
+    /// Returns true if playback should fast-forward: all values that the repair has yet to deliver
+    /// are *stranded*, which means that they have stopped, are blocked, or wait for the repair.
     func awaitsRepair(in snapshot: ClusterSnapshot) -> Bool {
-        guard let repairedValue else { return false }
-        let pending = snapshot.valueStates.incomplete.prefix { $0.value <= repairedValue }
+        guard let newestUnrepairedValue else { return false }
+        let pending = snapshot.valueStates.incomplete.prefix { $0.value <= newestUnrepairedValue }
         return !pending.isEmpty && pending.allSatisfy(\.state.isStranded)
     }
 
@@ -66,8 +73,10 @@ struct Pacing {
 
     /// Returns the pause for the finished picture of the demonstration; nil if none is ahead.
     private static func readingStop(in run: RunState) -> PlaybackStop? {
-        // Only free play pauses, and not while it replays the past or a session.
-        guard case .playground = run.mode, !run.cluster.isPast, run.clock.sessionEnd == nil
+        // Pause only in the playground, and not in a mode such as a race or a lesson. Do not pause
+        // either while the screen replays the past or a saved session.
+        let isReplayingSession = run.clock.sessionEnd != nil
+        guard case .playground = run.mode, !run.cluster.isPast, !isReplayingSession
         else { return nil }
 
         guard let shown = run.cluster.demonstration, let readingTime = shown.readingTime,
@@ -84,12 +93,14 @@ struct Pacing {
     /// healing, that is when all nodes agree. Otherwise it is the value's last arrival, once it has
     /// reached every node or a cut has stopped it.
     private static func end(of shown: Demonstration, in run: RunState) -> Instant? {
-        if run.cluster.comparison?.change.healing != nil { return shown.agreement }
+        let isAfterHealing = run.cluster.comparison?.change.healing != nil
+        if isAfterHealing { return shown.agreement }
         guard let path = run.cluster.details.arrivals, path.value == shown.value else { return nil }
 
         let valueState = run.cluster.snapshot.valueStates.state(of: path.value)
-        let isAtCut = shown.hasFilledItsSide && !valueState.isMoving
-        return valueState == .complete || isAtCut ? path.arrivals.last?.at : nil
+        let isStoppedByCut = shown.hasFilledItsSide && !valueState.isMoving
+        guard valueState == .complete || isStoppedByCut else { return nil }
+        return path.arrivals.last?.at
     }
 }
 
@@ -99,9 +110,11 @@ extension ClusterSnapshot {
         phase == .operating && scenario.workload.rate > 0 && !scenario.endsAtConvergence
     }
 
-    /// The time after a value's last arrival in which its redundant copies arrive, but the next
-    /// value does not begin yet: 4/5 of the clients' rest between two values. Nil unless clients
-    /// send one value at a time.
+    /// The time from a value's last arrival to the pause; nil unless clients send one value at a
+    /// time, and rest in between.
+    ///
+    /// It is 4/5 of the clients' rest. That gives the value's redundant copies time to arrive, but
+    /// ends before the next value begins.
     var settlingTime: TimeSpan? {
         guard scenario.workload.rate > 0, let rest = scenario.workload.rest else { return nil }
         return .microseconds(rest.microseconds * 4 / 5)

@@ -14,14 +14,14 @@ struct Parameter: Hashable {
     let name: String
     /// The group in the menu.
     let group: String
-    /// The values that the menu steps through, ascending.
+    /// The values that the menu steps through, in order. Numbers are ascending.
     let steps: [String]
     /// True if a change restarts the run.
     var restartsRun = false
 
     /// All rows, in the order of the menu.
     static let allCases: [Parameter] = {
-        // The first setting is the preset.
+        // `Setting.all` begins with the preset, which chooses a whole scenario by its name.
         let preset = Parameter(
             name: "preset", group: "scenario", steps: Setting.all[0].steps, restartsRun: true)
         let ofScenario = [preset] + menuSettings.map(Parameter.init)
@@ -35,16 +35,20 @@ struct Parameter: Hashable {
 
     /// The settings after the preset that the menu can step through, in its order.
     private static var menuSettings: [Setting] {
+        // The seed has no list of steps, but the menu can count it up and down.
         let steppable = Setting.all.dropFirst().filter { !$0.steps.isEmpty || $0.name == "seed" }
-        // The topology comes early, because most people change it.
-        let topologyFirst = steppable.sorted { $0.name == "topology" && $1.name != "topology" }
 
-        // `Setting.all` has the order of files, which list newer settings after the seed. The menu
-        // keeps each group together, so it moves such a setting to the end of its group.
+        // The topology comes first, because most people change it.
+        let topologyFirst =
+            steppable.filter { $0.name == "topology" } + steppable.filter { $0.name != "topology" }
+
+        // `Setting.all` is in the order in which settings are saved, where newer settings follow
+        // the seed, whatever their group. The menu keeps each group together, so it moves such a
+        // setting up to the end of its group.
         var ordered: [Setting] = []
         for setting in topologyFirst {
-            if ordered.last?.name == "seed",
-                let endOfGroup = ordered.lastIndex(where: { $0.group == setting.group })
+            let followsSeed = ordered.last?.name == "seed"
+            if followsSeed, let endOfGroup = ordered.lastIndex(where: { $0.group == setting.group })
             {
                 ordered.insert(setting, at: endOfGroup + 1)
             } else {
@@ -70,9 +74,10 @@ struct Parameter: Hashable {
         Setting.named(name)?.inactiveReason(in: scenario)
     }
 
-    /// Returns the command that sets it to `value`.
+    /// Returns the command that sets the parameter to `value`: `latency 100`, or `no-durable`.
     func line(setting value: String) -> String {
-        isFlag ? (value == "on" ? name : "no-\(name)") : "\(name) \(value)"
+        guard isFlag else { return "\(name) \(value)" }
+        return value == "on" ? name : "no-\(name)"
     }
 
     /// Returns the value `step` places after `value`; nil if there is none.
@@ -91,9 +96,15 @@ struct Parameter: Hashable {
 
         // A value that is not among the steps moves to the nearest step in that direction.
         guard let number = Self.number(value) else { return steps.first }
-        // A word at the end of the steps stands for no limit, and any other for zero.
-        let rank = { (text: String) in Self.number(text) ?? (text == steps.last ? .infinity : 0) }
-        return step > 0 ? steps.first { rank($0) > number } : steps.last { rank($0) < number }
+        if step > 0 { return steps.first { magnitude(ofStep: $0) > number } }
+        return steps.last { magnitude(ofStep: $0) < number }
+    }
+
+    /// Returns the number by which a step is ordered. A step may also be a word, such as `none`. As
+    /// the last step, a word means "no limit", and anywhere else it means zero.
+    private func magnitude(ofStep text: String) -> Double {
+        if let number = Self.number(text) { return number }
+        return text == steps.last ? .infinity : 0
     }
 
     /// Returns the number in `text`, in milliseconds for durations and in bits per second for
@@ -102,18 +113,20 @@ struct Parameter: Hashable {
         if text.hasSuffix("bit") { return OptionText.bitsPerSecond(text[...]).map { Double($0) } }
         if text.hasSuffix("ms") { return Double(text.dropLast(2)) }
         if text.hasSuffix("s") { return Double(text.dropLast()).map { $0 * 1_000 } }
+        // A plain number, or a speed such as `x2`.
         return Double(text.trimmingPrefix("x"))
     }
 
     // MARK: Text
 
-    /// The name in the menu, which is also the word after `:` and the name of the option.
+    /// The name that the menu shows: the usual spelling of `name`. Commands and options accept it.
     var label: String { Setting.usualName(of: name) }
 
     /// Returns `value` as the menu shows it, with its unit: `2 requests/s`, `0 %`.
     func phrase(for value: String) -> String {
         switch (name, value) {
         case ("topology", _): return Overlay.named(value)?.title ?? value
+        // The arrow is a hint: the right arrow key steps to the preset of the challenge.
         case ("preset", "none"): return "none (→ the challenge)"
         case ("rate", "0"), ("nemesis", "none"), ("gossip-mode", "none"): return "none"
         case ("rate", _): return "\(value) requests/s"
@@ -121,7 +134,9 @@ struct Parameter: Hashable {
         case ("rest", _): return "\(value.spaced) between values"
         case ("latency", _) where Int(value) != nil: return "\(value) ms"
         case ("loss", _), ("gossip-factor", _), ("silent-nodes", _):
-            return Double(value).map { (($0 * 10_000).rounded() / 100).plain + " %" } ?? value
+            guard let share = Double(value) else { return value }
+            let percentWithTwoDecimals = (share * 10_000).rounded() / 100
+            return percentWithTwoDecimals.plain + " %"
         case ("batch-interval", "0ms"): return "0 ms (no batching)"
         case ("dissemination", "flood"): return "flood (all neighbours)"
         case ("mcache-len", _), ("mcache-gossip", _): return Int(value)?.of("heartbeat") ?? value
@@ -146,7 +161,7 @@ extension Parameter {
 }
 
 extension String {
-    /// The text with a blank before the unit of a duration.
+    /// The text with a blank before the unit of a duration: `50ms` becomes `50 ms`.
     fileprivate var spaced: String {
         replacing(/^(\d+)(ms|s)$/) { "\($0.output.1) \($0.output.2)" }
     }

@@ -4,6 +4,12 @@ import Formats
 
 /// The rows of the menu of settings, with the present values of their parameters. It stores nothing
 /// of its own, but reads the state. `ParameterMenuBox` draws it.
+///
+/// The rows are narrowed down in three steps:
+///
+/// 1. `usualParameters`: those that apply to this kind of node, simulated or real.
+/// 2. `parameters`: those that the present mode offers, by default the `usualParameters`.
+/// 3. `rows`: those that have an effect under the present settings.
 struct ParameterMenu {
     private let state: DashboardState
 
@@ -15,28 +21,31 @@ struct ParameterMenu {
     /// The parameters that the present mode offers, whether they have an effect or not.
     var parameters: [Parameter] { state.run.mode.behavior.parameters(in: state) }
 
-    /// The parameters that apply to this kind of node. Real nodes have no protocol settings.
+    /// The parameters that apply to this kind of node. Real nodes are the user's own programs, so
+    /// the settings of the simulated protocol do not apply to them.
     var usualParameters: [Parameter] {
         let hasProtocolSettings = state.context.refusal(of: .protocolSettings) == nil
         if hasProtocolSettings { return Parameter.allCases }
 
-        // Of the workloads for real nodes, only those that spread values have a topology.
-        let spreadsValues = state.run.cluster.snapshot.answers == nil
+        let hasTopology = state.run.cluster.snapshot.hasSpreadingWorkload
         return Parameter.allCases.filter { parameter in
-            let isForSimulatedNodes =
+            let isOnlyForSimulatedNodes =
                 ["spreading", "repair"].contains(parameter.group)
                 || ["preset", "durable"].contains(parameter.name)
-            return !isForSimulatedNodes && (spreadsValues || parameter != .topology)
+            if isOnlyForSimulatedNodes { return false }
+            return parameter != .topology || hasTopology
         }
     }
 
     /// The rows of the menu: the parameters that currently have an effect, and the selected
     /// parameter.
     var rows: [Parameter] {
-        let hasInterval = scenario.workload.valueInterval != nil
-        return parameters.filter {
-            let isOffered = hasInterval || $0.name != "value-interval"
-            return $0 == selected || (isOffered && inactiveReason(of: $0) == nil)
+        let sendsAtFixedInterval = scenario.workload.valueInterval != nil
+        return parameters.filter { parameter in
+            if parameter == selected { return true }
+            // The interval between values has a row only while the clients use one.
+            if parameter.name == "value-interval", !sendsAtFixedInterval { return false }
+            return inactiveReason(of: parameter) == nil
         }
     }
 
@@ -47,7 +56,7 @@ struct ParameterMenu {
         return rows[min(max(0, index + step), rows.count - 1)]
     }
 
-    /// Returns the value of `parameter` now.
+    /// Returns the present value of `parameter`, as the user would type it.
     func value(of parameter: Parameter) -> String {
         switch parameter.name {
         case "speed": return state.run.clock.speed.label
@@ -68,11 +77,16 @@ struct ParameterMenu {
         // Paced clients follow a schedule rather than the rate, so the row shows the schedule.
         if parameter.name == "rate", workload.isPaced {
             if let interval = workload.valueInterval { return "one every \(interval.spaced)" }
+            // If nodes collect values in batches, the clients send a burst of values each time.
             let sendsAtOnce = scenario.broadcastProtocol.batching == .eager
             return sendsAtOnce ? "one at a time" : "\(Workload.burstSize) at a time"
         }
+
+        // Clients that send at a fixed interval ignore the rest between values.
         if parameter.name == "rest", workload.valueInterval != nil { return "none" }
 
+        // Name a protocol from the user's file by that file, and pure gossip as textbooks do:
+        // `push`, `pull` or `push-pull`.
         if parameter.name == "dissemination" {
             if let file = scenario.protocolFile { return file.name }
             if let name = scenario.textbookGossipName { return name }

@@ -3,11 +3,15 @@ import Formats
 import Text
 
 /// The combinations of settings that a Pareto search compares, all for the same cluster and load.
+/// The search looks for the best trade-offs between latency and messages. It runs each combination
+/// a few times without faults, and `ParetoSearch` collects the results.
 ///
-/// For the cluster of the Gossip Glomers challenges, they are topologies and batches. For any other
-/// cluster, they are the settings that `gossip-lab advise` would change. These are the interval,
-/// and the topology or the fan-out. A search takes about 300 short runs, all without faults.
-/// `ParetoSearch` collects their results.
+/// There are two kinds of plan:
+///
+/// - `challenge` is for the cluster of the Gossip Glomers challenges, the exercises that set limits
+///   for latency and messages. It combines each topology with each batch interval.
+/// - Any other cluster gets a plan of its own from `init(for:)`. Its `axes` are settings of the
+///   user's protocol, such as the interval and the fan-out.
 struct ParetoPlan: Hashable {
     /// A setting in which combinations differ.
     struct Axis: Hashable {
@@ -49,13 +53,15 @@ struct ParetoPlan: Hashable {
         return nil
     }
 
-    /// Returns true if the combinations are for the cluster and the kind of protocol in `scenario`.
+    /// Returns true if this plan still applies to `scenario`, which may differ from the plan's
+    /// `subject` in the settings that the search varies.
     func isAbout(_ scenario: Scenario) -> Bool {
-        let isChallenge = Self.isChallenge(scenario)
-        if isForChallenge { return isChallenge }
-        if isChallenge { return false }
+        let needsChallengePlan = Self.isChallenge(scenario)
+        if isForChallenge { return needsChallengePlan }
+        if needsChallengePlan { return false }
 
-        // The networks are compared too, because latency maps with the same name may differ.
+        // An option has only the name of a latency map, and two maps with the same name may differ.
+        // So compare the networks as well as the options.
         return scenario.network == subject.network
             && fixedOptions(of: Self.subject(of: scenario)) == fixedOptions(of: subject)
     }
@@ -78,12 +84,16 @@ struct ParetoPlan: Hashable {
         return subject
     }
 
-    /// Returns true if the search is for the challenges. It is not for a protocol that cannot send
-    /// at once, nor for another network, where other combinations are best.
+    /// Returns true if `scenario` gets the `challenge` plan.
+    ///
+    /// That plan tries sending without batches, so the protocol must be able to do that. It also
+    /// runs on the default network. On another network, other combinations would be best.
     static func isChallenge(_ scenario: Scenario) -> Bool {
         if scenario.broadcastProtocol.traits.sending.alwaysBatches { return false }
-        return ChallengeLimits.areMeant(for: scenario) && scenario.network == Scenario().network
-            && scenario.workload.valueSize == 0
+        guard ChallengeLimits.areMeant(for: scenario) else { return false }
+
+        let defaults = Scenario()
+        return scenario.network == defaults.network && scenario.workload.valueSize == 0
     }
 
     // MARK: Names
@@ -93,8 +103,8 @@ struct ParetoPlan: Hashable {
         words(for: scenario) { axis, value in "\(axis.title) \(value)" }
     }
 
-    /// Returns the settings in few columns: `100ms, 3 nodes, x4`. With memberlist, these are
-    /// `gossip_interval`, `gossip_nodes` and `retransmit_mult`.
+    /// Returns the same settings without their names, to label a point in a chart: `100ms, 3 nodes,
+    /// x4` for an interval, a fan-out and a factor for retransmissions.
     func label(of scenario: Scenario) -> String {
         words(for: scenario) { axis, value in
             if axis.name.hasSuffix("-fanout") { return Int(value)?.of("node") ?? value }
@@ -105,8 +115,10 @@ struct ParetoPlan: Hashable {
     /// Returns the `phrase` for each axis and its value in `scenario`, joined by commas.
     private func words(for scenario: Scenario, _ phrase: (Axis, String) -> String) -> String {
         let traits = scenario.broadcastProtocol.traits
+        let usesGivenTopology = traits.routing == .given
+        let hasOwnSettings = !traits.tuning.settings.isEmpty
         // A topology and a time need no names: `tree4, 50 ms`.
-        let variesOnlyTopologyAndTime = traits.routing == .given && traits.tuning.settings.isEmpty
+        let variesOnlyTopologyAndTime = usesGivenTopology && !hasOwnSettings
         if isForChallenge || variesOnlyTopologyAndTime { return scenario.combinationName }
 
         return axes.compactMap { axis in
@@ -123,12 +135,14 @@ extension ParetoPlan {
         0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1_000,
     ]
 
-    /// Every combination of topology and batches, with the challenge's whole run.
+    /// Every combination of topology and batch interval. The default `Scenario` has the cluster,
+    /// the load and the duration of the challenges.
     static let challenge = ParetoPlan(
         subject: Scenario(), scenarios: batchIntervals.flatMap(challengeScenarios(batchInterval:)),
         seedCount: 3, axes: [])
 
-    /// Returns a scenario for each built-in topology, and one with the protocol `direct`.
+    /// Returns a flood over each built-in topology, and a scenario with the protocol `direct`, in
+    /// which the origin sends a value to all other nodes itself.
     private static func challengeScenarios(batchInterval milliseconds: Int64) -> [Scenario] {
         var scenario = Scenario()
         if milliseconds > 0 {
@@ -140,15 +154,17 @@ extension ParetoPlan {
         direct.broadcastProtocol.rule = .direct
 
         let floods: [Scenario] = Overlay.all.map { overlay in
-            scenario.overlay = overlay
-            return scenario
+            var flood = scenario
+            flood.overlay = overlay
+            return flood
         }
         return floods + [direct]
     }
 }
 
 extension Scenario {
-    /// The topology or the way of sending, and the time between batches: `tree4, 50 ms`.
+    /// The topology and the time between batches: `tree4, 50 ms`. A protocol that does not use the
+    /// given topology has its own name in place of the topology: `direct, 50 ms`.
     var combinationName: String {
         let spreading = broadcastProtocol
         let way = spreading.traits.routing == .given ? overlay.title : spreading.rule.name

@@ -3,8 +3,9 @@ import Engine
 /// The output and the mistakes of the protocol files on the screen. A protocol file is a protocol
 /// that the user has written in Python; it is loaded again whenever the user saves it.
 struct ProtocolFileStatus: Hashable {
-    /// A printed line with the number of the event that follows it.
+    /// A line that the file's code has printed.
     struct PrintedEntry: Hashable {
+        /// The number of the event that follows the line, which gives its place in the log.
         let number: Int
         let line: NodeLogLine
     }

@@ -3,8 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// A race: up to three clusters that run beside the first, for comparison. It is the state of
-/// `RaceMode`.
+/// A race: two to four clusters with different settings, which run side by side for comparison.
+/// It is the state of `RaceMode`.
 ///
 /// The clusters are compared in two ways. On the maps, single values start in all clusters at once,
 /// from one origin after the other; a *lap* ends when each running node has been the origin. The
@@ -18,69 +18,88 @@ struct Race: Hashable {
     var scenarios: [Scenario] = []
     /// The snapshots of the load test; empty until its statistics are shown.
     var loadTests: [ClusterSnapshot] = []
-    /// The time at which the latest value was given to a client.
+    /// The time at which the race started its latest value; nil before the first value.
     var latestStart: Instant?
     /// The time that the slowest cluster is expected to need for a value.
     var expectedTime = TimeSpan.zero
-    /// The number of laps when a value was last due.
+    /// The number of complete laps, as counted before the latest value. When the course has more,
+    /// a lap has just ended.
     var lapCount = 0
     /// The time at which the race has paused on the result of a lap; nil if it has not.
     var lapPauseTime: Instant?
-    /// The measure of the chart.
+    /// The quantity that the chart of a value's progress plots over time.
     var measure = CurveChart.Measure.reached
 
-    /// True if values spread in rounds in some cluster, whose map then explains little.
+    /// True if some cluster spreads values only in rounds of gossip, and not by forwarding them.
     var hasGossip: Bool { scenarios.contains { $0.gossipTime > .zero } }
 
-    /// True if the screen has a chart of the value's progress, where it fits.
+    /// True if the screen has a chart of the value's progress, where it fits. With gossip, the maps
+    /// explain little. With three clusters, the chart takes the place of a fourth map.
     var hasChart: Bool { hasGossip || names.count == 3 }
 
     /// The word for all clusters together: `both` or `all`.
     var everyone: String { names.count == 2 ? "both" : "all" }
 
-    /// Returns the names after a change of the scenarios. Names that the user has given stay.
+    // MARK: Naming the clusters
+
+    /// The most characters in the name of a cluster.
+    private static let maxNameLength = 32
+
+    /// Returns the names after a change of the scenarios. If the names were derived from the
+    /// `previous` scenarios, they are derived anew. If the user has given any, they all stay.
     func names(changing previous: [Scenario], to scenarios: [Scenario]) -> [String] {
         let unnamed: [String?] = previous.map { _ in nil }
         let areDerived = names == Self.names(of: previous, given: unnamed)
         return areDerived ? Self.names(of: scenarios, given: unnamed) : names
     }
 
-    /// Returns a different name for each scenario. A scenario whose entry in `given` is nil is
-    /// named by the phrases that not all scenarios share. If a name is empty or occurs twice, all
-    /// scenarios get `placeholders`.
+    /// Returns a different name for each scenario.
+    ///
+    /// A scenario whose entry in `given` is nil is named by what sets it apart: if two scenarios
+    /// differ only in their topology, they may be `grid` and `heap`. If a name is empty or occurs
+    /// twice, all scenarios get `placeholders`.
     static func names(of scenarios: [Scenario], given: [String?]) -> [String] {
         let phrases = describingPhrases(of: scenarios)
         let names = scenarios.indices.map { index -> String in
             if let name = given[index] {
+                // The user types `total` for the topology that links all nodes. Show its title.
                 return name == Overlay.total.name ? Overlay.total.title : name
             }
             let distinctive = phrases[index].filter { phrase in
-                !phrases.allSatisfy { $0.contains(phrase) }
+                let isSharedByAll = phrases.allSatisfy { $0.contains(phrase) }
+                return !isSharedByAll
             }
             return distinctive.joined(separator: " ")
         }
 
-        let short = names.map { $0.shortened(to: 32) }
-        let areUsable = Set(short).count == short.count && !short.contains("")
-        return areUsable ? short : placeholders(count: short.count)
+        let short = names.map { $0.shortened(to: maxNameLength) }
+        let areDistinct = Set(short).count == short.count
+        return areDistinct && !short.contains("") ? short : placeholders(count: short.count)
     }
 
-    /// Returns the phrases that describe each scenario: its brief phrases or, if those do not tell
-    /// all scenarios apart, its options, such as `batch-interval 50ms`.
+    /// Returns the phrases that describe each scenario. These are its `briefPhrases`, if those tell
+    /// all scenarios apart. But some settings have no phrase, and then the options are used.
     private static func describingPhrases(of scenarios: [Scenario]) -> [[String]] {
-        // A lazy repair is part of its protocol, and would only lengthen the names.
-        let brief: [[String]] = scenarios.map { scenario in
-            scenario.phrases(isBrief: true).map { ($0.topic == .ownRepair ? .noRepair : $0).text }
-        }
-        if Set(brief).count == brief.count { return brief }
+        let brief = scenarios.map(briefPhrases)
+        let areDistinct = Set(brief).count == brief.count
+        return areDistinct ? brief : scenarios.map(optionPhrases)
+    }
 
-        // Some settings have no phrase.
-        return scenarios.map { scenario in
-            scenario.options
-                .map { $0.value.arguments(of: $0.name).joined(separator: " ") }
-                .filter { !$0.isEmpty }
-                .map { String($0.trimmingPrefix("--")) }
+    /// Returns the settings of `scenario` in a few words each.
+    private static func briefPhrases(of scenario: Scenario) -> [String] {
+        scenario.phrases(isBrief: true).map { phrase in
+            // Some protocols bring their own way to repair lost values. The protocol's name implies
+            // that repair, so it is treated as no repair, and does not lengthen the cluster's name.
+            (phrase.topic == .ownRepair ? .noRepair : phrase).text
         }
+    }
+
+    /// Returns the command-line options of `scenario` without their dashes: `batch-interval 50ms`.
+    private static func optionPhrases(of scenario: Scenario) -> [String] {
+        scenario.options
+            .map { option in option.value.arguments(of: option.name).joined(separator: " ") }
+            .filter { !$0.isEmpty }
+            .map { String($0.trimmingPrefix("--")) }
     }
 
     /// Returns names for clusters that cannot be told apart in a few words.
@@ -99,11 +118,14 @@ extension [ClusterSnapshot] {
     var commonRound: TimeSpan? {
         let intervals: [TimeSpan?] = map { cluster in
             let spreading = cluster.scenario.broadcastProtocol
+            // The nodes begin their rounds together if the protocol itself works in rounds, or if
+            // their anti-entropy runs on a common clock.
             let isSynchronous =
                 spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
             return isSynchronous ? spreading.roundInterval : nil
         }
-        return intervals.allSatisfy { $0 == intervals[0] } ? intervals[0] : nil
+        let first = intervals[0]
+        return intervals.allSatisfy { $0 == first } ? first : nil
     }
 }
 
@@ -117,11 +139,13 @@ extension ClusterSnapshot {
 }
 
 extension Scenario {
-    /// The approximate time in which gossip alone reaches every node, 2 log2 n rounds; zero if
-    /// nodes forward new values.
+    /// The approximate time in which gossip alone reaches all n nodes, which is 2 log2 n rounds;
+    /// zero unless values spread only in rounds.
     var gossipTime: TimeSpan {
+        guard let roundLength = broadcastProtocol.roundInterval else { return .zero }
+
+        // The number of binary digits of n is about log2 n.
         let binaryDigitCount = Int.bitWidth - nodeCount.leadingZeroBitCount
-        let roundCount = 2 * binaryDigitCount
-        return (broadcastProtocol.roundInterval ?? .zero) * Int64(roundCount)
+        return roundLength * Int64(2 * binaryDigitCount)
     }
 }

@@ -3,7 +3,7 @@ import Engine
 /// The order in which nodes take turns as the origin of a race's values. A *heat* is one such
 /// value, and a *lap* is complete when every running node has had one more heat.
 extension RaceCourse {
-    /// The number of heats that each origin has had, without the interrupted ones.
+    /// The number of heats that each origin has had, without those that a fault has interrupted.
     private var turnCounts: [NodeID: Int] {
         Dictionary(heats.filter { !$0.isInterrupted }.map { ($0.origin, 1) }, uniquingKeysWith: +)
     }
@@ -20,14 +20,18 @@ extension RaceCourse {
     var placeInLap: Int {
         guard let heat = heats.last else { return 0 }
         let counts = turnCounts
-        // The counts leave out an interrupted heat, so it is added here.
-        let lap = (counts[heat.origin] ?? 0) + (heat.isInterrupted ? 1 : 0)
+
+        // Find the lap of the heat, from 1. The counts leave out an interrupted heat, so add it.
+        let countedTurns = counts[heat.origin] ?? 0
+        let lap = heat.isInterrupted ? countedTurns + 1 : countedTurns
         return counts.count { origin, turns in origin != heat.origin && turns >= lap }
     }
 
-    /// Returns the first running node with the fewest turns. The order begins with the worst case,
-    /// or else with n1, and jumps back and forth across the cluster: n1, n12, n23, n9 and so on for
-    /// 25 nodes.
+    /// Returns the first running node with the fewest turns.
+    ///
+    /// The order begins with the origin of the `worstCase`, or with n1 if there is none. It then
+    /// advances by a fixed stride, and wraps around. With 25 nodes the stride is 11, which gives
+    /// n1, n12, n23, n9 and so on.
     func nextOrigin(in cluster: ClusterSnapshot) -> NodeID {
         let nodeCount = cluster.neighbors.count
         let stride = Self.stride(nodeCount: nodeCount)
@@ -37,14 +41,18 @@ extension RaceCourse {
             .filter { cluster.nodeStates[$0.index] == .running }
 
         let counts = turnCounts
+        // A node without a turn has the fewest, so the rest of the order need not be computed.
         if let withoutTurn = order.first(where: { counts[$0] == nil }) { return withoutTurn }
         return order.min { counts[$0, default: 0] < counts[$1, default: 0] } ?? NodeID(0)
     }
 
-    /// Returns the distance between successive origins: the first number above 41.4 % of the node
-    /// count that is coprime to it. A coprime stride visits every node before it repeats a node.
+    /// Returns the distance between the numbers of successive origins.
+    ///
+    /// The stride is a little over two fifths of the node count, so that successive origins are far
+    /// apart. It is coprime to the node count, so that it visits every node before it repeats any.
     private static func stride(nodeCount: Int) -> Int {
-        var stride = nodeCount * 414 / 1_000 + 1
+        let thousandthsOfCluster = 414
+        var stride = nodeCount * thousandthsOfCluster / 1_000 + 1
         while stride > 1 && gcd(of: stride, nodeCount) > 1 { stride += 1 }
         return stride
     }

@@ -13,6 +13,10 @@ import Text
 ///     heat 0, from n0       Run       Run
 ///     heat 1, from n11      Run       Run
 ///
+/// A heat is *over* once the value has reached every live node of every cluster. If a fault begins
+/// or ends before that, the heat is *interrupted*, and does not count. Otherwise it is *scored* as
+/// soon as each of its runs has finished or stopped.
+///
 /// `follow` derives the heats only from the simulations, so that they stay correct after seeking.
 /// `RaceMode` starts the values, and `RaceCommentary` describes the results.
 struct RaceCourse: Hashable {
@@ -33,9 +37,11 @@ struct RaceCourse: Hashable {
         var nodeCount = 0
         /// The number of live nodes that know the value.
         var holderCount = 0
-        /// The time until the last node knew it, as shown; nil if some do not.
+        /// The time until the last node had the value, rounded as the screen shows it; nil while
+        /// some nodes lack the value.
         var time: TimeSpan?
-        /// The number of rounds until then; nil also unless all clusters have the same rounds.
+        /// The same time in rounds of gossip; nil if `time` is nil, or if the clusters do not all
+        /// work in rounds of the same length.
         var roundCount: Int?
         /// The number of hops on the longest path so far.
         var hopCount = 0
@@ -45,6 +51,9 @@ struct RaceCourse: Hashable {
         var latest = TimeSpan.zero
         /// True if some nodes lack the value, and it is not on its way to them.
         var hasStopped = false
+
+        /// True if all live nodes have the value.
+        fileprivate var isFinished: Bool { time != nil }
 
         /// The time to the last node or, until then, to the latest arrival.
         var elapsed: TimeSpan { time ?? latest }
@@ -66,7 +75,8 @@ struct RaceCourse: Hashable {
         let origin: NodeID
     }
 
-    /// The time without an arrival after which a value of unknown fate counts as stopped.
+    /// The time without an arrival after which a value counts as stopped. It applies only if the
+    /// engine cannot tell whether the value is still under way.
     static let timeout = TimeSpan.seconds(2)
 
     /// The heats so far, in order.
@@ -75,13 +85,15 @@ struct RaceCourse: Hashable {
     /// that lead to every node.
     private(set) var worstCase: WorstCase?
 
-    /// The times at which laps have ended. No later fault takes a heat out of their results.
+    /// The times at which laps have ended. The results of a finished lap are final: a later fault
+    /// does not interrupt its heats.
     var lapEnds: [Instant] = []
 
     /// Creates the course of a race between `scenarios`.
     init(_ scenarios: [Scenario] = []) {
-        var longest = (time: TimeSpan.zero, hopCount: 0)
+        var slowest = (time: TimeSpan.zero, hopCount: 0)
         for (side, scenario) in scenarios.enumerated() {
+            // The graph predicts the worst origin only if values travel over all of its links.
             let spreading = scenario.broadcastProtocol
             let usesGivenLinks =
                 spreading.routing == .given && scenario.protocolFile == nil
@@ -91,9 +103,9 @@ struct RaceCourse: Hashable {
             // The slowest flood is the worst case. Between equal times, the diameter decides.
             let profile = FloodProfile(scenario)
             guard let hops = profile.hops, let time = profile.worstLatency,
-                (time, hops.diameter) > longest
+                (time, hops.diameter) > slowest
             else { continue }
-            longest = (time, hops.diameter)
+            slowest = (time, hops.diameter)
             worstCase = WorstCase(side: side, origin: hops.longest.origin)
         }
     }
@@ -111,9 +123,10 @@ struct RaceCourse: Hashable {
         // After a rewind, forget the values that have not started yet.
         heats.removeAll { $0.value.index >= valueCount }
 
-        // Add a heat for each new value.
-        let firstNew = (heats.last?.value.index ?? -1) + 1
-        for value in (firstNew..<max(firstNew, valueCount)).map(ValueID.init) {
+        // Add a heat for each new value. Its origin and its start are those in the first cluster.
+        let firstNew = heats.last.map { $0.value.index + 1 } ?? 0
+        let newIndices = firstNew..<max(firstNew, valueCount)
+        for value in newIndices.map(ValueID.init) {
             guard let path = arrivals(0, value) else { continue }
             heats.append(
                 Heat(
@@ -124,22 +137,32 @@ struct RaceCourse: Hashable {
         // Measure again the heats that are not final.
         for index in heats.indices where heats[index].mayChange(at: now) {
             let wasScored = heats[index].isScored
-            for side in clusters.indices {
-                guard let path = arrivals(side, heats[index].value) else { continue }
-                var run = measure(heats[index], on: side, along: path, in: clusters[side])
-                if run.time != nil, let length = clusters.commonRound {
-                    run.roundCount = path.round(at: path.acceptedAt + run.latest, length: length)
-                }
-                heats[index].runs[side] = run
-            }
+            measureRuns(ofHeat: index, in: clusters, arrivals)
 
-            // The log forgets old faults, so an interruption stays unless a rewind has undone it.
+            // The log of faults forgets old faults, so a known interruption might not be found
+            // again. Keep it, unless a rewind has gone back to before it.
             if let known = heats[index].interruption, known <= now { continue }
 
-            // A new fault does not concern a value that has already stopped.
+            // A scored heat has finished or stopped everywhere, so a fault that begins later cannot
+            // affect it. But a fault that was there at its start may end, and let the value go on.
             let start = heats[index].start
             let relevantFaults = wasScored ? faults.filter { $0.start <= start } : faults
             heats[index].interruption = interruption(ofHeat: index, by: relevantFaults)
+        }
+    }
+
+    /// Updates the run of a heat in each cluster that knows the arrivals of its value.
+    private mutating func measureRuns(
+        ofHeat index: Int, in clusters: [ClusterSnapshot],
+        _ arrivals: (Int, ValueID) -> ValueArrivals?
+    ) {
+        for side in clusters.indices {
+            guard let path = arrivals(side, heats[index].value) else { continue }
+            var run = measure(heats[index], on: side, along: path, in: clusters[side])
+            if run.isFinished, let length = clusters.commonRound {
+                run.roundCount = path.round(at: path.acceptedAt + run.latest, length: length)
+            }
+            heats[index].runs[side] = run
         }
     }
 
@@ -151,11 +174,15 @@ struct RaceCourse: Hashable {
     private func interruption(ofHeat index: Int, by faults: [FaultLog.Period]) -> Instant? {
         let heat = heats[index]
 
-        // A fault that begins after the latest arrival counts only until the next heat starts.
+        // A value that has stopped may never finish, and any later fault would interrupt its heat.
+        // Count a new fault only until the latest arrival or the next heat, whichever is later.
         let nextStart = heats.dropFirst(index + 1).first?.start ?? .distantFuture
         let faultStarts = faults.map(\.start).filter { $0 < max(heat.latest, nextStart) }
+
+        // The ends of the faults that had begun by the start of the heat.
         let faultEnds = faults.filter { $0.start <= heat.start }.map(\.end)
 
+        // Take the earliest of those times at which the heat was running, within its own lap.
         let finish = heat.isOver ? heat.latest : .distantFuture
         let lapEnd = lapEnds.first { $0 > heat.start } ?? .distantFuture
         return (faultStarts + faultEnds)
@@ -186,29 +213,34 @@ struct RaceCourse: Hashable {
 
         // Decide whether the value has finished or stopped.
         if run.holderCount == run.nodeCount {
-            // The crash of the last nodes that lack a value does not deliver it.
-            if previous.hasStopped, run.latest <= previous.latest { return previous }
+            // If the value had stopped, and the nodes that lacked it have crashed since, all live
+            // nodes now hold it. Without a new arrival, that does not count as finishing.
+            let hasNewArrival = run.latest > previous.latest
+            if previous.hasStopped, !hasNewArrival { return previous }
             run.time = cluster.scenario.nominalTime(run.latest, hops: lastArrival.hop)
         } else {
             let state = cluster.valueStates.state(of: heat.value)
-            run.hasStopped =
-                state == .unknown ? cluster.now >= lastArrival.at + Self.timeout : !state.isUnderWay
+            if state == .unknown {
+                run.hasStopped = cluster.now >= lastArrival.at + Self.timeout
+            } else {
+                run.hasStopped = !state.isUnderWay
+            }
         }
 
         // The count of messages is frozen once the run has finished.
-        let wasOver = previous.time != nil && run.time != nil
-        run.messageCount = wasOver ? previous.messageCount : path.messageCount
+        let hadFinished = previous.isFinished && run.isFinished
+        run.messageCount = hadFinished ? previous.messageCount : path.messageCount
         return run
     }
 
     // MARK: Score
 
-    /// Returns true if the times differ by at most 5 %, which allows for jitter.
-    ///
-    /// A tie needs a margin, because no message is exactly on time.
+    /// Returns true if the times differ by at most a twentieth (5 %) of the longer time. A tie
+    /// needs such a margin, because jitter makes even equal paths differ a little.
     static func areTied(_ one: TimeSpan, _ other: TimeSpan) -> Bool {
-        let difference = one < other ? other - one : one - other
-        return difference * 20 <= max(one, other)
+        let longer = max(one, other)
+        let shorter = min(one, other)
+        return (longer - shorter) * 20 <= longer
     }
 
     /// The heats that count in the results.
@@ -220,29 +252,32 @@ struct RaceCourse: Hashable {
     /// Returns a cluster's slowest run; nil if it has none, or if a value has missed some node.
     func slowestRun(of side: Int) -> Run? {
         let runs = scoredHeats.map { $0.runs[side] }
-        guard runs.allSatisfy({ $0.time != nil }) else { return nil }
+        guard runs.allSatisfy(\.isFinished) else { return nil }
+        // Compare the rounds, if the runs have any, and then the times.
         return runs.max { ($0.roundCount ?? 0, $0.elapsed) < ($1.roundCount ?? 0, $1.elapsed) }
     }
 }
 
 extension RaceCourse.Heat {
     /// True if all nodes of all clusters know the value.
-    var isOver: Bool { runs.allSatisfy { $0.time != nil } }
+    var isOver: Bool { runs.allSatisfy(\.isFinished) }
 
-    /// True if a fault began or ended while the value spread. Its timing then decides the heat. The
-    /// heat is not counted, and its origin runs again.
+    /// True if a fault began or ended while the value spread. The result would then depend on the
+    /// timing of the fault, so the heat is not counted, and its origin gets another turn.
     var isInterrupted: Bool { interruption != nil }
 
     /// True if the value has finished or stopped in every cluster, without an interruption.
-    var isScored: Bool { !isInterrupted && runs.allSatisfy { $0.time != nil || $0.hasStopped } }
+    var isScored: Bool { !isInterrupted && runs.allSatisfy { $0.isFinished || $0.hasStopped } }
 
     /// The time of the latest arrival in any cluster.
     var latest: Instant { start + runs.map(\.latest).reduce(.zero, max) }
 
-    /// True unless the heat was over before `now`.
+    /// Returns true unless the heat was over before `now`. After a rewind, a heat that is over may
+    /// have arrivals later than `now`, and must be measured again.
     fileprivate func mayChange(at now: Instant) -> Bool { !isOver || latest >= now }
 
-    /// Returns the clusters that were first, within the margin of a tie; empty if that is open.
+    /// Returns the clusters that were first, within the margin of a tie; empty if that is not
+    /// decided yet, or if the heat was interrupted.
     func leaders(at now: Instant) -> [Int] {
         guard !isInterrupted, let best = runs.compactMap(\.time).min() else { return [] }
 
@@ -253,15 +288,16 @@ extension RaceCourse.Heat {
             return time <= best || RaceCourse.areTied(time, best)
         }
 
-        // The result is open while an unfinished cluster may still tie.
-        let isDecided = candidates.allSatisfy { runs[$0].time != nil }
+        // The result is not decided while an unfinished cluster may still tie.
+        let isDecided = candidates.allSatisfy { runs[$0].isFinished }
         return isDecided ? candidates : []
     }
 
-    /// Returns the result; nil if it is open.
+    /// Returns the result; nil if the heat has no `leaders`.
     func outcome(at now: Instant) -> RaceCourse.Outcome? {
         let leaders = leaders(at: now)
-        return leaders.count > 1 ? .tie : leaders.first.map(RaceCourse.Outcome.first)
+        guard let leader = leaders.first else { return nil }
+        return leaders.count > 1 ? .tie : .first(leader)
     }
 }
 

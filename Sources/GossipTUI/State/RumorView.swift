@@ -11,14 +11,15 @@ import Text
 struct RumorView {
     let rumor: FailureRumor
     let snapshot: ClusterSnapshot
-    /// The node's latest status, which is `alive` after a refutation; nil if no node has suspected
-    /// it.
+    /// The furthest stage that the rumour has reached at any live node: `suspect`, then `dead`, or
+    /// `alive` after a refutation, unless the node is down. Nil if it has reached none of these.
     let status: MemberStatus?
 
     init(_ rumor: FailureRumor, in snapshot: ClusterSnapshot) {
         self.rumor = rumor
         self.snapshot = snapshot
 
+        // `count` gives the number of live nodes that hold a belief about the node.
         let states = snapshot.nodeStates
         let isRefuted = states[rumor.node.index] != .down && rumor.count(.alive, states) > 0
         if isRefuted {
@@ -35,7 +36,7 @@ struct RumorView {
     private var name: String { snapshot.names[rumor.node] }
     private var isDown: Bool { snapshot.nodeStates[rumor.node.index] == .down }
 
-    /// The nodes that have received the latest update, in order of arrival.
+    /// The live nodes that believe `status`, with the times at which they heard it, earliest first.
     private var informed: [ValueArrivals.Arrival] {
         rumor.beliefs.enumerated().compactMap { index, belief in
             guard let belief, belief.status == status, snapshot.nodeStates[index] != .down else {
@@ -46,18 +47,20 @@ struct RumorView {
     }
 
     /// The number of live nodes other than the node in question.
-    private var audience: Int { snapshot.liveCount - (isDown ? 0 : 1) }
+    private var otherLiveCount: Int { snapshot.liveCount - (isDown ? 0 : 1) }
 
-    /// Returns the sentence below the picture; with `hasTime`, it states the time to detection.
+    /// Returns the sentence below the map. With `hasTime`, it states the `detectionTime` once that
+    /// is known.
     func caption(hasTime: Bool) -> StyledText {
         let count = informed.count
-        let share = StyledText.metric("\(count.grouped) of \(audience.grouped)")
+        let share = StyledText.metric("\(count.grouped) of \(otherLiveCount.grouped)")
         let isPaused = snapshot.nodeStates[rumor.node.index] == .paused
-        // The correction for a node that is not down.
+        // The sentence to add if the rumour is wrong, because the node is not down.
         let trueState = isPaused ? "It is only paused." : "It is alive."
 
         switch status {
         case nil:
+            // Before the first suspicion, there is a rumour only if the node has crashed or paused.
             return .metric(name) + .label(" is \(isDown ? "down" : "paused"). Nobody has noticed.")
         case .suspect:
             let truth = isDown ? "" : " \(trueState)"
@@ -85,16 +88,18 @@ struct RumorView {
     /// a node that did not fail.
     private var detectionTime: TimeSpan? {
         let informed = informed
-        guard status == .dead, isDown, informed.count >= audience else { return nil }
+        guard status == .dead, isDown, informed.count >= otherLiveCount else { return nil }
         return informed.last.map { $0.at - rumor.start }
     }
 
-    /// The headline until the protocol has measured a time to detection.
+    /// The placeholder for the headline above the map, until a time to detection is measured.
     var headline: ProtocolState.Headline {
         var notes = ["Shown once all nodes have declared a failed node dead."]
+        // `start` is the time of the node's failure, and `alarm` that of the first suspicion. The
+        // two are equal if the node was suspected without having failed.
         if let alarm = rumor.alarm, alarm > rumor.start {
-            notes.append(
-                "first suspicion of \(name) after \((alarm - rumor.start).inSeconds.fixed(1)) s")
+            let delay = alarm - rumor.start
+            notes.append("first suspicion of \(name) after \(delay.inSeconds.fixed(1)) s")
         }
         return ProtocolState.Headline("time to detection", notes: notes)
     }

@@ -5,16 +5,20 @@ import Engine
 ///
 /// `ClusterRun.details(for:)` fetches them for the panes on the screen and for the selection, so a
 /// field may be empty only because nothing shows it. The *followed value* is the value that the map
-/// shows, and its *path* is the list of its arrivals at the nodes.
+/// shows, and its *arrivals* record when each node got it, and from where.
+///
+/// A race or a chapter of a lesson shows several clusters. The clusters after the first are its
+/// *rivals*. A field is about the first cluster unless it says otherwise.
 struct RunDetails: Hashable {
     // MARK: Events and messages
 
     /// The newest events that pass the log's filter, oldest first.
     var entries: [NumberedEvent] = []
-    /// The content of the replies in `entries`, by event number, for log and register workloads.
+    /// The content of the replies in `entries`, by event number. Only the workloads in which real
+    /// nodes keep logs or registers have these.
     var answers: [Int: KeyedAnswer] = [:]
-    /// The messages and requests of real nodes that spread no values, by the numbers of their
-    /// events.
+    /// The text of the messages and requests in `entries`, by event number. Only real nodes whose
+    /// workload spreads no values have these.
     var messages: [Int: String] = [:]
     /// The number of events so far, without regard to the filter.
     var eventCount = 0
@@ -29,42 +33,45 @@ struct RunDetails: Hashable {
 
     /// Entry i is the load of node i; empty unless the load tab is open.
     var loads: [NodeLoad] = []
-    /// The path of the followed value; nil if there is none, or if it is too old.
+    /// The arrivals of the followed value; nil if there is none, or if it is too old.
     var arrivals: ValueArrivals?
-    /// The path of the followed value or, while that spreads, of the latest value before it that
-    /// has reached every node; nil if there is none, or no pane for the result.
+    /// The arrivals of the followed value once it has reached every node. While it spreads, they
+    /// are those of the latest complete value before it. Nil if there is no such value.
     var finishedArrivals: ValueArrivals?
-    /// The hops to the last or the selected node; nil if there are none, or no pane for them.
+    /// The chain of hops by which a value reached its last node, or the selected node; nil if there
+    /// is none.
     var path: ValuePath?
     /// The time of the next value if values come at a fixed interval; nil if there is none.
     var nextValueTime: Instant?
     /// The membership updates about a node that may be dead; nil if there are none.
     var failureRumor: FailureRumor?
-    /// The selected node's member list; nil unless its tab is open and it has a list.
+    /// The members of the cluster as the selected node sees them; nil if it keeps no member list.
     var memberView: MemberView?
-    /// The fields and chosen links of the selected node; nil if it is down or real.
+    /// The protocol's state in the selected node, and the links that the node has chosen; nil if
+    /// the node is down, or is a real program.
     var nodeReport: NodeReport?
-    /// The uplink of the selected node; nil without a bandwidth limit, or a pane for it.
+    /// The selected node's queue of outgoing messages; nil without a bandwidth limit.
     var uplink: Uplink?
 
     // MARK: The clusters of a race or a chapter
 
-    /// The path of the followed value in each rival of a race.
+    /// The arrivals of the followed value in each rival.
     var rivalArrivals: [ValueArrivals?] = []
     /// For each cluster, the arrival with which the followed value got across a healed cut.
     var crossings: [ValueArrivals.Arrival?] = []
-    /// The equivalent of `membership` in the other clusters of a chapter.
+    /// The membership lists of all nodes in each rival; nil where they run no failure detector.
     var rivalMemberships: [MembershipMatrix?] = []
 
     // MARK: The whole run
 
     /// The median time to the last node under the present settings, without faults.
     var usualLatency = TimeSpan.zero
-    /// The values under the present settings; nil once one of them is complete.
+    /// The progress of the first values under the present settings, for as long as none of them
+    /// has reached every node; nil afterwards.
     @Indirect var firstValues: ComparedValues?
     /// The run before the user changed its past; nil if there is none.
     var earlierRun: EarlierRun?
-    /// The holders of all values, ascending; nil if unknown.
+    /// The values in ascending ranges, each with the nodes that hold it; nil if unknown.
     var heldRanges: [HeldRange]?
     /// The membership lists of all nodes; nil if they run no failure detector.
     var membership: MembershipMatrix?
@@ -76,14 +83,14 @@ struct RunDetails: Hashable {
     }
 }
 
-/// The run as it was before the user changed its past.
+/// The run as it was before the user rewound it and gave a command, which replaced its later part.
 struct EarlierRun: Hashable {
-    /// The time of the change.
+    /// The time of that command, at which the two runs part.
     let fork: Instant
-    /// The last time that was seen.
+    /// The latest time that the earlier run had reached.
     let end: Instant
     /// The statistics at its end.
     @Indirect var statistics: RunFigures
-    /// The path of the followed value in it; nil if there is none.
+    /// The arrivals of the followed value in it; nil if there is none.
     let arrivals: ValueArrivals?
 }

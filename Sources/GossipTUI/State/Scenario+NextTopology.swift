@@ -1,9 +1,11 @@
 import Engine
 import Formats
 
-/// The order in which the key `t` steps through the topologies, and the rival that follows from it
-/// for a race. "The article" is "Efficient Gossip in Distributed Systems", which the `blog-`
-/// presets follow.
+/// The order in which the key `t` steps through the topologies, and the default rival in a race,
+/// which is usually the next topology in that order.
+///
+/// "The article" is "Efficient Gossip in Distributed Systems", whose setups the `blog-` presets
+/// reproduce.
 extension Scenario {
     /// The topologies, with the most instructive first: the article's three, then the extremes,
     /// then the other built-in ones, and last the generators with their default arguments.
@@ -13,16 +15,18 @@ extension Scenario {
             + GraphGenerator.all.compactMap { Overlay.named($0.name) }
     }()
 
-    /// The rival in a race for which none is named, as a word for `:race` and as a title.
+    /// The cluster to race against if the user names none: its `word` for the command `:race`, and
+    /// its `title` for the screen.
     ///
-    /// Grid and heap race each other, and any other topology races the next. A protocol that uses
-    /// no topology races the article's preset with a heap and batches. In a cluster other than that
-    /// of the challenges, it races only the protocol of that preset.
+    /// Grid and heap race each other, and any other topology races the next in `topologyOrder`. A
+    /// protocol that uses no topology races the article's setup with a heap and batches.
     var usualRival: (word: String, title: String) {
         guard broadcastProtocol.usesTopology else {
-            let article = NamedScenario.blogHeapBatched
-            let name =
-                ChallengeLimits.areMeant(for: self) ? article.name : article.scenario.protocolName
+            // The preset has the cluster and the load of the Gossip Glomers challenges. If this
+            // scenario has others, the rival takes only the protocol of the preset.
+            let preset = NamedScenario.blogHeapBatched
+            let suitsPreset = ChallengeLimits.areMeant(for: self)
+            let name = suitsPreset ? preset.name : preset.scenario.protocolName
             return (name, name)
         }
         let rival = overlay == .heap ? .grid : topology(offset: 1)
@@ -34,17 +38,20 @@ extension Scenario {
         broadcastProtocol.usesTopology ? overlay.title : protocolName
     }
 
-    /// The word for the protocol or, if gossip is all there is, for its mode.
+    /// The name of the protocol, such as `flood`. If values spread by gossip alone, it is the kind
+    /// of gossip, such as `push-pull`.
     var protocolName: String {
         BareWord.name(of: self) ?? broadcastProtocol.rule.name
     }
 
     /// Returns the topology `offset` places from the current topology, skipping any that do not
-    /// allow this many nodes. The user's `own` graph replaces the topology that it edits, or comes
-    /// first.
+    /// allow this many nodes.
+    ///
+    /// `own` is a graph that the user has loaded or edited. An edited grid takes the place of the
+    /// grid in the order. A graph that is not based on any topology in the order comes first.
     func topology(offset: Int, own: Overlay? = nil) -> Overlay {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
-        // An edited or seeded topology has the place of the topology on which it is based.
+        // The order lists plain topologies, so look a topology up without its edits and its seed.
         let current = overlay.base.unseeded
         guard let own, own.nodeCounts.contains(nodeCount) else {
             return order.element(offset, after: current)

@@ -3,15 +3,27 @@ import Engine
 
 /// The progress of the value on the map, in the forms that the panes need.
 ///
-/// The map follows a single value, because several values would blur together. That value is
-/// `selection.followedValue` if the user has selected a value, and is otherwise chosen by `Focus`.
+/// The map shows a single value, because several values would blur together. Three values occur in
+/// this file, and they are often the same:
+///
+/// - The *shown* value is on the map. The dashboard chooses it, unless the user has *selected* one.
+/// - The `finishedValue` has reached every node. While the shown value is still spreading, panes
+///   that need a result use this earlier value.
+/// - The `explainedValue` is the value whose hops to its last node are listed.
+///
 /// In a race or a lesson there may be several clusters, and the arrays have an entry for each.
 struct ShownValue {
     let cluster: ClusterState
     let selection: Selection
 
     private var snapshot: ClusterSnapshot { cluster.snapshot }
+    /// The shown value.
     private var value: ValueID? { selection.value }
+    /// True if the user has selected the shown value.
+    private var isSelectedByUser: Bool { selection.followedValue != nil }
+
+    /// The time of the last change of topology, protocol, network or rate.
+    private var lastSettingsChange: Instant { snapshot.statistics.since }
 
     /// Returns the spread of the shown value in a cluster; nil if there is no such value. A
     /// selected value that no node has accepted has no holders.
@@ -22,8 +34,9 @@ struct ShownValue {
             value: selected, origin: selection.node, acceptedAt: cluster.now, holders: NodeSet())
     }
 
-    /// The shown value if it has reached every node, or else the latest such value before it and
-    /// since the last change; nil if there is none.
+    /// The shown value if it has reached every node, or else the latest such value before it; nil
+    /// if there is none. A recent value from before the last change of settings counts only if the
+    /// user has selected it.
     var finishedValue: ValueID? {
         guard let value else { return nil }
         let liveCount = snapshot.liveCount
@@ -37,17 +50,17 @@ struct ShownValue {
         return snapshot.recentValues.last { candidate in
             guard candidate.value <= value, candidate.holderCount >= liveCount else { return false }
             let isSelected = candidate.value == selection.followedValue
-            return isSelected || candidate.acceptedAt >= snapshot.statistics.since
+            return isSelected || candidate.acceptedAt >= lastSettingsChange
         }?.value
     }
 
-    /// The value whose path to the last node is explained, which is the value of the headline; nil
-    /// while the first value is spreading. It is the `finishedValue` if the user can follow single
-    /// values, and otherwise the slowest value.
+    /// The value whose hops to its last node are listed; nil while the first value is spreading.
+    ///
+    /// It is the `finishedValue` if the user has selected a value, or if values come one at a time.
+    /// Under load, where many values overlap, or without a finished value, it is the slowest value.
     var explainedValue: ValueID? {
-        let followsValues =
-            selection.followedValue != nil || !snapshot.scenario.workload.isUnderLoad
-        if followsValues, let finishedValue { return finishedValue }
+        let followsSingleValues = isSelectedByUser || !snapshot.scenario.workload.isUnderLoad
+        if followsSingleValues, let finishedValue { return finishedValue }
 
         let statistics = snapshot.statistics
         guard let slowest = statistics.slowestValue else { return nil }
@@ -56,11 +69,15 @@ struct ShownValue {
         return slowest
     }
 
-    /// The path of the shown value in each cluster; nil where it is unknown.
+    /// The arrivals of the shown value in each cluster; nil where they are unknown.
     var arrivals: [ValueArrivals?] {
-        let known = [cluster.details.arrivals] + cluster.details.rivalArrivals
+        let fetched = [cluster.details.arrivals] + cluster.details.rivalArrivals
         return (0...cluster.rivals.count).map { side in
-            side < known.count && known[side]?.value == value ? known[side] : nil
+            // The details may lack this cluster, or be about another value.
+            guard side < fetched.count, let path = fetched[side], path.value == value else {
+                return nil
+            }
+            return path
         }
     }
 
@@ -68,49 +85,60 @@ struct ShownValue {
     /// which it got the value; nil where its path is unknown.
     var arrivalMaps: [ArrivalMap?] {
         let paths = arrivals
-        let isAlone = paths.count == 1
-
-        // All maps share one scale, which must suit the slowest cluster.
-        let expectedTimes = zip(cluster.snapshots, paths).map { snapshot, path in
-            let hopCount = path.map { snapshot.eccentricity(of: $0.origin) }
-            let time = snapshot.scenario.expectedTime(stepCount: hopCount ?? 0)
-            return isAlone ? time : max(time, snapshot.scenario.gossipTime)
-        }
-        let scale = ArrivalMap.scale(
-            expectedTimes.reduce(.zero, max), covering: cluster.details.usualLatency)
-        let rivals = isAlone ? [] : paths.compactMap(\.self)
+        let hasRivals = paths.count > 1
+        let scale = colorScale(for: paths)
+        let comparedPaths = hasRivals ? paths.compactMap(\.self) : []
 
         return cluster.snapshots.enumerated().map { side, snapshot in
             guard let path = paths[side] else { return nil }
+
+            // The map marks the arrivals by anti-entropy as repairs. They are not repairs if the
+            // protocol has no other way to spread values, or if it works towards a goal instead.
             let spreading = snapshot.scenario.broadcastProtocol
-            let rule = spreading.rule
+            let forwardsValues = !spreading.rule.sendsNothing && spreading.rule.traits.goal == nil
             return ArrivalMap(
-                path, nodeCount: snapshot.neighbors.count, usual: scale, rivals: rivals,
-                hasRepairs: !rule.sendsNothing && rule.traits.goal == nil,
-                repairName: spreading.repair?.name)
+                path, nodeCount: snapshot.neighbors.count, usual: scale, rivals: comparedPaths,
+                hasRepairs: forwardsValues, repairName: spreading.repair?.name)
         }
     }
 
-    /// The path to draw: that of a value that is followed, or has arrived everywhere. Nil if there
-    /// is none, its path is unknown, or the links have changed since.
+    /// Returns the span of time that the colours of the arrival maps cover. All maps share this
+    /// scale, so it must suit the slowest cluster.
+    private func colorScale(for paths: [ValueArrivals?]) -> TimeSpan {
+        let hasRivals = paths.count > 1
+        let expectedTimes = zip(cluster.snapshots, paths).map { snapshot, path in
+            // A hop count of 0 leaves the estimate of the hops to `expectedTime`.
+            let hopCount = path.map { snapshot.eccentricity(of: $0.origin) } ?? 0
+            let time = snapshot.scenario.expectedTime(stepCount: hopCount)
+            // Among several clusters, also allow for one that spreads values in rounds of gossip.
+            return hasRivals ? max(time, snapshot.scenario.gossipTime) : time
+        }
+        return ArrivalMap.scale(
+            expectedTimes.reduce(.zero, max), covering: cluster.details.usualLatency)
+    }
+
+    /// The tree of links over which the shown value reached the nodes, to be drawn on the map.
+    ///
+    /// The tree is drawn if the user has selected the value, or once the value has reached every
+    /// node. Nil otherwise, and also if the settings have changed since the value began.
     var drawnPath: FollowedValue? {
         let isFinished =
             snapshot.spread(of: value).map { $0.holderCount >= snapshot.liveCount } ?? false
 
-        // The lines of a tree would bury a mesh, the batches, or the message that crossed a cut.
-        let hasOtherSubject =
-            snapshot.showsOneMesh || snapshot.sendsBatches
-            || cluster.details.crossings.contains { $0 != nil }
-        let isSelected = selection.followedValue != nil
-        guard isSelected || (isFinished && !hasOtherSubject) else { return nil }
+        // The map may already show something that the lines of the tree would cover: the peers that
+        // a node has chosen, batches of values, or the message that crossed a healed cut. It then
+        // gets a tree only at the user's request.
+        let showsCrossing = cluster.details.crossings.contains { $0 != nil }
+        let wouldCoverSomething = snapshot.showsOneMesh || snapshot.sendsBatches || showsCrossing
+        guard isSelectedByUser || (isFinished && !wouldCoverSomething) else { return nil }
 
         guard let arrivals = cluster.details.arrivals, arrivals.value == value,
-            arrivals.acceptedAt >= snapshot.statistics.since
+            arrivals.acceptedAt >= lastSettingsChange
         else { return nil }
 
         var path = FollowedValue(arrivals, nodeStates: snapshot.nodeStates)
         // Hop counts are shown only if the user has selected the value.
-        if !isSelected { path.hops = path.hops.map { _ in nil } }
+        if !isSelectedByUser { path.hops = path.hops.map { _ in nil } }
         return path
     }
 }

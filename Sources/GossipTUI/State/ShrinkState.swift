@@ -2,24 +2,6 @@ import Engine
 import Search
 import Text
 
-/// Playing a minimal run on the screen. Its `lines` describe its events, with times in whole
-/// milliseconds, and playback stops at each line.
-extension MinimalRun {
-    /// Returns the number of lines up to `now`, in whole milliseconds as they are shown.
-    func lineCount(at now: Instant) -> Int {
-        let next = lines.firstIndex { line in
-            line.instant.map { $0 >= now + .milliseconds(1) } ?? false
-        }
-        return next ?? lines.count
-    }
-
-    /// Returns the end of the next millisecond that has a line; nil if there is none after `now`.
-    func nextStop(after now: Instant) -> Instant? {
-        let endsOfMilliseconds = lines.compactMap(\.instant).map { $0 + .microseconds(999) }
-        return endsOfMilliseconds.first { $0 > now }
-    }
-}
-
 /// The state of *shrinking*: the search for the smallest run that still fails as the user's run
 /// did. `BackgroundShrinker` performs the search.
 enum ShrinkState: Hashable {
@@ -41,4 +23,29 @@ enum ShrinkState: Hashable {
     }
 
     var isSearching: Bool { if case .searching = self { true } else { false } }
+}
+
+/// Playing the result of shrinking, a minimal run, on the screen. Its `lines` describe its events,
+/// and playback stops at each line.
+///
+/// The lines give their times only in whole milliseconds, so the event of a line at 12 ms may
+/// happen at any time up to 12.999 ms.
+extension MinimalRun {
+    /// Returns the number of lines that playback has reached at `now`. These are the lines before
+    /// the first line that is at least a millisecond ahead.
+    func lineCount(at now: Instant) -> Int {
+        let firstLineAhead = lines.firstIndex { line in
+            guard let instant = line.instant else { return false }
+            return instant >= now + .milliseconds(1)
+        }
+        return firstLineAhead ?? lines.count
+    }
+
+    /// Returns the next time after `now` at which playback stops; nil if there is none. It stops at
+    /// the last microsecond of a line's millisecond, when the line's event has happened.
+    func nextStop(after now: Instant) -> Instant? {
+        let restOfMillisecond = TimeSpan.microseconds(999)
+        let stops = lines.compactMap(\.instant).map { $0 + restOfMillisecond }
+        return stops.first { $0 > now }
+    }
 }

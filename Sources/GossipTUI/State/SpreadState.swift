@@ -10,7 +10,8 @@ struct SpreadState: Hashable {
     /// The arrivals that the shown value will have in one cluster.
     struct Forecast: Hashable {
         let arrivals: ValueArrivals
-        /// The commands that it takes into account.
+        /// The user's commands that the forecast takes into account. A further command, such as a
+        /// cut, may change the arrivals.
         let commands: [RunHistory.Entry]
 
         /// Returns true if the arrivals so far are those of the forecast.
@@ -23,7 +24,8 @@ struct SpreadState: Hashable {
     var isShown = false
     /// Entry i is the forecast for cluster i; nil where there is none.
     var forecasts: [Forecast?] = []
-    /// True if the path pane shows the path to the selected node, and not to the last node.
+    /// True if the pane that lists the value's hops shows those to the selected node, and not those
+    /// to the last node that got the value.
     var followsSelection = false
 }
 

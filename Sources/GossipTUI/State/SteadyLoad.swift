@@ -3,13 +3,15 @@ import Engine
 import Formats
 import Text
 
-/// The load under which the dashboard shows batches: the article's 50 values a second.
+/// The load under which the dashboard shows batches: a steady 50 values a second.
 ///
-/// Batching pays only if values keep coming. The opening load of one value at a time becomes bursts
-/// of eight when nodes batch, but a burst fits into one or two batches at any interval, so bursts
-/// cannot show what a longer interval saves. A new batch interval therefore also switches the
-/// steady load on, with a recorded command. The opening load returns when batches are off, or
-/// when the cluster no longer suits the steady load.
+/// The dashboard opens with clients that send one value at a time or, if nodes batch, bursts of
+/// eight values. That *opening load* cannot show what a longer batch interval saves, because a
+/// burst fits into one or two batches at any interval. Batching pays only if values keep coming.
+///
+/// So when the user chooses a new batch interval, the dashboard also switches the clients to the
+/// steady load. The opening load returns when batches are off, or when the cluster no longer
+/// `suits` the steady load.
 enum SteadyLoad {
     /// The load with which the dashboard opens.
     private static let opening = Scenario.playground.workload
@@ -19,8 +21,9 @@ enum SteadyLoad {
         return workload
     }()
 
-    /// The largest cluster in which the unoptimized build keeps up with this load and its control
-    /// run. A flood sends about one message along each one-way link.
+    /// The largest cluster in which an unoptimized build can simulate this load in time, together
+    /// with the second run that it is compared with. The links count because a flood sends about
+    /// one message along each one-way link.
     private static let limit = (nodeCount: 100, oneWayLinkCount: 200)
 
     /// Returns the pace that the clients should take up when the settings change from `previous` to
@@ -47,15 +50,19 @@ enum SteadyLoad {
         let spreading = scenario.broadcastProtocol
         let hasOptionalBatches =
             spreading.batching != .eager && !spreading.traits.sending.alwaysBatches
+        // Some protocols work towards a goal instead of spreading values, or detect failures too.
         let onlySpreadsValues = spreading.traits.goal == nil && !scenario.keepsMemberLists
-        // Python is much slower, and the queues behind a bandwidth limit could grow for ever.
-        let hasOtherLimit = scenario.protocolFile != nil || scenario.network.hasBandwidthLimit
-        guard hasOptionalBatches, onlySpreadsValues, !hasOtherLimit,
+
+        // A protocol file is written in Python, which is much slower than the built-in protocols.
+        // Behind a bandwidth limit, the queues could grow for ever under this load.
+        let runsPython = scenario.protocolFile != nil
+        let mayBeOverloaded = runsPython || scenario.network.hasBandwidthLimit
+        guard hasOptionalBatches, onlySpreadsValues, !mayBeOverloaded,
             scenario.nodeCount <= limit.nodeCount
         else { return false }
 
-        let links = scenario.overlay.neighbors(nodeCount: scenario.nodeCount).joined()
-        return links.count <= limit.oneWayLinkCount
+        let oneWayLinks = scenario.overlay.neighbors(nodeCount: scenario.nodeCount).joined()
+        return oneWayLinks.count <= limit.oneWayLinkCount
     }
 }
 

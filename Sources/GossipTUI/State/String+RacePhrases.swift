@@ -4,7 +4,9 @@ extension [String] {
     /// longest text that fits: `["A.", "B."]` gives `["A. B.", "A."]`. Empty sentences are skipped.
     var abridgments: [String] {
         let sentences = filter { !$0.isEmpty }
-        return sentences.indices.reversed().map { sentences[...$0].joined(separator: " ") }
+        return sentences.indices.reversed().map { lastKept in
+            sentences[...lastKept].joined(separator: " ")
+        }
     }
 
     /// These names in a phrase: `grid, heap and ring`.

@@ -5,7 +5,7 @@ import Engine
 struct Timeline: Hashable {
     /// The latest moment seen.
     var end = Instant.zero
-    /// True if the screen shows that moment.
+    /// True if the screen shows `end`, and not an earlier moment.
     var isLive = true
     /// Faults and changes, oldest first.
     var marks: [NumberedEvent] = []
@@ -13,6 +13,7 @@ struct Timeline: Hashable {
     var broadcasts: [Instant] = []
     /// The times at which real nodes made mistakes.
     var mistakes: [Instant] = []
-    /// The batching with which the run began.
+    /// The batching with which the run began. The bar needs it to tell which of the `marks` change
+    /// the batching.
     var firstBatching = Batching.eager
 }

@@ -4,10 +4,13 @@ import Engine
 ///
 /// `TopologyTable` creates it when the user changes the topology. The dashboard then broadcasts a
 /// value at `origin`, the node from which the worse topology is slowest, to show the difference.
+///
+/// In a *flood*, every node forwards the value to its neighbours. The `length` of a flood is its
+/// time to the last node or, if the links take no time, its number of hops.
 struct TopologyComparison: Hashable {
     typealias Flood = FloodProfile.Flood
 
-    /// The previous and the present topology.
+    /// The previous topology as the `baseline`, and the present topology as the `changed` side.
     let graphs: Pair<TopologyTable.Row>
     /// The side with the better topology; the changed side if they are equally good.
     let winningSide: ComparisonSide
@@ -15,14 +18,18 @@ struct TopologyComparison: Hashable {
     /// loser is connected.
     private let slowestFlood: Flood?
 
-    /// Compares two rows. Only the origins that are `usable` can show the difference. O(n).
+    /// Compares two topologies. `usable` tells whether a value can start at a node now. O(nodes).
     init(_ graphs: Pair<TopologyTable.Row>, usable: (NodeID) -> Bool) {
         self.graphs = graphs
         winningSide = graphs.changed.rank <= graphs.baseline.rank ? .changed : .baseline
 
-        let hasOtherNodes = graphs.differs { $0.nodeCount }
-        let floods = hasOtherNodes ? [] : graphs[winningSide.opposite].profile.floods
-        slowestFlood = floods.filter { usable($0.origin) }.max { $0.length < $1.length }
+        // An origin must exist in both topologies, so they must have the same nodes.
+        if graphs.baseline.nodeCount != graphs.changed.nodeCount {
+            slowestFlood = nil
+        } else {
+            let loserFloods = graphs[winningSide.opposite].profile.floods
+            slowestFlood = loserFloods.filter { usable($0.origin) }.max { $0.length < $1.length }
+        }
     }
 
     var winner: TopologyTable.Row { graphs[winningSide] }
@@ -40,8 +47,8 @@ struct TopologyComparison: Hashable {
     /// The words for the loser's worst origin: `grid's worst origin`.
     var worstOriginPhrase: String {
         let name = loser.overlay.title
-        return name.hasSuffix("s") || name.contains(" ")
-            ? "the worst origin for \(name)" : "\(name)'s worst origin"
+        let hasAwkwardPossessive = name.hasSuffix("s") || name.contains(" ")
+        return hasAwkwardPossessive ? "the worst origin for \(name)" : "\(name)'s worst origin"
     }
 
     /// True if the topologies are equally fast at worst.
@@ -65,7 +72,8 @@ extension TopologyTable.Row {
     /// The length of the slowest flood; the largest number if the topology is not connected.
     fileprivate var worstLength: Int64 { profile.floods.map(\.length).max() ?? .max }
 
-    /// A lower rank is better: the worst flood decides, then the mean, and then the cost.
+    /// The key by which topologies are ranked, where lower is better. The slowest flood decides,
+    /// then the mean length of the floods, and then the number of messages.
     fileprivate var rank: (worst: Int64, mean: Double, messageCount: Int) {
         let total = profile.floods.reduce(0) { $0 + $1.length }
         let mean = Double(total) / Double(max(1, profile.floods.count))

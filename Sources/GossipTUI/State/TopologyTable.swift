@@ -1,7 +1,8 @@
 import Drawing
 import Engine
 
-/// The topologies that the user has tried, each with its profile under the present settings.
+/// The topologies that the user has tried, each with a `FloodProfile`: the hops, the time and the
+/// messages that a flood needs in it under the present settings.
 ///
 /// `TopologiesPane` lists the rows, and `comparison(with:in:)` compares two of them after a change
 /// of topology. A row stays after a seek or a restart. It is computed again only if a setting
@@ -19,10 +20,21 @@ struct TopologyTable: Hashable {
         /// The size before nodes were added or removed.
         let nodeCount: Int
         let seed: UInt64
+        /// The mean latency in milliseconds. The next two settings can make the links differ.
         let latency: Int
         let latencyMap: LatencyMap?
         let linkLatencies: LinkLatencies?
         let batchInterval: TimeSpan?
+
+        init(_ scenario: Scenario) {
+            let network = scenario.network
+            nodeCount = scenario.overlay.baseNodeCount ?? scenario.nodeCount
+            seed = scenario.seed
+            latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
+            latencyMap = network.latencyMap
+            linkLatencies = network.linkLatencies
+            batchInterval = scenario.broadcastProtocol.batching.interval
+        }
     }
 
     /// The rows in the order in which they were first tried; empty until there are two.
@@ -36,14 +48,16 @@ struct TopologyTable: Hashable {
     private var tried: [Overlay] = []
     /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
-    /// The topologies of the run up to the moment shown, as of the latest update.
-    private var path: [Overlay] = []
+    /// The `path` of the latest update, kept to notice when nothing has changed.
+    private var lastPath: [Overlay] = []
 
     /// True if there is something to compare.
     var isShown: Bool { rows.count > 1 }
 
-    /// Adds the topologies of the run up to the moment that `history` shows. If the run has
-    /// replaced a `predecessor`, that comes first, because a reopened session has not tried it.
+    /// Adds the topologies of the run up to the moment that `history` shows.
+    ///
+    /// `predecessor` is the scenario of the run that this run has replaced, if any. Its topology is
+    /// added first, because the table of a reopened session starts empty, and would lack it.
     mutating func update(from history: RunHistory, after predecessor: Scenario?) {
         let scenario = history.run.currentScenario
         let starts = [predecessor?.overlay, history.run.scenario.overlay].compactMap(\.self)
@@ -51,24 +65,16 @@ struct TopologyTable: Hashable {
         update(path: starts + changes + [scenario.overlay], in: scenario)
     }
 
-    /// Adds the topologies in `path`, the last of which is that of `scenario`.
+    /// Adds the topologies in `path`, and computes the rows that are missing or out of date. `path`
+    /// lists the topologies that the run has had, in order, and ends with that of `scenario`.
     mutating func update(path: [Overlay], in scenario: Scenario) {
-        let present = Conditions(
-            nodeCount: scenario.overlay.baseNodeCount ?? scenario.nodeCount, seed: scenario.seed,
-            latency: scenario.network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds,
-            latencyMap: scenario.network.latencyMap, linkLatencies: scenario.network.linkLatencies,
-            batchInterval: scenario.broadcastProtocol.batching.interval)
-        guard present != conditions || path != self.path else { return }
+        let present = Conditions(scenario)
+        guard present != conditions || path != lastPath else { return }
 
         let validRows = present == conditions ? rows : []
         conditions = present
-        self.path = path
-
-        // Find the user's own graph. A return to the topology that it edits replaces it too.
-        for overlay in path.map(\.unseeded) {
-            let isStandard = Scenario.topologyOrder.contains(overlay)
-            if !isStandard || overlay == own?.base.unseeded { own = overlay }
-        }
+        lastPath = path
+        updateOwnGraph(along: path)
 
         let variants = Self.variants(of: scenario, with: tried + path, nodeCount: present.nodeCount)
         tried = variants.map(\.overlay)
@@ -82,6 +88,7 @@ struct TopologyTable: Hashable {
             return isPossible && hasPresentSize
         }
 
+        // A single topology has nothing to be compared with, so its profile is not computed.
         let shown = comparable.count > 1 ? comparable : []
         rows = shown.map { variant in
             if let row = validRows.first(where: { $0.overlay == variant.overlay }) { return row }
@@ -90,6 +97,16 @@ struct TopologyTable: Hashable {
                 profile: FloodProfile(variant))
         }
         current = rows.firstIndex { $0.overlay == scenario.overlay }
+    }
+
+    /// Sets `own` to the latest graph in `path` that the user has loaded or edited.
+    private mutating func updateOwnGraph(along path: [Overlay]) {
+        for overlay in path.map(\.unseeded) {
+            let isStandard = Scenario.topologyOrder.contains(overlay)
+            // If the user goes from an edited grid back to the plain grid, the edits are dropped.
+            let isOwnWithoutEdits = overlay == own?.base.unseeded
+            if !isStandard || isOwnWithoutEdits { own = overlay }
+        }
     }
 
     /// Returns a copy of `scenario` for each distinct topology in `overlays`. A copy has
@@ -102,6 +119,7 @@ struct TopologyTable: Hashable {
             var variant = scenario
             variant.overlay = overlay
             variant.nodeCount = overlay.fixedNodeCount ?? nodeCount
+            // Compare `variant.overlay`, because a scenario gives a random topology its own seed.
             if !variants.contains(where: { $0.overlay == variant.overlay }) {
                 variants.append(variant)
             }
@@ -120,11 +138,11 @@ struct TopologyTable: Hashable {
     /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
     /// lacks either.
     func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
-        let other = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
-        guard let current, let other, other != current else { return nil }
+        let previousIndex = rows.firstIndex { $0.overlay.unseeded == previous.unseeded }
+        guard let current, let previousIndex, previousIndex != current else { return nil }
 
         let states = snapshot.nodeStates
-        let graphs = Pair(baseline: rows[other], changed: rows[current])
+        let graphs = Pair(baseline: rows[previousIndex], changed: rows[current])
         return Self.comparisons.value(for: Pairing(graphs: graphs, nodeStates: states)) {
             TopologyComparison(graphs) { origin in
                 origin.index < states.count && states[origin.index] == .running
@@ -134,7 +152,8 @@ struct TopologyTable: Hashable {
 }
 
 extension ClusterSnapshot {
-    /// True if values travel over the links of the scenario's topology.
+    /// True if values travel over the links of the scenario's topology, so that the table applies.
+    /// Some protocols choose their own links, and real nodes may ignore the links that they get.
     var followsTopology: Bool {
         scenario.broadcastProtocol.routing == .given && !hasChosenLinks && !ignoresTopology
     }
