@@ -11,7 +11,7 @@ import Text
 /// {"src":"n1","dest":"n4","body":{"type":"gossip","messages":[1,2,3]}}
 /// ```
 extension MessageDetails {
-    /// The most values that a list in the JSON shows; more fit on no screen.
+    /// The most numbers that a list in the JSON shows.
     private static let maxListed = 500
 
     /// The message as one line; empty for a reply that never came, and for a real node's message
@@ -19,22 +19,24 @@ extension MessageDetails {
     var json: String {
         guard record.fate != .timedOut else { return "" }
 
-        // The trace does not have the names of clients, so their messages lack that end.
-        let ends = [(key: "src", end: record.sender), (key: "dest", end: record.receiver)]
-            .filter { $0.end != .clients }
-            .map { key, end in "\"\(key)\":\(JSONValue.string(end.name(in: snapshot.names)))" }
-        let start = "{\(ends.joined(separator: ",")),\"body\":"
+        // Clients have no names here, so a request has no "src", and a reply has no "dest".
+        let addresses = [(key: "src", party: record.sender), (key: "dest", party: record.receiver)]
+            .filter { $0.party != .clients }
+            .map { key, party in "\"\(key)\":\(JSONValue.string(party.name(in: snapshot.names)))" }
+        let start = "{\(addresses.joined(separator: ",")),\"body\":"
 
         if let body = record.body { return start + body.text + (body.isTruncated ? "…" : "}") }
-        return isReal ? "" : start + simulatedBody + "}"
+        return hasRealNodes ? "" : start + simulatedBody + "}"
     }
 
     /// Returns `json` in at most `rows` lines, broken after commas where possible. The last line
     /// ends in an ellipsis if there is more.
     func jsonLines(columns: Int, rows: Int) -> [String] {
+        // `visible` replaces the control characters that a real node may have written.
         var rest = json.visible[...]
         var lines: [String] = []
         while !rest.isEmpty, lines.count < rows {
+            // Take as many characters as fit. Some characters are two columns wide.
             var width = 0
             var line = rest.prefix { character in
                 width += String(character).columns
@@ -58,12 +60,16 @@ extension MessageDetails {
         let type = record.label(within: 0)
         switch record.kind {
         case .request:
-            let value = record.content.values.first.map { #","message":\#($0)"# } ?? ""
-            return #"{"type":"\#(type)"\#(value)}"#
+            // {"type":"broadcast","message":3}
+            let valueMember = record.content.values.first.map { #","message":\#($0)"# } ?? ""
+            return #"{"type":"\#(type)"\#(valueMember)}"#
         case .reply(let operation, let failure):
-            let hasList = operation.action == .read && failure == nil
-            return #"{"type":"\#(type)"\#(hasList ? #","messages":[…]"# : "")}"#
+            // {"type":"read_ok","messages":[…]}
+            let isSuccessfulRead = operation.action == .read && failure == nil
+            let listMember = isSuccessfulRead ? #","messages":[…]"# : ""
+            return #"{"type":"\#(type)"\#(listMember)}"#
         case .message:
+            // {"type":"gossip","messages":[1,2,3]}, with any further members of the content.
             let members = record.content.members.map { key, member -> String in
                 let text =
                     switch member {
@@ -80,7 +86,10 @@ extension MessageDetails {
         }
     }
 
+    /// Returns `numbers` as a JSON array, cut short after `maxListed`.
     private static func list(_ numbers: some Sequence<Int>) -> String {
-        "[\(Array(numbers.prefix(maxListed + 1)).listed(atMost: maxListed, separator: ","))]"
+        // One number more than the limit lets `listed` see that the list is incomplete.
+        let firstNumbers = Array(numbers.prefix(maxListed + 1))
+        return "[\(firstNumbers.listed(atMost: maxListed, separator: ","))]"
     }
 }

@@ -3,7 +3,8 @@ import Drawing
 import Engine
 import Text
 
-/// The text about the selected message: its times, its fate, its new values and its JSON.
+/// The text about the selected message: its times, its *fate* (in flight, delivered or lost), its
+/// new values and its JSON.
 /// `MessagesPane` shows it below the sequence diagram, and `MessageBox` beside the map.
 ///
 /// ```
@@ -11,6 +12,8 @@ import Text
 /// new to n4: {3}; it had {1 2}; waited 50 ms for its batch
 /// {"src":"n1","dest":"n4","body":{"type":"gossip","messages":[1,2,3]}}
 /// ```
+///
+/// The message travels between two nodes, or is a client's request or the reply to it.
 struct MessageDetails {
     let record: MessageRecord
     let snapshot: ClusterSnapshot
@@ -20,9 +23,9 @@ struct MessageDetails {
     var batchWait: TimeSpan?
     /// True if the nodes are real programs. Their JSON is shown only as it was recorded, whereas
     /// that of simulated nodes is made up from the message's content.
-    var isReal = false
+    var hasRealNodes = false
 
-    /// Returns at most `rows` lines. Words are wrapped, and the JSON gets the remaining rows.
+    /// Returns at most `rows` lines: the heading, the facts in prose, and the JSON in the rest.
     func lines(columns: Int, rows: Int) -> [StyledText] {
         guard columns > 0, rows > 0 else { return [] }
 
@@ -30,15 +33,16 @@ struct MessageDetails {
         var firstLine = heading + .label(timesAndFate)
         var facts = facts(setColumns: columns / 3)
         if firstLine.columns > columns {
+            // The times do not fit beside the heading, so they are wrapped with the facts.
             firstLine = heading
             facts = [timesAndFate] + facts
         }
         let factLines = facts.joined(separator: "; ").wrapped(to: columns, style: .label)
 
-        // The words leave at least one row to the JSON, unless there is only one.
-        let words = ([firstLine] + factLines).abridged(toRows: max(1, rows - 1))
-        let jsonLines = jsonLines(columns: columns, rows: rows - words.count)
-        return words + jsonLines.map { StyledText($0, .plain) }
+        // The prose leaves at least one row to the JSON, unless there is only one row in all.
+        let prose = ([firstLine] + factLines).abridged(toRows: max(1, rows - 1))
+        let jsonLines = jsonLines(columns: columns, rows: rows - prose.count)
+        return prose + jsonLines.map { StyledText($0, .plain) }
     }
 
     // MARK: The heading
@@ -56,12 +60,16 @@ struct MessageDetails {
             .joined(separator: " \(glyphs.arrow) ")
     }
 
-    private var sourceName: String { snapshot.names[record.source] }
+    private var isBetweenNodes: Bool { record.number != nil }
 
-    private var receiver: String { record.receiver.name(in: snapshot.names) }
+    /// The name of the sending node. It is meaningful only if `isBetweenNodes`.
+    private var senderName: String { snapshot.names[record.source] }
 
-    /// The state of the message in flight; nil if the snapshot does not list it.
-    private var inFlight: InFlightMessage? {
+    private var receiverName: String { record.receiver.name(in: snapshot.names) }
+
+    /// The forecast for a message in flight: its arrival time, and whether a fault will stop it.
+    /// Nil if the snapshot does not list the message.
+    private var forecast: InFlightMessage? {
         snapshot.messages.first { $0.number == record.number }
     }
 
@@ -70,21 +78,25 @@ struct MessageDetails {
         let took = Self.text((record.endedAt ?? snapshot.now) - record.sentAt)
         switch record.fate {
         case .timedOut: return "the client timed out at \(record.sentAt.timestamp) s"
-        case .delivered: return record.number == nil ? sent : "\(sent), arrived after \(took)"
+        case .delivered: return isBetweenNodes ? "\(sent), arrived after \(took)" : sent
         case .dropped(.cut): return "\(sent), lost: the link is cut"
-        case .dropped(.down): return "\(sent), lost: \(receiver) was down"
+        case .dropped(.down): return "\(sent), lost: \(receiverName) was down"
         case .dropped(.lost):
             return
                 "\(sent), \(record.isDroppedByCommand ? "dropped by you" : "lost by the network")"
-        case .inFlight:
-            guard let message = inFlight else { return "\(sent), in flight" }
-            return switch message.fate {
-            case .cut: "\(sent), in flight to a cut"
-            case .lost: "\(sent), in flight, but \(receiver) is down"
-            case .waits where message.arrivesAt <= snapshot.now: "\(sent), blocked"
-            case .waits, .arrives:
-                "\(sent), due in \(Self.text(max(.zero, message.arrivesAt - snapshot.now)))"
-            }
+        case .inFlight: return "\(sent), \(outlook)"
+        }
+    }
+
+    /// The words for what will become of a message in flight, if the present faults last.
+    private var outlook: String {
+        guard let forecast else { return "in flight" }
+        return switch forecast.fate {
+        case .cut: "in flight to a cut"
+        case .lost: "in flight, but \(receiverName) is down"
+        // The message has reached its receiver, which is paused.
+        case .waits where forecast.arrivesAt <= snapshot.now: "blocked"
+        case .waits, .arrives: "due in \(Self.text(max(.zero, forecast.arrivesAt - snapshot.now)))"
         }
     }
 
@@ -94,20 +106,22 @@ struct MessageDetails {
     /// `setColumns`.
     private func facts(setColumns: Int) -> [String] {
         var facts: [String] = []
-        if let details = record.content.controlMessage?.words?.details { facts.append(details) }
-
-        // The values in a message of a computation only ride along, so they do not make the
-        // message redundant. They are mentioned only if one of them was new.
-        let rule = snapshot.scenario.broadcastProtocol.rule
-        if record.wasUseful || record.content.purpose(under: rule) != .computation {
-            facts += valueFacts(setColumns: setColumns)
+        if let controlDetails = record.content.controlMessage?.words?.details {
+            facts.append(controlDetails)
         }
+
+        // Some protocols compute a result, such as an average. Their messages are sent for the
+        // computation's state, and carry broadcast values only in passing. Such a message is not
+        // redundant if the receiver had the values, so they are mentioned only if one was new.
+        let rule = snapshot.scenario.broadcastProtocol.rule
+        let isForComputation = record.content.purpose(under: rule) == .computation
+        if record.wasUseful || !isForComputation { facts += valueFacts(setColumns: setColumns) }
 
         if let batchWaitFact { facts.append(batchWaitFact) }
         facts += transmissionFacts
         if let since = record.waitingSince {
             let span = Self.text((record.endedAt ?? snapshot.now) - since)
-            facts.append("waited \(span) while \(receiver) was paused")
+            facts.append("waited \(span) while \(receiverName) was paused")
         }
 
         if record.delay > .zero { facts.append("delayed by \(Self.text(record.delay))") }
@@ -123,28 +137,28 @@ struct MessageDetails {
     /// Returns the values of the message and their use to the receiver; empty for a client's
     /// message, and for a message without values.
     private func valueFacts(setColumns: Int) -> [String] {
-        guard record.number != nil, record.content.valueCount > 0 else { return [] }
+        guard isBetweenNodes, record.content.valueCount > 0 else { return [] }
         let values = record.content.values
 
         guard record.fate == .delivered else {
             let carried = "carries \(values.setNotation(within: setColumns))"
-            guard record.fate == .inFlight, let role = inFlight?.role else { return [carried] }
+            guard record.fate == .inFlight, let role = forecast?.role else { return [carried] }
             let use =
                 if role == .redundant {
                     values.count == 1 ? "has it" : "has them all"
                 } else {
                     values.count == 1 ? "lacks it" : "lacks some"
                 }
-            return [carried, "\(receiver) \(use)"]
+            return [carried, "\(receiverName) \(use)"]
         }
 
         let new = record.newValues
         let newSet = Set(new)
         let known = values.filter { !newSet.contains($0) }
         if record.outcome == .redundant {
-            return ["redundant: \(receiver) had \(known.setNotation(within: setColumns))"]
+            return ["redundant: \(receiverName) had \(known.setNotation(within: setColumns))"]
         }
-        return ["new to \(receiver): \(new.setNotation(within: setColumns))"]
+        return ["new to \(receiverName): \(new.setNotation(within: setColumns))"]
             + (known.isEmpty ? [] : ["it had \(known.setNotation(within: setColumns))"])
     }
 
@@ -154,22 +168,24 @@ struct MessageDetails {
         let broadcastProtocol = snapshot.scenario.broadcastProtocol
         let hasSeveralValues = record.content.valueCount > 1
 
-        // With these nodes, the message may be an acknowledgement or a repetition, which has not
-        // waited at all. So the clause only says when the sender got the value.
-        let mayRepeat =
-            isReal || broadcastProtocol.rule.roundInterval != nil || snapshot.runsProtocolFile
-        if mayRepeat {
+        // Real nodes, protocols that gossip in rounds, and protocols from a user's file may send a
+        // value again, or name it in an acknowledgement. Such a message has not waited for a batch,
+        // so the clause only says when the sender got the value.
+        let gossipsInRounds = broadcastProtocol.rule.roundInterval != nil
+        let mayRepeatValues = hasRealNodes || gossipsInRounds || snapshot.runsProtocolFile
+        if mayRepeatValues {
             let value = hasSeveralValues ? "the first value" : "the value"
-            return "\(sourceName) got \(value) \(Self.text(batchWait)) before sending"
+            return "\(senderName) got \(value) \(Self.text(batchWait)) before sending"
         }
 
         let subject = hasSeveralValues ? "its first value waited" : "waited"
-        let place = broadcastProtocol.batching != .eager ? "for its batch" : "at \(sourceName)"
+        let place = snapshot.sendsBatches ? "for its batch" : "at \(senderName)"
         return "\(subject) \(Self.text(batchWait)) \(place)"
     }
 
-    /// The times in the sender's uplink, where messages queue under a bandwidth limit, and on the
-    /// link; empty if they are too short to matter.
+    /// The parts of the message's journey under a bandwidth limit: `queue`, the wait in the
+    /// sender's uplink (its outgoing connection); `upload`, the time to send the bytes; and
+    /// `flight`, the rest. Empty if the first two together took less than half a millisecond.
     private var transmissionFacts: [String] {
         let queue = record.transmission.queue
         let upload = record.transmission.upload
@@ -183,7 +199,7 @@ struct MessageDetails {
         let times = parts.joined(separator: ", ")
 
         let isQueued = record.fate == .inFlight && snapshot.now < record.sentAt + queue
-        return isQueued ? ["waits in the uplink of \(sourceName)", times] : [times]
+        return isQueued ? ["waits in the uplink of \(senderName)", times] : [times]
     }
 
     private static func text(_ span: TimeSpan) -> String { "\(span.wholeMilliseconds) ms" }
@@ -195,6 +211,7 @@ extension MessageDetails {
         guard let record else { return nil }
         self.init(
             record: record, snapshot: cluster.snapshot, glyphs: glyphs,
-            batchWait: cluster.details.messageWindow.batchWait, isReal: cluster.realNodes != nil)
+            batchWait: cluster.details.messageWindow.batchWait,
+            hasRealNodes: cluster.realNodes != nil)
     }
 }

@@ -13,6 +13,8 @@ import Text
 /// 0.100   │     ├······{1}······▷   n0→n2 {1} in 31 ms       ▰▰▱
 /// ```
 ///
+/// The vertical line of a node, or of the clients, is its *lifeline*.
+///
 /// The model has already fetched the messages that fit, as a `MessageWindow`. This pane divides its
 /// area into `Parts`, has a `SequenceChart` draw the diagram, and writes the `MessageDetails` of
 /// the selected message, or else a legend.
@@ -37,6 +39,9 @@ struct MessagesPane: Pane {
 
     private var window: MessageWindow { cluster.details.messageWindow }
 
+    /// True if the diagram illustrates the text of a lesson.
+    private var isInLesson: Bool { mode.traits.isNarrated }
+
     var title: String { "messages ── " + window.filter.words(cluster.snapshot.names) }
 
     func title(within columns: Int) -> String {
@@ -53,6 +58,8 @@ struct MessagesPane: Pane {
     /// Returns the parts of the pane. They do not depend on the messages, so that rows stay in
     /// place.
     static func parts(of area: Rect, in mode: Mode) -> Parts {
+        // The taller the pane, the more rows it spares for the details and the names. The rest is
+        // for the arrows.
         let detailRowsIfShown =
             switch area.rows {
             case 28...: 7
@@ -75,14 +82,17 @@ struct MessagesPane: Pane {
 
     /// The reason why there are no rows, and the way to get some.
     private var emptyDiagramText: String {
+        // The run keeps only its newer messages. Rewinding brings back those of an old value.
         if case .value(let value) = window.filter, window.hasForgottenMessages,
             let acceptedAt = cluster.snapshot.spread(of: value)?.acceptedAt
         {
-            // The suggestion is a whole second, one to two seconds after the value's broadcast.
-            let second = acceptedAt.microseconds / 1_000_000 + 2
-            if Instant.zero + .seconds(second) < cluster.now {
+            // Suggest a whole second, one to two seconds after the broadcast: 5 for 3.4 s.
+            let secondOfBroadcast = acceptedAt.microseconds / 1_000_000
+            let suggestedSecond = secondOfBroadcast + 2
+            let isInThePast = Instant.zero + .seconds(suggestedSecond) < cluster.now
+            if isInThePast {
                 return "The messages of value \(value) are too old to be kept. "
-                    + "Rewind with :seek \(second)."
+                    + "Rewind with :seek \(suggestedSecond)."
             }
         }
 
@@ -94,24 +104,25 @@ struct MessagesPane: Pane {
         let parts = Self.parts(of: area, in: mode)
         drawDetails(on: &canvas, in: parts.details)
 
-        // Beside the text of a lesson, an empty diagram still shows its lifelines.
+        // A sentence replaces an empty diagram, except in a lesson, which keeps the lifelines.
         let records = Array(window.rows.prefix(parts.rows.rows))
-        guard !records.isEmpty || mode.traits.isNarrated else {
+        if records.isEmpty, !isInLesson {
             return canvas.write(emptyDiagramText, wrappedIn: area)
         }
 
-        // The picture is clipped to the pane, however many lifelines it has.
+        // The chart may be wider than the pane. Drawing it on a canvas of its own clips it.
         var picture = Canvas(columns: area.columns, rows: parts.names.rows + parts.rows.rows)
         var chart = SequenceChart(
             records, lifelines: lifelines, snapshot: cluster.snapshot, glyphs: preferences.glyphs,
             columns: area.columns
         )
-        if case .value(let value) = window.filter { chart.followedValue = value }
+        if case .value(let value) = window.filter { chart.filterValue = value }
         chart.draw(on: &picture, nameRows: parts.names.rows, selection: selected?.event)
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
-    /// The lifelines that are drawn even without a message, so that they do not move.
+    /// The lifelines that are drawn even if no visible message touches them. Otherwise lifelines
+    /// would appear and disappear as the diagram scrolls, and shift the others sideways.
     private var lifelines: [SequenceDiagram.Participant] {
         if case .nodes(let nodes) = window.filter, nodes.count > 1 {
             return [.clients] + nodes.prefix(Self.maxIdleLifelines).map { .node($0) }
@@ -120,9 +131,9 @@ struct MessagesPane: Pane {
         let nodeCount = cluster.snapshot.scenario.nodeCount
         guard nodeCount <= Self.maxIdleLifelines else { return [] }
         // A lesson leaves out the clients if they have nothing to do.
-        let showsClients =
-            !mode.traits.isNarrated || cluster.snapshot.scenario.workload.rate > 0
-            || cluster.snapshot.valueCount > 0
+        let areClientsActive =
+            cluster.snapshot.scenario.workload.rate > 0 || cluster.snapshot.valueCount > 0
+        let showsClients = areClientsActive || !isInLesson
         return (showsClients ? [.clients] : []) + (0..<nodeCount).map { .node(NodeID($0)) }
     }
 

@@ -3,6 +3,9 @@ import Engine
 
 /// Carries out a `MessageAction` as far as the state of the screen allows. Only `DashboardModel`
 /// has the messages of the run, so most actions end in an effect (`.perform`) for the model.
+///
+/// A message has two identifiers. Its *event* is the number of the event that sent it, and orders
+/// all messages. Its *number* counts only the messages between nodes; those of clients have none.
 extension MessagesView {
     /// Returns the area of the diagram's pane; nil if it is not on the screen.
     static func area(in state: DashboardState) -> Rect? {
@@ -10,7 +13,9 @@ extension MessagesView {
         return ScreenLayout(state).frame(of: .messages).map(PaneFrame.inside(of:))
     }
 
-    /// Returns the number of messages that the diagram has room for.
+    static func showsDiagram(in state: DashboardState) -> Bool { area(in: state) != nil }
+
+    /// Returns the number of messages that the diagram has room for; 0 if it is not on the screen.
     static func rowCount(in state: DashboardState) -> Int {
         area(in: state).map { MessagesPane.parts(of: $0, in: state.run.mode).rows.rows } ?? 0
     }
@@ -18,8 +23,8 @@ extension MessagesView {
     /// Applies `action` to `state`, and returns the effect or the notice that follows from it.
     static func apply(_ action: MessageAction, in state: inout DashboardState) -> ActionResult {
         switch action {
-        case .filter(let given):
-            let scope = given ?? nextScope(in: state.run)
+        case .filter(let requestedScope):
+            let scope = requestedScope ?? nextScope(in: state.run)
             state.run.views.mainPane = .messages
             state.run.views.messages = MessageBrowser(scope: scope)
 
@@ -28,14 +33,14 @@ extension MessagesView {
                 .message(.fetch),
                 notice: lacksValue ? "no value is followed, so all messages are shown" : nil)
         case .move(let step):
-            let showsDiagram = area(in: state) != nil
-            guard showsDiagram else { return selectOnMap(step, in: state.run) }
+            guard showsDiagram(in: state) else { return selectOnMap(step, in: state.run) }
             return .perform(.message(.move(step)))
         case .page(let count):
+            // Consecutive pages overlap by one row.
             let rowsPerPage = max(1, rowCount(in: state) - 1)
             return apply(.move(count * rowsPerPage), in: &state)
-        case .alter(let effect, nil):
-            // Without a target, the action applies to the selected message.
+        case .alter(let alteration, nil):
+            // An alteration, such as a drop or a delay, without a target is for the selection.
             guard let selected = state.run.selectedMessage else {
                 let key = state.keys.label(for: .message(.move(1)))
                 return .notice("no message is selected: press \(key), or click one")
@@ -43,17 +48,18 @@ extension MessagesView {
             guard let number = selected.number else {
                 return .notice("this works on messages between nodes, not on those of clients")
             }
-            return .perform(.message(.alter(MessageCommand(effect, .number(number)))))
-        case .alter(let effect, let target?):
-            return .perform(.message(.alter(MessageCommand(effect, target))))
+            return .perform(.message(.alter(MessageCommand(alteration, .number(number)))))
+        case .alter(let alteration, let target?):
+            return .perform(.message(.alter(MessageCommand(alteration, target))))
         case .selectEvent(let event): return .perform(.message(.selectEvent(event)))
         case .selectNumber(let number): return .perform(.message(.selectNumber(number)))
         case .export(let path): return .perform(.message(.export(path)))
         }
     }
 
-    /// Returns the next filter in the cycle: the followed value, all messages, the selected node,
-    /// the messages in flight. Workloads without values skip the second.
+    /// Returns the next filter in the cycle: the messages of the value that the map follows, all
+    /// messages, those of the selected node, those in flight. If the workload broadcasts no values,
+    /// the first filter already shows all messages, so the second is skipped.
     private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
         let broadcastsValues = run.cluster.snapshot.answers == nil
         return switch run.views.messages.scope {
@@ -72,13 +78,14 @@ extension MessagesView {
             return .notice("no message is in flight; the messages view has the earlier ones")
         }
 
+        let isForward = step > 0
         let candidates: [Int]
         if let current = run.selectedMessage?.number {
-            candidates = numbers.filter { step > 0 ? $0 > current : $0 < current }
+            candidates = numbers.filter { isForward ? $0 > current : $0 < current }
         } else {
             candidates = numbersOfUsefulMessages(in: run)
         }
-        let next = step > 0 ? (candidates.min() ?? first) : (candidates.max() ?? last)
+        let next = isForward ? (candidates.min() ?? first) : (candidates.max() ?? last)
         return .perform(.message(.selectNumber(next)))
     }
 
@@ -93,8 +100,7 @@ extension MessagesView {
     }
 }
 
-/// Fetches messages for the screen. A message is identified by the number of the event that sent
-/// it, which also orders the messages.
+/// Fetches the messages that the screen shows. `DashboardModel` calls these methods.
 extension WatchedRun {
     /// Returns the rows of the diagram, if it is open, and the selected message.
     func messageWindow(for state: DashboardState) -> MessageWindow {
@@ -113,8 +119,8 @@ extension WatchedRun {
         return window
     }
 
-    /// Returns `count` messages from the event `first` on; the newest if it is nil, or if too few
-    /// follow it.
+    /// Returns `count` messages from the event `first` on. If `first` is nil, or too few messages
+    /// follow it, returns the newest `count` messages instead.
     func messages(_ count: Int, near first: Int?, _ filter: MessageFilter) -> [MessageRecord] {
         let following = first.map { messages(count, from: $0, filter) } ?? []
         return following.count == count ? following : messages(count, before: .max, filter)

@@ -9,6 +9,8 @@ enum MessagesView: DashboardView {
     static let kind = ViewKind.messages
 
     private static let rowsPerWheelStep = 3
+    /// The narrowest screen that has the small map beside the diagram.
+    private static let minColumnsWithMap = 140
 
     static let panes = [
         PaneSource(.messages) { state, _ in
@@ -24,24 +26,29 @@ enum MessagesView: DashboardView {
     ]
 
     static func layOut(_ layout: inout ScreenLayout) {
-        layout.layOutBesideMap(.messages, from: 140)
+        layout.layOutBesideMap(.messages, from: minColumnsWithMap)
     }
 
+    /// Returns the keys that the footer offers, most important first. An action that is listed
+    /// twice has the priority of its first mention.
     static func footer(in state: DashboardState) -> FooterKeys {
+        let pauseAndFilter: [Action] = [.time(.togglePause), .view(.filterLog(nil))]
         var actions: [Action] = [.view(.next), .message(.move(1))]
-        // Without a selection, pausing and filtering come before the commands for a message. These
-        // commands need a selection, and the diagram scrolls until it is paused.
-        if state.run.selectedMessage == nil {
-            actions += [.time(.togglePause), .view(.filterLog(nil))]
-        }
-        actions += FooterKeys.messageCommands + [.time(.togglePause)]
-        actions += [.view(.filterLog(nil)), .time(.step(nil))]
+
+        // The commands for a message, such as dropping it, need a selection. Until there is one,
+        // it is more useful to pause the scrolling diagram, or to filter it.
+        if state.run.selectedMessage == nil { actions += pauseAndFilter }
+        actions += FooterKeys.messageCommands
+        actions += pauseAndFilter
+        actions.append(.time(.step(nil)))
         return FooterKeys(actions: actions)
     }
 
     /// Applies a general action, such as an arrow key or a click, to the diagram. Returns nil if
     /// the action has no meaning there, or if the diagram is not on the screen.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
+        // A nil argument means that the user has only pressed the key: `.filter(nil)` chooses the
+        // next filter.
         let messageAction: MessageAction? =
             switch action {
             case .selection(.move(.up)): .move(-1)
@@ -55,7 +62,7 @@ enum MessagesView: DashboardView {
                 .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
                 nil
             }
-        guard let messageAction, area(in: state) != nil else { return nil }
+        guard let messageAction, showsDiagram(in: state) else { return nil }
         return apply(messageAction, in: &state)
     }
 
@@ -68,10 +75,11 @@ enum MessagesView: DashboardView {
         case .wheelDown: return .move(rowsPerWheelStep)
         case .drag, .release: return nil
         case .press:
-            let rows = MessagesPane.parts(of: area, in: state.run.mode).rows
+            // A click selects the message in its row.
+            let arrowArea = MessagesPane.parts(of: area, in: state.run.mode).rows
             let records = state.run.cluster.details.messageWindow.rows
-            let index = mouse.row - rows.row
-            guard rows.contains(mouse.point), index < records.count else { return nil }
+            let index = mouse.row - arrowArea.row
+            guard arrowArea.contains(mouse.point), index < records.count else { return nil }
             return .selectEvent(records[index].event)
         }
     }

@@ -15,17 +15,19 @@ import Text
 ///  │       ▼       │
 /// ```
 extension SequenceChart {
-    /// The range of the width of the bars, and the width that they leave to the notes.
-    private static let barColumns = 7...16
-    private static let usualNoteColumns = 24
+    private static let minBarColumns = 7
+    private static let maxBarColumns = 16
+    /// The width that the notes keep if there are bars.
+    private static let reservedNoteColumns = 24
 
     // MARK: Bars
 
-    /// Returns the columns of the bars; none if the notes at `noteColumn` leave no room.
+    /// Returns the area of the bars, at the right edge of `canvas`. It has no columns if the notes,
+    /// which start at `noteColumn`, leave too little room.
     func barArea(on canvas: Canvas, after noteColumn: Int) -> Rect {
-        let room = canvas.columns - noteColumn - 1
-        let spare = min(room - Self.usualNoteColumns, Self.barColumns.upperBound)
-        let columns = Self.barColumns.contains(spare) ? spare : 0
+        let gap = 1
+        let spare = canvas.columns - noteColumn - Self.reservedNoteColumns - gap
+        let columns = spare >= Self.minBarColumns ? min(spare, Self.maxBarColumns) : 0
         return canvas.bounds.droppingColumns(canvas.columns - columns)
     }
 
@@ -33,9 +35,10 @@ extension SequenceChart {
     func drawBars(of latencies: MessageLatencies, in area: Rect, on canvas: inout Canvas) {
         guard area.columns > 0 else { return }
 
-        // A cell stands for the least round number of microseconds with which the longest latency
-        // fits, and also twice the median.
-        let longest = latencies.values.compactMap(\.self).reduce(latencies.median * 2, max)
+        // The area must hold the longest latency, and at least twice the median. A cell stands for
+        // the least round number of microseconds (1, 2, 5, 10, 20, …) that allows this.
+        let longestKnown = latencies.values.compactMap(\.self).max() ?? .zero
+        let longest = max(longestKnown, latencies.median * 2)
         guard longest > .zero,
             let cellMicroseconds = Int64.roundNumbers.first(where: {
                 $0 * Int64(area.columns) >= longest.microseconds
@@ -44,9 +47,11 @@ extension SequenceChart {
         drawScale(cellTime: .microseconds(cellMicroseconds), above: area, on: &canvas)
 
         let cellCount = { (span: TimeSpan) in
-            // Jitter must not make equal latencies look different.
-            let steady = RaceCourse.areTied(span, latencies.median) ? latencies.median : span
-            return Int((steady.microseconds + cellMicroseconds / 2) / cellMicroseconds)
+            // Jitter must not make equal latencies look different, so a time within 5 % of the
+            // median is drawn as the median. The time is then rounded to the nearest cell.
+            let isNearMedian = RaceCourse.areTied(span, latencies.median)
+            let drawnSpan = isNearMedian ? latencies.median : span
+            return Int((drawnSpan.microseconds + cellMicroseconds / 2) / cellMicroseconds)
         }
         for (offset, record) in diagram.records.enumerated() {
             guard let latency = latencies.values[offset], latency > .zero else { continue }
@@ -63,6 +68,7 @@ extension SequenceChart {
         let cell = StyledText.bar(1, of: 1, .label, isThin: true)
         let scale = cell + .label(" \(cellTime.spaced)")
         for (row, line) in [(area.row - 2, StyledText.label("latency")), (area.row - 1, scale)] {
+            // A line that is wider than the bars extends to the left.
             let column = min(area.column, area.endColumn - line.columns)
             canvas.write(line, column: column, row: row, width: line.columns)
         }
@@ -91,27 +97,28 @@ extension SequenceChart {
     }
 
     /// Continues the arrow that ends at `start` downward, past `count` other messages and into the
-    /// row after them. It passes behind their ends and labels.
+    /// row after them. Where another arrow has its tail, head or label, that cell is skipped.
     private func drawDescent(
         of record: MessageRecord, from start: Point, past count: Int, on canvas: inout Canvas
     ) {
         let isInFlight = record.fate == .inFlight
         let (line, head): (Unicode.Scalar, Unicode.Scalar) =
-            switch (isInFlight, glyphs) {
-            case (false, .ascii): ("!", "v")
-            case (true, .ascii): (":", "v")
-            case (false, _): ("║", "▼")
-            case (true, .blocks): (":", "v")
-            case (true, .braille): ("┊", "▽")
+            switch (isInFlight: isInFlight, glyphs) {
+            case (isInFlight: false, .ascii): ("!", "v")
+            case (isInFlight: false, .blocks), (isInFlight: false, .braille): ("║", "▼")
+            case (isInFlight: true, .ascii), (isInFlight: true, .blocks): (":", "v")
+            case (isInFlight: true, .braille): ("┊", "▽")
             }
 
         // A descent may cover lifelines, the shafts of arrows, and the lines of other descents.
         let coverable = (glyphs == .ascii ? "│─━.!:" : "│─━·║┊:").unicodeScalars
-        let rows = (start.row + 1..<start.row + count + 2).filter {
+        let arrivalRow = start.row + count + 1
+        let rows = (start.row + 1...arrivalRow).filter {
             $0 < canvas.rows && coverable.contains(canvas[start.column, $0].glyph)
         }
         guard let lastRow = rows.last else { return }
 
+        // A corner replaces the arrow's head. The lifelines are in the order of their participants.
         let pointsRight = record.receiver > record.sender
         canvas[start].glyph = pointsRight ? "╮" : "╭"
         for row in rows {

@@ -3,8 +3,8 @@ import Drawing
 import Engine
 import Text
 
-/// The names above the lifelines of a sequence diagram. Where lifelines are close together, the
-/// names alternate between two rows, and long names are abbreviated:
+/// The names above the lifelines (the vertical lines) of a sequence diagram. Where lifelines are
+/// close together, the names alternate between two rows, and long names are abbreviated:
 ///
 /// ```
 ///     n11   n13
@@ -30,7 +30,8 @@ extension SequenceChart {
         return abbreviations
     }
 
-    /// Returns the forms of `name` that fit, best first; only the name itself if it fits.
+    /// Returns the forms of `name` that fit, best first; only the name itself if it fits. In five
+    /// columns, `New York` has `NY`, `New`, `New Y`, `ork` and ` York`.
     private static func shortForms(of name: String, within columns: Int) -> [String] {
         guard name.columns > columns else { return [name] }
         let words = name.split(separator: " ")
@@ -51,19 +52,20 @@ extension SequenceChart {
         guard rows > 0 else { return }
         let participants = diagram.participants
         let names = participants.map(shortName)
+        // `spacing` is the distance between lifelines, so a name of that width touches the next.
         let wouldTouch = zip(participants, names).contains { participant, name in
             participant != .clients && name.columns >= spacing
         }
         let isStaggered = rows > 1 && wouldTouch
         let isSelected = participants.map { $0 == selected?.sender || $0 == selected?.receiver }
-        let order =
+        let selectedFirst =
             names.indices.filter { isSelected[$0] } + names.indices.filter { !isSelected[$0] }
 
         let upperRow = 0
         let lowerRow = rows - 1
         // Entry i has the columns of the names in row i, each with the space after it.
         var taken = [[Range<Int>]](repeating: [], count: rows)
-        for index in order {
+        for index in selectedFirst {
             let width = names[index].columns
             let start = startColumn(ofNameAt: index, width: width)
             let cells = start..<start + width + 1
@@ -82,9 +84,14 @@ extension SequenceChart {
 
     /// Returns the first column of a name, which is usually centred above its lifeline.
     private func startColumn(ofNameAt index: Int, width: Int) -> Int {
-        let centred = (width - 1) / 2
-        // The times have no heading, so the first name can extend further to the left.
-        let overhang = index == 0 ? max(centred, width - spacing + 1) : centred
+        // The overhang is the number of the name's columns to the left of its lifeline.
+        var overhang = (width - 1) / 2
+        if index == 0 {
+            // The room above the times is empty. So a long first name moves left, to leave a blank
+            // before the second lifeline, as long as it still ends above its own.
+            let overhangToClearSecond = width - spacing + 1
+            overhang = max(overhang, overhangToClearSecond)
+        }
         return max(0, column(ofLifeline: index) - min(width - 1, overhang))
     }
 

@@ -6,12 +6,16 @@ import Text
 /// The note to the right of each arrow in a sequence diagram. In `n0→n2 {1} in 31 ms`, the *route*
 /// is `n0→n2`, the *label* is `{1}`, and the *fate* is `in 31 ms`.
 extension SequenceChart {
+    /// The width that a label may take even if the route then no longer fits.
+    private static let guaranteedLabelColumns = 12
+
     /// Returns the route, the label and the fate, or as many of them as fit. `flight` is the state
     /// of the message if it is in flight. `slowLatency` is nil unless the message is slow.
     func note(
         on record: MessageRecord, _ flight: InFlightMessage?, slowLatency: TimeSpan?,
         within columns: Int
     ) -> String {
+        // The remarks name anything unusual, such as `lost` or `delayed`.
         var fateWords = record.remarks
         if record.fate == .inFlight {
             fateWords.append(outlook(of: record, flight))
@@ -25,14 +29,18 @@ extension SequenceChart {
         let shortRoute =
             shortName(of: record.sender) + glyphs.arrow + shortName(of: record.receiver)
 
-        // The label gets what the route leaves, but it may claim 12 columns at the route's expense.
-        let room = columns - (fate.isEmpty ? 0 : fate.columns + 1)
-        let label = record.label(within: max(min(room, 12), room - route.columns - 1))
+        // The label gets the columns that the fate and the route leave, with a blank beside each.
+        let roomBeforeFate = columns - (fate.isEmpty ? 0 : fate.columns + 1)
+        let roomAfterRoute = roomBeforeFate - route.columns - 1
+        let leastRoom = min(roomBeforeFate, Self.guaranteedLabelColumns)
+        let label = record.label(within: max(leastRoom, roomAfterRoute))
         let labelIfNeeded = isObvious(label, of: record) ? "" : label
 
-        // An abbreviated name is hard to find, so its route matters more than the time of arrival.
+        // If the note cannot have both route and fate, it usually keeps the fate. But abbreviated
+        // names make the lifelines hard to identify, so then the route stays, unless the fate is
+        // unusual.
         let prefersRouteToFate = !abbreviations.isEmpty && record.remarks.isEmpty
-        let essence = fateWords.first ?? label
+        let mainFact = fateWords.first ?? label
         let formsFromBest: [[String]] = [
             [route, label, fate],
             [route, labelIfNeeded, fate],
@@ -40,8 +48,8 @@ extension SequenceChart {
             [shortRoute, labelIfNeeded, fate],
             prefersRouteToFate ? [shortRoute, label] : [label, fate],
             [label, fate],
-            [shortRoute, essence],
-            [essence],
+            [shortRoute, mainFact],
+            [mainFact],
             [route],
         ]
         for parts in formsFromBest {
@@ -53,7 +61,8 @@ extension SequenceChart {
 
     /// Returns what will become of a message in flight, such as `in 31 ms` or `will be lost`.
     private func outlook(of record: MessageRecord, _ flight: InFlightMessage?) -> String {
-        if record.waitingSince != nil { return "blocked" }
+        let waitsAtPausedReceiver = record.waitingSince != nil
+        if waitsAtPausedReceiver { return "blocked" }
         guard let flight else { return "in flight" }
         return switch flight.fate {
         case .waits: "blocked"
@@ -62,12 +71,13 @@ extension SequenceChart {
         }
     }
 
-    /// Returns true if the label tells nothing new: it is only the followed value, or the message
-    /// belongs to a computation, whose messages are all alike.
+    /// Returns true if the label tells nothing new. That is so if it only names the value to which
+    /// the diagram is limited. It is also so if the protocol computes a result, such as an average,
+    /// and the message is part of that computation, whose messages are all alike.
     private func isObvious(_ label: String, of record: MessageRecord) -> Bool {
         let rule = snapshot.scenario.broadcastProtocol.rule
         if record.content.purpose(under: rule) == .computation { return true }
-        guard let followedValue else { return false }
-        return label == "{\(followedValue)}"
+        guard let filterValue else { return false }
+        return label == "{\(filterValue)}"
     }
 }

@@ -17,9 +17,11 @@ import Text
 /// This file places the lifelines and draws the rows. The names above the lifelines, the notes and
 /// the latencies each have an extension.
 struct SequenceChart {
-    /// The value of the filter, which need not be repeated in every row; nil for other filters.
-    var followedValue: ValueID?
+    /// The value to whose messages the diagram is limited; nil for other filters. A note that is
+    /// short of room need not repeat this value.
+    var filterValue: ValueID?
 
+    /// The messages and the participants: the clients, the nodes and any services.
     let diagram: SequenceDiagram
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
@@ -34,8 +36,19 @@ struct SequenceChart {
     private static let margin = 2
     /// The least width of the notes, which suffices for `n12→n13 {0} lost`.
     private static let minNoteColumns = 16
+    /// The width that the notes would like to have, unless a third of the chart is more.
+    private static let wideNoteColumns = 36
 
-    /// Creates the chart of `records`. Idle participants in `lifelines` are drawn if there is room.
+    /// The least `spacing` that must be possible for idle participants to get lifelines.
+    private static let minSpacingWithIdle = 2
+    /// The `spacing` that takes priority over wide notes.
+    private static let preferredSpacing = 4
+    private static let maxSpacing = 24
+    /// The greatest width of the label on an arrow.
+    private static let maxLabelColumns = 40
+
+    /// Creates the chart of `records`. `lifelines` may add *idle* participants, which send and
+    /// receive none of the records. They are drawn only if there is room.
     init(
         _ records: [MessageRecord], lifelines: [SequenceDiagram.Participant],
         snapshot: ClusterSnapshot, glyphs: GlyphSet, columns: Int
@@ -45,24 +58,26 @@ struct SequenceChart {
         timeColumns = records.last?.sentAt.timestamp.columns ?? 0
         firstLifelineColumn = timeColumns + Self.margin
 
-        // Idle participants are left out unless all lifelines can be two columns apart.
+        // Choose the participants.
         let columnsAfterTimes = columns - firstLifelineColumn
         let lifelineRoom = columnsAfterTimes - Self.minNoteColumns - Self.margin
-        let whole = SequenceDiagram(title: "", records, names: snapshot.names, including: lifelines)
-        let hasRoomForIdle = 2 * (whole.participants.count - 1) <= lifelineRoom
+        let withIdle = SequenceDiagram(
+            title: "", records, names: snapshot.names, including: lifelines)
+        let hasRoomForIdle =
+            Self.minSpacingWithIdle * (withIdle.participants.count - 1) <= lifelineRoom
         diagram =
-            hasRoomForIdle ? whole : SequenceDiagram(title: "", records, names: snapshot.names)
+            hasRoomForIdle ? withIdle : SequenceDiagram(title: "", records, names: snapshot.names)
 
-        // The lifelines spread up to 24 columns apart while the notes keep a generous width. To
-        // stay 4 columns apart, they may narrow the notes to their least width.
+        // The lifelines share the columns that wide notes leave. If that puts them closer than
+        // `preferredSpacing`, the notes give way, down to their least width.
         let gapCount = max(1, diagram.participants.count - 1)
-        let generousNoteColumns = max(36, columns / 3)
-        let spacingWithWideNotes = (columnsAfterTimes - generousNoteColumns) / gapCount
-        let spacingWithNarrowNotes = min(4, lifelineRoom / gapCount)
-        spacing = max(1, min(24, max(spacingWithWideNotes, spacingWithNarrowNotes)))
+        let wideNoteColumns = max(Self.wideNoteColumns, columns / 3)
+        let spacingWithWideNotes = (columnsAfterTimes - wideNoteColumns) / gapCount
+        let spacingWithNarrowNotes = min(Self.preferredSpacing, lifelineRoom / gapCount)
+        spacing = max(1, min(Self.maxSpacing, max(spacingWithWideNotes, spacingWithNarrowNotes)))
 
         // Default names such as `n12` are not abbreviated. Names can alternate between two rows, so
-        // each has the width of two lifelines.
+        // each may take twice the spacing, less a blank before the next name.
         let hasDefaultNames = snapshot.names.list.isEmpty
         let named = hasDefaultNames ? [] : diagram.participants.filter { $0 != .clients }
         abbreviations = Self.abbreviations(of: named.map(diagram.name), to: 2 * spacing - 1)
@@ -82,6 +97,8 @@ struct SequenceChart {
         let selected = diagram.records.first { $0.event == selection }
         drawNames(on: &canvas, rows: nameRows, selected: selected)
 
+        // The latency of a message in flight counts until its expected arrival, or until now if
+        // the message is overdue or the snapshot does not list it.
         let flights = flightsByNumber
         let flight = { (record: MessageRecord) in record.number.flatMap { flights[$0] } }
         let latencies = MessageLatencies(diagram.records) { record in
@@ -92,6 +109,7 @@ struct SequenceChart {
         drawBars(of: latencies, in: bars, on: &canvas)
         drawTimes(on: &canvas, firstRow: nameRows)
 
+        // Draw each row's arrow and note. Every sender and receiver has a lifeline.
         let lifelineIndices = diagram.columns
         for (offset, record) in diagram.records.enumerated() {
             let row = nameRows + offset
@@ -107,19 +125,22 @@ struct SequenceChart {
 
             // In a row without a latency, the note may also take the columns of the bars.
             let latency = latencies.values[offset]
-            let noteEnd = bars.columns > 0 && latency != nil ? bars.column - 1 : canvas.columns
+            let keepsBarColumns = bars.columns > 0 && latency != nil
+            let noteEnd = keepsBarColumns ? bars.column - 1 : canvas.columns
             let slowLatency = latencies.isSlow[offset] ? latency : nil
             let note = note(
                 on: record, inFlight, slowLatency: slowLatency, within: noteEnd - noteColumn)
             canvas.write(note, column: noteColumn, row: row, style: look.style)
         }
 
-        // The descents come last, because they look at the cells that the arrows have left free.
+        // The arrow of a slow message *descends* along its receiver's lifeline. It must not cover
+        // the heads and labels of later arrows, so it is drawn once those are on the canvas.
         drawDescents(
             of: latencies, lifelineIndices: lifelineIndices, firstRow: nameRows, on: &canvas)
     }
 
-    /// The snapshot's messages in flight whose numbers are in the range that the chart needs.
+    /// The snapshot's messages in flight, by their numbers. The snapshot may list many more than
+    /// the chart has rows, so only those from the first to the last row in flight are included.
     private var flightsByNumber: [Int: InFlightMessage] {
         let numbers = diagram.records.filter { $0.copiesInFlight > 0 }.compactMap(\.number)
         guard let first = numbers.first, let last = numbers.last, first <= last else { return [:] }
@@ -161,7 +182,7 @@ struct SequenceChart {
 
         // A cell of the shaft stays visible on each side of the label.
         let labelRoom = length - 2
-        let label = record.label(within: min(40, labelRoom))
+        let label = record.label(within: min(Self.maxLabelColumns, labelRoom))
         guard label.columns <= labelRoom else { return }
         canvas.write(
             label, column: shaftColumn + (length - label.columns) / 2, row: row, style: look.style)

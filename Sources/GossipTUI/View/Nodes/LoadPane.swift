@@ -19,6 +19,15 @@ struct LoadPane: Pane {
     /// Entry i is the load of node i.
     let loads: [NodeLoad]
 
+    /// The least height for the bars. A lower pane has only its headline.
+    private static let minRowsForBars = 4
+    /// The least height at which the legend may take a row of its own.
+    private static let minRowsForLegendRow = 6
+    /// The greatest width of a bar, with the gap after it.
+    private static let maxBarColumns = 4
+    /// The style of received messages. It only borrows the colour of redundant messages.
+    private static let receivedStyle = Style.redundant
+
     var title: String { "load ── messages per node" + snapshot.statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
@@ -32,13 +41,15 @@ struct LoadPane: Pane {
             return canvas.write("No messages yet. \(promise)", wrappedIn: area)
         }
         canvas.writeLine(headline, in: area)
-        guard area.rows >= 4 else { return }
+        guard area.rows >= Self.minRowsForBars else { return }
+
+        // A bar needs a column, so this is the number of nodes per column, rounded up.
+        let nodesPerBar = (loads.count + area.columns - 1) / area.columns
 
         // The legend is right-aligned: beside the headline, or else below it if a row is spare.
-        let nodesPerBar = (loads.count + area.columns - 1) / area.columns
         let legend = legend(nodesPerBar: nodesPerBar)
         let isLegendBeside = headline.columns + 2 + legend.columns <= area.columns
-        let isLegendBelow = !isLegendBeside && area.rows >= 6
+        let isLegendBelow = !isLegendBeside && area.rows >= Self.minRowsForLegendRow
         if isLegendBeside || isLegendBelow {
             let line = area.line(isLegendBelow ? 1 : 0)
             canvas.writeLine(
@@ -67,14 +78,15 @@ struct LoadPane: Pane {
         let bars = stride(from: 0, to: loads.count, by: nodesPerBar).compactMap { first in
             loads[first...].prefix(nodesPerBar).max { $0.messageCount < $1.messageCount }
         }
-        let barColumns = max(1, min(4, plot.columns / bars.count))
+        let barColumns = max(1, min(Self.maxBarColumns, plot.columns / bars.count))
         let gap = barColumns > 1 ? 1 : 0
 
-        // The sent messages are drawn over the totals, so the light rest is the received messages.
+        // Each bar is drawn twice: its total in a light shade, and over that its sent messages in a
+        // solid one. The light part that stays visible is the received messages.
         let totals = bars.map(\.messageCount)
         let peak = totals.max() ?? 0
         ColumnChart(heights: totals, peak: peak, barColumns: barColumns, gap: gap)
-            .draw(on: &canvas, in: plot, style: .redundant, glyph: "░")
+            .draw(on: &canvas, in: plot, style: Self.receivedStyle, glyph: "░")
         ColumnChart(heights: bars.map(\.sentCount), peak: peak, barColumns: barColumns, gap: gap)
             .draw(on: &canvas, in: plot, style: .bar)
 
@@ -91,7 +103,7 @@ struct LoadPane: Pane {
 
     /// Returns the legend for the two shades.
     private func legend(nodesPerBar: Int) -> StyledText {
-        StyledText("█", .bar) + .label(" sent ") + StyledText("░", .redundant)
+        StyledText("█", .bar) + .label(" sent ") + StyledText("░", Self.receivedStyle)
             + .label(" received") + .label(nodesPerBar > 1 ? ", 1 of \(nodesPerBar) nodes" : "")
     }
 }

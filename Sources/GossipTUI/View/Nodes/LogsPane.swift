@@ -2,8 +2,11 @@ import Drawing
 import Engine
 import Text
 
-/// The newest logs of a Kafka-style workload. Each key has a row, with a cell per offset (newest
-/// last) and the highest offset that each node has returned.
+/// The newest logs of a Kafka-style workload, in which clients append messages to a log under each
+/// key, and *poll* (read) them. A message's position in its log is its *offset*.
+///
+/// Each key has a row, with a cell per offset (newest last), and then each node's *last offset*:
+/// the highest that the node has returned to a client.
 ///
 /// ```
 ///  key                                n0   n1
@@ -28,6 +31,10 @@ struct LogsPane: Pane {
 
     /// The largest number of nodes that each get their own column.
     private static let maxNodeColumns = 5
+    /// The least height of a pane that has a legend.
+    private static let minRowsForLegend = 7
+    /// The blanks between two columns of the table.
+    private static let gap = 2
 
     var title: String { "logs ── the newest keys, and the last offset at each node" }
 
@@ -35,8 +42,8 @@ struct LogsPane: Pane {
 
     func summary(within columns: Int) -> StyledText {
         guard let newest = logs.last else { return .faint("no messages yet") }
-        let contested = logs.reduce(0) { $0 + $1.places.count(where: \.isContested) }
-        let warning = contested == 0 ? "" : "\(contested.grouped) offsets assigned twice"
+        let contestedCount = logs.reduce(0) { $0 + $1.places.count(where: \.isContested) }
+        let warning = contestedCount == 0 ? "" : "\(contestedCount.grouped) offsets assigned twice"
         let start = StyledText.label("key \(newest.key): ") + lastOffsetsText(of: newest)
         return .joining([start, StyledText(warning, .fail)], within: columns)
     }
@@ -47,17 +54,23 @@ struct LogsPane: Pane {
             return canvas.write(text, wrappedIn: area)
         }
 
-        // The heading takes a row. The legend takes another, and an empty row above it.
-        let hasLegend = area.rows >= 7
-        let logRows = max(1, area.rows - (hasLegend ? 3 : 1))
+        let hasLegend = area.rows >= Self.minRowsForLegend
+        let headingRows = 1
+        let legendRowsWithGap = hasLegend ? 2 : 0
+        let logRows = max(1, area.rows - headingRows - legendRowsWithGap)
         let shown = Array(logs.suffix(logRows).reversed())
-        let offsetsStart = drawKeysAndLastOffsets(of: shown, on: &canvas, in: area)
+        let (lines, offsetsStart) = keysAndLastOffsets(of: shown, columns: area.columns)
+        canvas.write(lines, in: area)
 
-        // The cells of the logs fill the gap between the keys and the last offsets.
-        let keyColumns = max(3, logs.map { "\($0.key)".count }.max() ?? 0) + 2
-        let cellArea = area.leftmost(offsetsStart).droppingColumns(keyColumns).droppingRows(1)
+        // The cells of the logs fill the room between the keys and the last offsets.
+        let longestKey = logs.map { "\($0.key)".count }.max() ?? 0
+        let keyColumns = max("key".count, longestKey) + Self.gap
+        let cellArea = area.leftmost(offsetsStart).droppingColumns(keyColumns).droppingRows(
+            headingRows)
         for (row, log) in zip(cellArea.row..<cellArea.endRow, shown) {
-            let newestFates = log.fates(from: max(0, log.places.count - cellArea.columns))
+            // A log has a *place* for each offset. The oldest places are left out if need be.
+            let firstVisible = max(0, log.places.count - cellArea.columns)
+            let newestFates = log.fates(from: firstVisible)
             for (index, fate) in newestFates.enumerated() {
                 canvas[cellArea.column + index, row] = sign(of: fate)
             }
@@ -68,18 +81,18 @@ struct LogsPane: Pane {
         }
     }
 
-    /// Writes the heading and a row for each log, with the key at the left and the last offsets at
-    /// the right. Returns the number of columns before those offsets.
-    private func drawKeysAndLastOffsets(
-        of shown: [KeyLogs.Log], on canvas: inout Canvas, in area: Rect
-    ) -> Int {
+    /// Returns the heading and a line for each log, with the key at the left and the last offsets
+    /// at the right. `offsetsStart` is the number of columns before those offsets.
+    private func keysAndLastOffsets(
+        of shown: [KeyLogs.Log], columns: Int
+    ) -> (lines: [StyledText], offsetsStart: Int) {
         let keys: [StyledText] = [.faint("key")] + shown.map { .label("\($0.key)") }
         let headingCells = headings.map { OffsetCell(text: $0, style: .faint) }
         let table = [headingCells] + shown.map(lastOffsets(of:))
         let widths = headingCells.indices.map { column in
-            (table.map { $0[column].text.columns }.max() ?? 0) + 2
+            (table.map { $0[column].text.columns }.max() ?? 0) + Self.gap
         }
-        let offsetsStart = area.columns - widths.reduce(0, +)
+        let offsetsStart = columns - widths.reduce(0, +)
 
         let lines = zip(keys, table).map { key, cells in
             var line = key.padded(to: offsetsStart, style: .plain)
@@ -88,8 +101,7 @@ struct LogsPane: Pane {
             }
             return line
         }
-        canvas.write(lines, in: area)
-        return offsetsStart
+        return (lines, offsetsStart)
     }
 
     /// Returns a legend for the symbols that these logs use.
@@ -116,20 +128,24 @@ struct LogsPane: Pane {
 
     // MARK: Last offsets
 
-    private var hasColumnPerNode: Bool { snapshot.neighbors.count <= Self.maxNodeColumns }
+    private var nodeCount: Int { snapshot.neighbors.count }
+
+    private var hasColumnPerNode: Bool { nodeCount <= Self.maxNodeColumns }
 
     private var headings: [String] {
         hasColumnPerNode
-            ? snapshot.neighbors.indices.map { snapshot.names[NodeID($0)].shortened(to: 8) }
+            ? (0..<nodeCount).map { snapshot.names[NodeID($0)].shortened(to: 8) }
             : ["lowest", "highest"]
     }
 
     /// Returns the last offset at each node, or the lowest and the highest of many nodes. A node
     /// that has returned no offset shows a dash, which also counts as the lowest.
     private func lastOffsets(of log: KeyLogs.Log) -> [OffsetCell] {
-        let highest = log.ends.compactMap(\.self).max()
-        let lowest = log.ends.contains(nil) ? nil : log.ends.compactMap(\.self).min()
-        let offsets = hasColumnPerNode ? log.ends : [lowest, highest]
+        let offsetsByNode: [Int?] = log.ends
+        let known = offsetsByNode.compactMap(\.self)
+        let highest = known.max()
+        let lowest = offsetsByNode.contains(nil) ? nil : known.min()
+        let offsets = hasColumnPerNode ? offsetsByNode : [lowest, highest]
         return offsets.map { offset in
             guard let offset else { return OffsetCell(text: "–", style: .faint) }
             return OffsetCell(text: "\(offset)", style: offset == highest ? .informed : .lagging)

@@ -20,17 +20,21 @@ struct MembershipPane: Pane {
     /// The node that the matrix marks; nil for none.
     var selectedNode: NodeID?
 
+    /// The least width at which the sentence gets one row instead of two.
+    private static let minColumnsForOneSentenceRow = 56
+
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
         let order = Array(sides.joined())
         let isReordered = order != order.sorted()
         let sorting = isReordered ? ", by side" : ""
-        let notes = [
+        let notesFromLongest = [
             "observers in rows, subjects in columns\(sorting)", "observers in rows\(sorting)",
             isReordered ? "by side" : "views by row",
         ]
-        return notes.map { "membership ── \($0)" }.first { $0.columns <= columns } ?? "membership"
+        let titles = notesFromLongest.map { "membership ── \($0)" }
+        return titles.first { $0.columns <= columns } ?? "membership"
     }
 
     func summary(within columns: Int) -> StyledText {
@@ -38,11 +42,11 @@ struct MembershipPane: Pane {
         return StyledText(text.abridged(to: columns), style)
     }
 
-    /// The nodes, grouped so that each side of a fault is a block of the matrix. The groups are in
-    /// the order of their first nodes.
+    /// The nodes, grouped by *side*: the part of a divided cluster to which they belong. Each side
+    /// is then a block of the matrix. The groups are in the order of their first nodes.
     private var sides: [[NodeID]] {
-        // Start with the sides of the network's partition. A split brain, in which groups of nodes
-        // have declared each other dead, overrides the sides of its nodes.
+        // `snapshot.sides` has each node's side in a partition of the network. `matrix.sides` lists
+        // the groups of a split brain, which have declared each other dead, and takes priority.
         var sideOfNode = snapshot.sides
         for (side, nodes) in matrix.sides.enumerated() {
             for node in nodes { sideOfNode[node.index] = side }
@@ -54,8 +58,9 @@ struct MembershipPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        // The rows are reserved, so that the matrix keeps its size when the sentence changes.
-        let sentenceRows = area.columns >= 56 ? 1 : 2
+        // The rows for the sentence depend on the pane's width, and not on the sentence's length.
+        // So the matrix keeps its size when the sentence changes.
+        let sentenceRows = area.columns >= Self.minColumnsForOneSentenceRow ? 1 : 2
         let hasLegend = canSpareRow(ofChartRows: area.rows - sentenceRows)
         let chartRows = area.rows - sentenceRows - (hasLegend ? 1 : 0)
 
@@ -84,11 +89,13 @@ struct MembershipPane: Pane {
 }
 
 extension MembershipPane {
-    /// Creates the pane; nil if the nodes run no failure detector.
+    /// Creates the pane; nil if the nodes run no failure detector, or if its matrix is for a
+    /// cluster of another size.
     init?(_ cluster: ClusterState, _ selection: Selection, glyphs: GlyphSet) {
-        guard let matrix = cluster.details.membership,
-            matrix.rows.count == cluster.snapshot.sides.count
-        else { return nil }
+        let nodeCount = cluster.snapshot.sides.count
+        guard let matrix = cluster.details.membership, matrix.rows.count == nodeCount else {
+            return nil
+        }
         self.init(
             matrix: matrix, snapshot: cluster.snapshot, glyphs: glyphs,
             selectedNode: selection.markedNode)

@@ -22,15 +22,24 @@ struct NodePane: Pane {
     @Indirect var realNodes: RealNodes?
     /// The node's membership list; nil if the protocol has no failure detector.
     var memberView: MemberView?
-    /// The fields and chosen links that the node reports; nil if it is down or real.
+    /// The node's own account of its protocol state: named *fields*, and the peers that it has
+    /// chosen (`links`), if it chooses any. Nil if the node is down or real.
     var report: NodeReport?
+
+    /// The width that the summary sets aside for the node's name and state.
+    private static let nameAndStateColumns = 14
+    /// The width that the holdings in the summary, and the names of the mesh, get in any case.
+    private static let minTextColumns = 8
+    /// The least room in which the set of the lacking values is written.
+    private static let minSetColumns = 5
 
     private var name: String { snapshot.names[node] }
 
     var title: String { "node ── \(name) and its messages" }
 
     func summary(within columns: Int) -> StyledText {
-        .joining([.metric(name), state, holdings(within: max(8, columns - 14))], within: columns)
+        let holdingsColumns = max(Self.minTextColumns, columns - Self.nameAndStateColumns)
+        return .joining([.metric(name), state, holdings(within: holdingsColumns)], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -45,6 +54,7 @@ struct NodePane: Pane {
         canvas.append(
             membershipLines(within: columns) + realNodeLines(within: columns) + [.empty], to: &rest)
 
+        // The remaining rows list the messages in flight from and to this node.
         var withOwnMessages = snapshot
         withOwnMessages.messages.removeAll { $0.source != node && $0.destination != node }
         InFlightPane(snapshot: withOwnMessages, glyphs: glyphs).draw(on: &canvas, in: rest)
@@ -54,7 +64,8 @@ struct NodePane: Pane {
     private func fieldLines(within columns: Int) -> [StyledText] {
         var lines: [StyledText] = []
         for field in report?.fields ?? [] {
-            // The line of the neighbours already lists them.
+            // If the nodes of a user's protocol file choose their peers, `neighborLine` lists
+            // those peers. Fields that are lists of nodes are then left out.
             if snapshot.hasChosenLinks, case .nodes = field.value { continue }
 
             let name = StyledText.label("\(field.name) ")
@@ -70,7 +81,8 @@ struct NodePane: Pane {
     }
 
     /// Returns the state of the node's failure detector: the members that it suspects or has
-    /// declared dead, its local health (from SWIM's extension Lifeguard), and its probe target.
+    /// declared dead, its local health, and the member that it probes. In Lifeguard, an extension
+    /// of SWIM, a node with poor *local health* doubts itself, and lengthens its time-outs.
     private func membershipLines(within columns: Int) -> [StyledText] {
         guard let memberView else { return [] }
 
@@ -81,11 +93,13 @@ struct NodePane: Pane {
         let opinion =
             doubted.isEmpty ? StyledText("considers all others alive", .pass) : .joining(doubted)
 
+        let isHealthy = memberView.healthScore == 0
+        let timeoutFactor = memberView.healthScore + 1
         let health =
-            memberView.healthScore == 0
+            isHealthy
             ? StyledText.label("good local health")
             : StyledText("poor local health", .warning)
-                + .label(": time-outs x\(memberView.healthScore + 1)")
+                + .label(": time-outs x\(timeoutFactor)")
         let probe = memberView.probed.map {
             StyledText.label("probes ") + .metric(snapshot.names[$0])
         }
@@ -116,8 +130,9 @@ struct NodePane: Pane {
     }
 
     private var state: StyledText {
-        switch snapshot.nodeStates[node.index] {
-        case .running where realNodes?.verdict != nil: .label("ran to the end")
+        let hasTestEnded = realNodes?.verdict != nil
+        return switch snapshot.nodeStates[node.index] {
+        case .running where hasTestEnded: .label("ran to the end")
         case .running: StyledText("running", .pass)
         case .paused: StyledText("paused", .paused)
         case .down: StyledText("down", .crashed)
@@ -127,6 +142,7 @@ struct NodePane: Pane {
     /// Returns how many values the node holds, and which values it lacks. For real nodes that
     /// broadcast no values, returns the number of the node's replies instead.
     private func holdings(within columns: Int) -> StyledText {
+        // A snapshot has `answers` only if its nodes are real and broadcast no values.
         if let answers = snapshot.answers {
             return .label(answers.counts[node.index].grouped("reply", plural: "replies"))
         }
@@ -152,9 +168,12 @@ struct NodePane: Pane {
 
         let lacks = StyledText.label(", lacks ")
         let room = columns - start.columns - lacks.columns
-        guard !lacked.isEmpty, room >= 5 else { return start }
-        // Values that are still on their way are no fault.
-        let style: Style = snapshot.outdatedNodes.contains(node) ? .missing : .label
+        guard !lacked.isEmpty, room >= Self.minSetColumns else { return start }
+
+        // It is normal to lack values that are still on their way. The set is highlighted only if
+        // one of them has stopped spreading, is blocked, or waits for a repair.
+        let lacksStrandedValue = snapshot.outdatedNodes.contains(node)
+        let style: Style = lacksStrandedValue ? .missing : .label
         return start + lacks + StyledText(lacked.setNotation(within: room), style)
     }
 
@@ -170,7 +189,8 @@ struct NodePane: Pane {
         } else {
             // Further lines are indented to the end of the heading.
             let heading = StyledText.label("mesh of \(mesh.count): ")
-            let rows = list(mesh).wrapped(to: max(8, columns - heading.columns), style: .metric)
+            let listColumns = max(Self.minTextColumns, columns - heading.columns)
+            let rows = list(mesh).wrapped(to: listColumns, style: .metric)
             lines = rows.abridged(toRows: 3).enumerated().map { row, line in
                 (row == 0 ? heading : .empty).padded(to: heading.columns) + line
             }
@@ -185,18 +205,19 @@ struct NodePane: Pane {
 
     /// Returns the nodes to which the node sends, such as `sends to n7, n11`.
     private func neighborLine(within columns: Int) -> StyledText {
-        // Implicit links are those of a complete graph that is too large to list its neighbours.
+        // The snapshot lists no neighbours for a very large complete graph (`hasImplicitLinks`).
         let isRandom = snapshot.scenario.broadcastProtocol.routing == .random
         let hasNoFixedPeers = isRandom || snapshot.hasImplicitLinks
-        if hasNoFixedPeers, report?.links == nil { return .label("sends to random nodes") }
+        let chosenPeers = report?.links
+        if hasNoFixedPeers, chosenPeers == nil { return .label("sends to random nodes") }
 
-        let neighbors = report?.links ?? snapshot.neighbors[node.index]
+        let neighbors = chosenPeers ?? snapshot.neighbors[node.index]
         guard !neighbors.isEmpty else { return .faint("has no links") }
         let names = neighbors.map { snapshot.names[$0] }.joined(separator: ", ")
 
         let start: StyledText
         if snapshot.runsProtocolFile {
-            // A protocol file may send to only some of these nodes, or to other nodes.
+            // A protocol from a user's file may send to any node, so "sends to" could be false.
             start = .label(snapshot.hasChosenLinks ? "links " : "neighbours ")
         } else {
             let isRunning = snapshot.nodeStates[node.index] == .running

@@ -5,11 +5,14 @@ import Engine
 ///
 /// The pane in the place of `PaneKind.values` depends on the workload:
 ///
-/// - Values are broadcast (`snapshot.answers` is nil): `ValuesPane`, or `MembershipPane` beside a
-///   map that shows the failure detector.
-/// - Clients operate on registers or lists: `RegistersPane`.
-/// - Clients append to logs: `LogsPane`.
+/// - Values are broadcast: `ValuesPane`, or `MembershipPane` beside a map that shows the failure
+///   detector.
+/// - Clients operate on registers or lists under keys: `RegistersPane`.
+/// - Clients append to logs under keys: `LogsPane`.
 /// - There are neither values nor keys: `NodePane`.
+///
+/// Only real nodes (programs under test) run the last three. For these workloads, and no others,
+/// the snapshot has `answers`: a summary of the nodes' replies to clients.
 enum NodesView: DashboardView {
     static let kind = ViewKind.nodes
 
@@ -24,9 +27,12 @@ enum NodesView: DashboardView {
 
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
-        // A claim of 0 rows leaves its pane out. Without values or keys, the pane of values would
-        // repeat the selected node.
-        let hasValuesOrKeys = content.answerRows == nil || content.hasKeys
+        let broadcastsValues = content.answerRows == nil
+        let hasValuesOrKeys = broadcastsValues || content.hasKeys
+
+        // Each pane claims its least number of rows, and gets spare rows by its weight. A claim of
+        // 0 rows leaves the pane out. Without values or keys, the pane of values is left out,
+        // because it would be a second `NodePane`.
         let values = PaneClaim(.values, rows: hasValuesOrKeys ? 7 : 0, weight: 4)
         let node = PaneClaim(.node, rows: 5, weight: 1)
         let load = PaneClaim(.load, rows: 5, weight: 2)
@@ -34,6 +40,8 @@ enum NodesView: DashboardView {
         let uplink = PaneClaim(
             .uplink, rows: content.hasUplinks ? UplinkPane.rows.usual : 0, weight: 2)
 
+        // The left column starts with the most important pane. The small map gets a third column
+        // on a wide screen.
         let first =
             if content.hasMembership {
                 matrix
@@ -59,23 +67,27 @@ enum NodesView: DashboardView {
     private static func valuesName(in cluster: ClusterState) -> String? {
         guard let answers = cluster.snapshot.answers else { return nil }
         guard answers.haveKeys else { return "node" }
-        return answers.operations.count > 0 ? "registers" : "logs"
+        return hasRegisters(answers) ? "registers" : "logs"
+    }
+
+    /// Returns true if the keys hold registers or lists, and false if they hold logs. Only the
+    /// former record `operations`, so the result is also false before the first operation.
+    private static func hasRegisters(_ answers: NodeAnswers) -> Bool {
+        answers.operations.count > 0
     }
 
     /// Returns the value sets, or the membership matrix while the map shows the failure detector.
     /// Workloads that broadcast no values have logs, registers, or only the selected node.
     private static func valuesPane(of state: DashboardState, in layout: ScreenLayout) -> any Pane {
         guard let answers = state.run.cluster.snapshot.answers else {
-            if state.run.views.current == .map, state.run.suspicionView != nil,
-                let pane = membershipPane(of: state)
-            {
-                return pane
-            }
+            let isBesideDetectorMap =
+                state.run.views.current == .map && state.run.suspicionView != nil
+            if isBesideDetectorMap, let pane = membershipPane(of: state) { return pane }
             return valueSets(of: state, in: layout)
         }
 
         guard answers.haveKeys else { return nodePane(of: state) }
-        if answers.operations.count == 0 {
+        guard hasRegisters(answers) else {
             return LogsPane(
                 snapshot: state.run.cluster.snapshot, logs: answers.logs.logs, glyphs: state.glyphs)
         }
@@ -88,14 +100,16 @@ enum NodesView: DashboardView {
     static func valueSets(of state: DashboardState, in layout: ScreenLayout) -> ValuesPane {
         let selection = state.run.selection
         let snapshot = state.run.cluster.snapshot
-        // Beside the map, a node is singled out only if the map marks it, too.
+        // Some node is always selected, but the map marks it only once the user has chosen it or
+        // acted on it. Beside the map, the pane agrees with the map.
         let node = state.run.views.current == .map ? selection.markedNode : selection.node
 
         var pane = ValuesPane(
             snapshot: snapshot, glyphs: state.glyphs, ranges: state.run.cluster.details.heldRanges,
-            end: state.run.views.values.end, selected: selection.followedValue, node: node,
+            scrollEnd: state.run.views.values.end, selected: selection.followedValue, node: node,
             focus: selection.focus, area: layout.frame(of: .values).map(PaneFrame.inside))
         if !snapshot.blockedLinks.isEmpty {
+            // The pane groups nodes only in a partition with two sides, so any origin will do.
             pane.sides = PartitionSides(snapshot, map: layout.mapFrame, origin: NodeID(0))
         }
         return pane

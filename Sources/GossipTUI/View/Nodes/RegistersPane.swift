@@ -2,8 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The newest operations on registers or lists, with a column per operation (newest last) and a row
-/// per key.
+/// The newest operations of clients in a workload whose keys hold registers (single values) or
+/// lists. There is a column per operation (newest last), and a row per key.
 ///
 /// ```
 ///  key  n0    n1  n0    n1
@@ -29,6 +29,14 @@ struct RegistersPane: Pane {
     /// True if the run is playing. The pane then updates only once a second, to stay readable.
     let isMoving: Bool
 
+    /// The least height of a pane that has a legend.
+    private static let minRowsForLegend = 7
+    /// The blanks between two columns.
+    private static let gap = 2
+    /// The style of writes and appends. It only borrows the colour of useful messages.
+    private static let writeStyle = Style.useful
+
+    /// The operations to show, oldest first.
     private var shown: [Operation] { isMoving ? operations.atLatestSecond : operations.latest }
 
     var title: String {
@@ -52,11 +60,12 @@ struct RegistersPane: Pane {
             return canvas.write(text, wrappedIn: area)
         }
 
-        // The heading takes a row. The legend takes another, and an empty row above it.
-        let hasLegend = area.rows >= 7
-        let keyRows = max(1, area.rows - (hasLegend ? 3 : 1))
+        let hasLegend = area.rows >= Self.minRowsForLegend
+        let headingRows = 1
+        let legendRowsWithGap = hasLegend ? 2 : 0
+        let keyRows = max(1, area.rows - headingRows - legendRowsWithGap)
         let highestKey = shown.flatMap(\.steps).map(\.key).max() ?? 0
-        let keyWidth = max(3, "\(highestKey)".count) + 2
+        let keyWidth = max("key".count, "\(highestKey)".count) + Self.gap
 
         // The rows are the highest keys that the visible operations use.
         let columns = newestColumns(within: area.columns - keyWidth)
@@ -81,9 +90,12 @@ struct RegistersPane: Pane {
             hasLists
             ? [
                 .label("r…3") + .faint(" reads a list up to 3"),
-                StyledText("+4", .useful) + .faint(" appends 4"),
+                StyledText("+4", Self.writeStyle) + .faint(" appends 4"),
             ]
-            : [.label("r3") + .faint(" reads 3"), StyledText("w4", .useful) + .faint(" writes 4")]
+            : [
+                .label("r3") + .faint(" reads 3"),
+                StyledText("w4", Self.writeStyle) + .faint(" writes 4"),
+            ]
         return .joining(signs + [.faint("a column is one operation")], within: columns)
     }
 
@@ -92,8 +104,10 @@ struct RegistersPane: Pane {
         var roomLeft = room
         var newestFirst: [Column] = []
         for operation in shown.reversed() {
+            // The column must hold the node's name, and the steps on any one key.
             let cells = Dictionary(grouping: operation.steps, by: \.key).values.map(text)
-            let width = max(cells.map(\.columns).max() ?? 0, names[operation.node].columns) + 2
+            let widestCell = cells.map(\.columns).max() ?? 0
+            let width = max(widestCell, names[operation.node].columns) + Self.gap
             roomLeft -= width
             if roomLeft < 0 { break }
             newestFirst.append(Column(operation: operation, width: width))
@@ -114,6 +128,6 @@ struct RegistersPane: Pane {
     }
 
     private func text(of steps: [KeyStep]) -> StyledText {
-        .joining(steps.map { StyledText($0.text, $0.isWrite ? .useful : .label) }, by: " ")
+        .joining(steps.map { StyledText($0.text, $0.isWrite ? Self.writeStyle : .label) }, by: " ")
     }
 }

@@ -14,6 +14,8 @@ import Text
 ///  n19 ▱▱▱▱▱▱▱▱ IDONTWANT came 14 ms late
 ///  n4  ▱▱▱▱▱▱▱▱ waiting, has it by now
 /// ```
+///
+/// IDONTWANT is a *notice*: a control message in which the receiver says that it has the values.
 struct UplinkCopyList {
     /// The place of a copy that has not arrived.
     private enum Phase: String {
@@ -22,20 +24,22 @@ struct UplinkCopyList {
         case inFlight = "in flight"
     }
 
-    /// The columns that the bars leave to the words after them, unless they would get too short.
+    /// The columns that the bars leave to the status after them, as far as `minBarCells` allows.
     private static let statusColumns = 27
+    private static let minBarCells = 3
+    private static let maxBarCells = 12
 
+    /// The queue. Of a long queue, it lists only some `copies`, and counts those after them in
+    /// `laterCount`.
     let uplink: Uplink
     @Indirect var snapshot: ClusterSnapshot
 
     /// Returns a line for each copy that fits, and a last line that counts the later copies.
     func lines(in area: Rect) -> [StyledText] {
-        // If not all copies fit, those that have left make room for the others: the list scrolls
-        // until it starts just before the copy that is being sent, or until its end is visible.
         let copies = uplink.copies
-        let sendingIndex = copies.firstIndex { $0.end > snapshot.now } ?? 0
-        let overflowCount = max(0, copies.count + uplink.laterCount - area.rows)
-        let first = min(max(0, sendingIndex - 1), overflowCount)
+        let first = firstShownIndex(rows: area.rows)
+
+        // If the copies from `first` on do not fit, the last row counts the hidden ones.
         let remainingCount = copies.count - first + uplink.laterCount
         let shownCount = remainingCount > area.rows ? max(0, area.rows - 1) : remainingCount
         let shown = copies[first...].prefix(shownCount)
@@ -48,7 +52,8 @@ struct UplinkCopyList {
             return haveSameContent ? name : "\(name) \(values)"
         }
         let nameColumns = (names.map(\.columns).max() ?? 0) + 1
-        let cellCount = min(max(3, area.columns - nameColumns - Self.statusColumns), 12)
+        let barRoom = area.columns - nameColumns - Self.statusColumns
+        let cellCount = min(max(Self.minBarCells, barRoom), Self.maxBarCells)
 
         let lines = zip(shown, names).map { copy, name in
             let start = .metric(name.padded(to: nameColumns)) + bar(of: copy, cellCount: cellCount)
@@ -58,6 +63,17 @@ struct UplinkCopyList {
         }
         let hiddenCount = remainingCount - shown.count
         return lines + (hiddenCount > 0 ? [.faint("and \(hiddenCount.grouped) more")] : [])
+    }
+
+    /// Returns the index of the copy in the first row. If not all copies fit, those that have left
+    /// make room for the others: the list scrolls until it starts just before the copy that is
+    /// being sent, but no further than is needed to show its end. An idle uplink does not scroll.
+    private func firstShownIndex(rows: Int) -> Int {
+        guard let sendingIndex = uplink.copies.firstIndex(where: { $0.end > snapshot.now }) else {
+            return 0
+        }
+        let overflowCount = max(0, uplink.copies.count + uplink.laterCount - rows)
+        return min(max(0, sendingIndex - 1), overflowCount)
     }
 
     /// Returns the share of the copy that has left. The first cell is filled as soon as sending
@@ -81,6 +97,8 @@ struct UplinkCopyList {
 
     /// Returns the status of a copy in ever shorter forms.
     private func statusForms(of copy: Uplink.Copy) -> [String] {
+        // A copy is `new` or `useless` before it arrives, depending on whether the receiver lacks
+        // its values. Once it has arrived, it was `useful` or a `duplicate`.
         let phase = phase(of: copy).rawValue
         switch copy.status {
         case .new: return ["\(phase), new", "new"]
@@ -99,8 +117,8 @@ struct UplinkCopyList {
         }
     }
 
-    /// Returns the forms for a copy with a notice: a control message, such as IDONTWANT, in which
-    /// the receiver has named the copy's values.
+    /// Returns the forms for a copy that its receiver has tried to decline with a notice. The
+    /// notice's `delay` is the time from queueing the copy until the notice came in.
     private func statusForms(long: String, brief: String, with notice: Uplink.Notice) -> [String] {
         let delay = UplinkPane.text(notice.delay)
         let late = "\(notice.verb) came \(delay) late"

@@ -25,12 +25,15 @@ struct UplinkPane: Pane {
     let uplink: Uplink?
     let node: NodeID
     @Indirect var snapshot: ClusterSnapshot
-    /// The keys that move through the copies; nil if they have another meaning.
+    /// The last line, which names the keys that step from one copy to the next; nil while those
+    /// keys step by something else.
     var hint: StyledText?
 
-    /// The heights that layouts give the pane: enough for the copies to a usual number of peers,
-    /// and at most enough for a large number and the `hint`.
+    /// The heights that layouts aim at: `most` if the user has made this the main pane beside the
+    /// map, and otherwise `usual`.
     static let rows = (usual: 11, most: 15)
+    /// The least height at which the `hint` gets a row.
+    private static let minRowsForHint = 7
 
     var title: String { title(within: .max) }
 
@@ -44,7 +47,8 @@ struct UplinkPane: Pane {
     func summary(within columns: Int) -> StyledText {
         guard let uplink else { return .faint("no limit") }
         let parts = [.metric(snapshot.names[node]), state(of: uplink)]
-        return .joining(parts + totals(of: uplink).suffix(1), within: columns)
+        let shortestTotals = totals(of: uplink).suffix(1)
+        return .joining(parts + shortestTotals, within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
@@ -56,7 +60,7 @@ struct UplinkPane: Pane {
         }
 
         var rest = area
-        if let hint, area.rows > 6 {
+        if let hint, area.rows >= Self.minRowsForHint {
             canvas.writeLine(hint, in: area.lowest(1))
             rest = area.highest(area.rows - 1)
         }
@@ -89,8 +93,10 @@ struct UplinkPane: Pane {
         let copies = count.grouped("copy", plural: "copies")
         let time = " in \(Self.text(uplink.end - uplink.start))"
 
-        // A long period lists only some of its copies, and the use of the others is unknown.
-        guard count == uplink.copies.count else { return [.label(copies + time), .label(copies)] }
+        // Of a long period, the uplink lists only some copies, and just counts the earlier and the
+        // later ones. The number of useless copies is then unknown.
+        let areAllListed = count == uplink.copies.count
+        guard areAllListed else { return [.label(copies + time), .label(copies)] }
         let uselessCount = uplink.copies.count(where: \.isUseless)
         let useless = StyledText(
             "\(uselessCount) useless", uselessCount > 0 ? Self.uselessStyle : .label)
@@ -107,21 +113,22 @@ struct UplinkPane: Pane {
 }
 
 extension UplinkPane {
-    /// Creates the pane of the selected node. `stepKeys` is nil unless the keys for steps move
-    /// through the uplink.
+    /// Creates the pane of the selected node. Pass the key map as `stepKeys` while the keys that
+    /// step through time go from one copy to the next. The pane then has a `hint` about them.
     init(_ cluster: ClusterState, _ selection: Selection, stepKeys: KeyMap?) {
         self.init(uplink: cluster.details.uplink, node: selection.node, snapshot: cluster.snapshot)
         guard let stepKeys else { return }
 
+        // An action without a key has no entry in the hint.
         let key = { (action: Action, words: String) -> StyledText in
             let label = stepKeys.label(for: action)
             return label.isEmpty ? .empty : .key(label, words)
         }
         let isBusy = uplink.map { $0.end > cluster.now } ?? false
-        let canRewind = uplink.map { !$0.copies.isEmpty } ?? false
+        let hasCopies = uplink.map { !$0.copies.isEmpty } ?? false
         let back = key(.time(.stepBack(nil)), isBusy ? "previous copy" : "rewind")
         let forward = key(.time(.step(nil)), isBusy ? "next copy" : "next upload")
-        hint = .joining([canRewind ? back : .empty, forward])
+        hint = .joining([hasCopies ? back : .empty, forward])
     }
 }
 

@@ -17,20 +17,25 @@ import Text
 struct ValuesPane: Pane {
     let snapshot: ClusterSnapshot
     let glyphs: GlyphSet
-    /// The holders of all values; nil to use only the values of the snapshot.
+    /// All values, in ranges that have the same holders; nil to use only the snapshot's recent
+    /// values.
     var ranges: [HeldRange]?
-    /// One more than the newest value that the user has scrolled to; nil for the newest values.
-    var end: Int?
-    /// The marked value; nil for none.
+    /// The end (exclusive) of the values that the user has scrolled back to; nil for the newest.
+    var scrollEnd: Int?
+    /// The value that the user has asked to follow, which the chart marks; nil for none.
     var selected: ValueID?
-    /// The node whose set is written out; nil for none.
+    /// The selected node, whose set is written out below the chart; nil for none.
     var node: NodeID?
-    /// The value that the map follows; nil for none.
+    /// The value that the dashboard itself has chosen for the map, which the map shows unless a
+    /// value is `selected`; nil for none.
     var focus: ValueID?
     /// The area that the pane will get, which decides what its title explains; nil if unknown.
     var area: Rect?
     /// The sides of the partition; nil if no link is cut.
     var sides: PartitionSides?
+
+    /// The most rows for the selected node's set while each node has a row in the chart.
+    private static let maxSetRows = 3
 
     var title: String { title(within: .max) }
 
@@ -38,29 +43,32 @@ struct ValuesPane: Pane {
         // A holder is presumed if messages imply that a real node has a value, but no read has
         // shown the value yet.
         let hasPresumedHolders = snapshot.recentValues.contains { !$0.presumedHolders.isEmpty }
-        let presumed = ClusterGlyphs(glyphs).pick("□", "o", "o")
+        let presumed: Unicode.Scalar = glyphs == .braille ? "□" : "o"
         let notes: [String] =
-            if let end {
-                ["up to \(end - 1), PgDn for newer", "up to \(end - 1)"]
+            if let scrollEnd {
+                ["up to \(scrollEnd - 1), PgDn for newer", "up to \(scrollEnd - 1)"]
             } else if hasPresumedHolders {
                 ["■ read, \(presumed) inferred", "\(presumed) inferred"]
             } else {
                 symbolNotes
             }
 
-        // The symbols matter more than the pane's whole name.
+        // The name is shortened to `values` before a shorter note is tried.
         let titles = notes.flatMap { ["value sets ── \($0)", "values ── \($0)"] }
         return titles.first { $0.columns <= columns } ?? "value sets"
     }
 
     /// The explanations of the symbols in use, longest first.
     private var symbolNotes: [String] {
+        // Only the matrix form of the chart, with a cell per node and value, has these symbols.
         let chart = area.map { self.chart(of: sets, in: $0) }
         if let chart, !chart.isMatrix { return ["who has each value", "who has it"] }
 
         let lacking = ClusterGlyphs(glyphs).missingValue
+        // A cell can stand for a range of values, of which its node may have only some.
+        let hasPartialCells = chart?.hasMixedRanges ?? false
         let notes =
-            chart?.hasMixedRanges == true
+            hasPartialCells
             ? ["■ has  \(lacking) lacks  ▒ has some", "■ all ▒ some \(lacking) none"]
             : ["■ has  \(lacking) lacks", "■ has \(lacking) lacks"]
         let withDown = snapshot.nodeStates.contains(.down) ? notes.map { "\($0) ─ down" } : []
@@ -71,7 +79,7 @@ struct ValuesPane: Pane {
     private var sets: ValueSets {
         let all = ranges ?? snapshot.recentValues.reduce(into: [HeldRange]()) { $0.add($1) }
         var sets = ValueSets(all, liveCount: snapshot.liveCount)
-        sets.end = end
+        sets.end = scrollEnd
         sets.selected = selected
         sets.focus = focus
 
@@ -131,16 +139,20 @@ struct ValuesPane: Pane {
         canvas.write(lines, in: below.lowest(lines.count))
     }
 
-    /// Returns the number of rows for the selected node's set. It never takes a row that would
-    /// let each node have its own.
+    /// Returns the number of rows below the chart for the selected node's set.
     private func setRows(in area: Rect) -> Int {
         guard node != nil, area.rows > 2 else { return 0 }
-        let nodeCount = snapshot.nodeStates.count
-        let spareRows = area.rows - 1 - nodeCount
-        if spareRows >= 0 { return min(3, spareRows) }
 
-        // There are too many nodes for a row each.
-        return nodeCount > area.columns ? max(1, area.rows / 4) : 1
+        // If the chart can have a heading and a row for each node, the set gets only spare rows.
+        let nodeCount = snapshot.nodeStates.count
+        let headingRows = 1
+        let spareRows = area.rows - headingRows - nodeCount
+        if spareRows >= 0 { return min(Self.maxSetRows, spareRows) }
+
+        // Otherwise the set gets one row, or a quarter of the pane if there are also too many nodes
+        // for a column each.
+        let hasColumnPerNode = nodeCount <= area.columns
+        return hasColumnPerNode ? 1 : max(1, area.rows / 4)
     }
 
     /// Returns the chart, which gets the rows of `area` above the selected node's set.
