@@ -13,6 +13,7 @@ enum TourStep: CaseIterable, Hashable {
     case batches
     case race
 
+    /// The action whose key the hint names.
     var action: Action {
         switch self {
         case .heap: .cluster(.nextTopology)
@@ -22,7 +23,7 @@ enum TourStep: CaseIterable, Hashable {
         }
     }
 
-    /// The effect of the key.
+    /// The text that follows the key in the hint.
     var words: String {
         switch self {
         case .heap: "turns the grid into a heap"
@@ -40,29 +41,36 @@ enum TourStep: CaseIterable, Hashable {
         return scenario.broadcastProtocol.rule.floods && scenario.nodeCount > 1
     }
 
-    /// Returns the step to suggest; nil if none is left, or if its key would do something else.
+    /// Returns the step to suggest; nil if no unseen step can be taken now.
     static func next(in run: RunState, _ preferences: Preferences) -> TourStep? {
-        guard applies(to: run), run.views.current == .map, !run.cluster.isOver,
-            run.clock.sessionEnd == nil
+        let isReplayingSession = run.clock.sessionEnd != nil
+        guard applies(to: run), run.views.current == .map, !run.cluster.isOver, !isReplayingSession
         else { return nil }
 
         let snapshot = run.cluster.snapshot
         let unseen = allCases.filter { !preferences.seenSteps.contains($0) }
 
         // During a cut, the only hint is to heal it.
-        guard snapshot.blockedLinks.isEmpty else {
-            return unseen.contains(.healing) && snapshot.isHealable ? .healing : nil
-        }
+        let hasCut = !snapshot.blockedLinks.isEmpty
+        if hasCut { return unseen.contains(.healing) && snapshot.isHealable ? .healing : nil }
 
         return unseen.first { step in
-            // Without a cut there is nothing to heal, and only the grid is followed by the heap.
+            // Without a cut there is nothing to heal.
             if step == .healing { return false }
+            // The key switches to the next topology, which is the heap only after the grid.
             if step == .heap, snapshot.overlay != .grid { return false }
 
-            // The user's configuration may have taken the key for another action.
-            let binding = preferences.keys.watching.first { $0.action == step.action }
-            return binding?.keys.isEmpty == false
+            return step.hasKey(in: preferences.keys)
         }
+    }
+
+    /// Returns true if a key of the main screen performs the step. The user's configuration may
+    /// have given the usual key to another action.
+    private func hasKey(in keyMap: KeyMap) -> Bool {
+        guard let binding = keyMap.watching.first(where: { $0.action == action }) else {
+            return false
+        }
+        return !binding.keys.isEmpty
     }
 
     /// Returns the steps whose effects are on the screen, whichever command has caused them.
@@ -70,11 +78,16 @@ enum TourStep: CaseIterable, Hashable {
         if case .race = run.mode { return [.race] }
         guard applies(to: run) else { return [] }
 
+        // The screen shows the effect of the user's latest change in a comparison.
+        let change = run.cluster.comparison?.change
+        let comparesCut = change?.isAboutPartition ?? false
+        let comparesHealedCut = change?.healing != nil
+
         return allCases.filter { step in
             switch step {
             case .heap: run.cluster.snapshot.overlay == .heap
-            case .cut: run.cluster.comparison?.change.isAboutPartition == true
-            case .healing: run.cluster.comparison?.change.healing != nil
+            case .cut: comparesCut
+            case .healing: comparesHealedCut
             case .batches: run.cluster.snapshot.sendsBatches
             case .race: false
             }

@@ -12,6 +12,7 @@ extension TypedCommand {
         "race": "compare with another cluster", "seek": "go to a time",
         "preset": "a scenario; maelstrom-grid has the challenge's load",
     ]
+    /// The names of the `common` commands.
     static let commonWords = common.map(\.key)
 
     /// All words that can begin a line, the common words first.
@@ -30,7 +31,8 @@ extension TypedCommand {
         if let command = commandExpectingArgument(atEndOf: words) { return command.choices }
         if words.count < 2 { return firstWords }
 
-        // A line may have several settings, but only one command.
+        // Settings can be chained, as in `latency 50 topology grid`, so another setting may follow.
+        // After a command such as `kill n3`, there is nothing more to offer.
         let beginsWithCommand = named(words[0])?.kind == .command
         return beginsWithCommand ? [] : settings.map(\.name)
     }
@@ -39,7 +41,8 @@ extension TypedCommand {
     /// is expected or there are no examples.
     static func example(after line: String) -> String? {
         let words = words(of: line)
-        return words.last == "" ? commandExpectingArgument(atEndOf: words)?.example : nil
+        let isAtStartOfWord = words.last == ""
+        return isAtStartOfWord ? commandExpectingArgument(atEndOf: words)?.example : nil
     }
 
     /// Splits `line` at its blanks. After a trailing blank, the last word is empty.
@@ -50,6 +53,7 @@ extension TypedCommand {
     /// Returns the command whose argument is the last of `words`, such as `topology` in
     /// `latency 50 topology gr`; nil if the last word does not directly follow such a command.
     private static func commandExpectingArgument(atEndOf words: [Substring]) -> TypedCommand? {
+        // Read from the left, where names and arguments alternate. A flag takes no argument.
         var expecting: TypedCommand?
         for word in words.dropLast() {
             if expecting != nil {

@@ -2,11 +2,12 @@ import ArgumentParser
 import Engine
 import Formats
 
-/// The way from a line that was typed after `:` to its `Action`.
+/// Turns a line that was typed after `:` into its `Action`.
 ///
-/// The command that the first word names parses the line first. If it leaves the line to
-/// `CommandEffect`, as settings and most verbs do, that effect is turned into an action: commands
-/// for the running cluster if possible, or else a new run.
+/// The first word names a command, whose `parse` closure gets the line first. For settings and most
+/// verbs, such as `latency 200` and `kill n3`, that closure returns nil. Such a line is parsed into
+/// a `CommandEffect` instead, which becomes commands for the running cluster if possible, or else a
+/// new run.
 extension TypedCommand {
     /// The error of a line that sets only what is set already.
     struct NoChange: Error, CustomStringConvertible {
@@ -23,14 +24,19 @@ extension TypedCommand {
     /// Returns the command with this name or synonym; nil if there is none.
     static func named(_ word: some StringProtocol) -> TypedCommand? {
         if let command = all.first(where: { $0.name == word }) { return command }
-        let name = synonyms[String(word)] ?? Setting(word: String(word))?.name
-        return all.first { $0.name == name }
+
+        // Settings have other names too, which `Setting` knows.
+        let mainName = synonyms[String(word)] ?? Setting(word: String(word))?.name
+        return all.first { $0.name == mainName }
     }
 
-    /// Parses `line` for a run of `scenario`. Returns nil for an empty line. Real nodes have their
-    /// own names, which `nodes` resolves. Settings apply to `base` if it is given.
+    /// Parses `line` for a run of `scenario`. Returns nil for an empty line.
     ///
-    /// Throws a `ValidationError` that says what is expected, or `NoChange`.
+    /// - Parameters:
+    ///   - nodes: The lookup of real nodes, which have their own names; nil for simulated nodes.
+    ///   - base: The scenario to which typed settings are applied; nil for `scenario`. The caller
+    ///     passes `scenario` with anti-entropy if the line should also switch that on.
+    /// - Throws: A `ValidationError` that says what is expected, or `NoChange`.
     static func action(
         in line: String, over scenario: Scenario, nodes: NodeResolver? = nil, base: Scenario? = nil
     ) throws -> Action? {
@@ -54,8 +60,9 @@ extension TypedCommand {
             let effect = try CommandEffect(of: line, in: scenario, nodes: nodes)
             return try action(with: effect, over: scenario, base: base ?? scenario, typed: words)
         } catch {
-            // A line that ends with a time gets a more helpful error. We look for the time only
-            // after a failure, because 'at' and '@' may be parts of names.
+            // The user may have typed a time, as in `kill n3 at 5s`, and then gets a more helpful
+            // error. We look for the time only after a failure, because 'at' and '@' may be parts
+            // of names in a correct line.
             guard let time = (try? TimedText(line))?.time else { throw error }
             throw ValidationError("a typed command takes effect at once: remove '\(time.text)'")
         }
@@ -65,9 +72,11 @@ extension TypedCommand {
     private static func action(
         with effect: CommandEffect, over scenario: Scenario, base: Scenario, typed words: [String]
     ) throws -> Action {
+        // Commands are ready to apply. An edit or settings first lead to a changed scenario.
         let changed: Scenario
         switch effect {
         case .commands(let commands):
+            // A broadcast and a command for a message have actions of their own.
             return switch commands.first {
             case .broadcast(let node)?: .cluster(.broadcast(at: node))
             case .message(let command)?: .message(.alter(command.effect, command.target))
@@ -78,10 +87,10 @@ extension TypedCommand {
         }
         guard changed != scenario else { throw NoChange(words: words) }
 
-        // Recorded commands never name a protocol file, so a run keeps the file that it began with.
-        guard changed.protocolFile == scenario.protocolFile,
-            let changes = changed.liveChanges(from: scenario)
-        else {
+        // The commands of a run are recorded for replay, and they cannot name a protocol file. So
+        // another file needs a new run, as does a setting that a running cluster cannot adopt.
+        let keepsProtocolFile = changed.protocolFile == scenario.protocolFile
+        guard keepsProtocolFile, let changes = changed.liveChanges(from: scenario) else {
             return .run(.restart(changed))
         }
         return .cluster(.commands(changes.map(LiveCommand.change)))

@@ -8,6 +8,10 @@ import Formats
 ///     :race                                       against `Scenario.usualRival`
 ///     :race heap ring                             against one rival for each word
 ///     :race topology tree4 batch-interval 50ms    against one rival with these settings
+///
+/// A *bare word* (see `BareWord`) names a rival without the name of a setting before it. It is a
+/// topology, a preset (a named scenario), a protocol, a protocol file, or a kind of gossip such as
+/// `push`.
 extension TypedCommand {
     /// A cluster to race against.
     private struct Rival {
@@ -24,16 +28,18 @@ extension TypedCommand {
         let words = words.isEmpty ? [present.usualRival.word] : words
 
         // Words that begin with a setting describe a single rival.
-        if let first = named(words[0]), first.kind != .command {
+        let beginsWithSetting = named(words[0]).map { $0.kind != .command } ?? false
+        if beginsWithSetting {
             let scenarios = [present, try present.changed(by: words).seeded(present.seed)]
             try checkRivals(in: scenarios, called: [words.joined(separator: " ")])
             return .run(.race(scenarios, names: Race.names(of: scenarios, given: [nil, nil])))
         }
 
+        // Otherwise each word is a rival. The present cluster takes part anyway, so on a grid,
+        // `race grid heap` means `race heap`.
         var rivals = try words.map { try rival(of: present, called: $0) }
-        // The present cluster takes part anyway, and may be named with the others.
-        if rivals.count > 1, let own = rivals.firstIndex(where: { $0.scenario == present }) {
-            rivals.remove(at: own)
+        if rivals.count > 1, let index = rivals.firstIndex(where: { $0.scenario == present }) {
+            rivals.remove(at: index)
         }
         guard rivals.count < Contenders.maxCount else {
             throw ValidationError(
@@ -44,13 +50,15 @@ extension TypedCommand {
         let scenarios = [present] + rivals.map(\.scenario)
         try checkRivals(in: scenarios, called: rivals.map(\.word))
 
-        let ownName = name(of: present, among: scenarios, against: words)
-        let given: [String?] = [ownName] + rivals.map { $0.name }
+        // `Race.names` derives a name for each cluster whose given name is nil.
+        let presentName = name(of: present, among: scenarios, against: words)
+        let given: [String?] = [presentName] + rivals.map { $0.name }
         return .run(.race(scenarios, names: Race.names(of: scenarios, given: given)))
     }
 
-    /// Returns a name for the `present` cluster that contrasts with the rivals in `words`: that of
-    /// its protocol, its protocol file or its topology. Nil leaves the choice to `Race.names`.
+    /// Returns a name for the `present` cluster that says how it differs from the rivals in
+    /// `words`. For example, it is named after its topology in `race heap`, and after its protocol
+    /// in a race against another protocol. Nil leaves the choice to `Race.names`.
     private static func name(
         of present: Scenario, among scenarios: [Scenario], against words: [String]
     ) -> String? {
@@ -64,11 +72,13 @@ extension TypedCommand {
         if !allShareFile, let file = present.protocolFile { return file.name }
 
         if racesPreset { return nil }
-        return BareWord.name(of: present) ?? present.overlay.title
+
+        let kindOfGossip = BareWord.name(of: present)
+        return kindOfGossip ?? present.overlay.title
     }
 
-    /// Throws unless each rival, after the present cluster in `scenarios`, makes a fair race that
-    /// can have a winner.
+    /// Throws unless the race is fair and can have a winner. `scenarios` has the present cluster
+    /// first, and then the rivals, for which the user has typed `words`.
     private static func checkRivals(in scenarios: [Scenario], called words: [String]) throws {
         try Contenders.checkFairness(of: scenarios, called: ["this cluster"] + words)
 
@@ -76,9 +86,10 @@ extension TypedCommand {
         guard !present.broadcastProtocol.usesTopology else { return }
 
         // Reject a rival that differs only in the topology, which this protocol ignores.
-        for var rival in scenarios.dropFirst() where rival.overlay != present.overlay {
-            rival.overlay = present.overlay
-            guard rival == present else { continue }
+        for rival in scenarios.dropFirst() where rival.overlay != present.overlay {
+            var rivalOnSameTopology = rival
+            rivalOnSameTopology.overlay = present.overlay
+            guard rivalOnSameTopology == present else { continue }
             throw ValidationError(
                 "\(present.raceName) uses no topology, so both would tie: "
                     + "try :race \(present.usualRival.word)")
@@ -89,7 +100,7 @@ extension TypedCommand {
     private static func rival(of present: Scenario, called word: String) throws -> Rival {
         if NamedScenario.named(word) != nil {
             var scenario = try present.changed(by: ["preset", word]).seeded(present.seed)
-            // A preset changes the protocol and the network, but all need the same workload.
+            // A preset changes the protocol and the network, but a fair race needs one workload.
             scenario.workload = present.workload
             return Rival(word: word, scenario: scenario, name: word)
         }
@@ -109,7 +120,9 @@ extension TypedCommand {
         // Any other word must be a topology.
         do {
             let scenario = try present.changed(by: ["topology", word])
-            let name = Overlay.named(word) == nil ? scenario.overlay.title : word
+            // A topology that is given in another way, such as a file, is shown by its title.
+            let isTopologyName = Overlay.named(word) != nil
+            let name = isTopologyName ? word : scenario.overlay.title
             return Rival(word: word, scenario: scenario, name: name)
         } catch {
             // If the user clearly meant a graph, the error about that graph is more exact.

@@ -14,13 +14,13 @@ import Lessons
 ///
 /// `action(in:over:nodes:base:)` turns a whole line into an `Action`.
 struct TypedCommand: Sendable {
-    /// The kind of a word.
+    /// The kind of a command, which decides what may follow its name on the line.
     enum Kind {
         /// A setting of a scenario with its value. Other settings may follow.
         case option
         /// A setting that is either on or off.
         case flag
-        /// A command that takes effect at once.
+        /// A verb or a command of the dashboard. The rest of the line is its arguments.
         case command
     }
 
@@ -31,9 +31,10 @@ struct TypedCommand: Sendable {
         /// The words after the name, without quotes. A number and its unit are one word.
         let words: [String]
         let scenario: Scenario
+        /// The lookup of the cluster's nodes by their names.
         let nodes: NodeResolver
 
-        /// The words as nodes, between which there may be commas.
+        /// The words after the name, read as a list of nodes: `n1 n4` or `n1,n4`.
         var references: [NodeReference] {
             CommandWord.split(line, signs: ",").dropFirst().map(\.text).filter { $0 != "," }
                 .map(NodeReference.init)
@@ -54,11 +55,13 @@ struct TypedCommand: Sendable {
 
     // MARK: Verbs
 
-    /// The additions that the dashboard makes to a verb.
+    /// A shorter way to type a verb, which only the dashboard has. For example, `drop` without
+    /// arguments drops the selected message.
     private struct ShortForm {
-        /// The action of the verb without arguments; nil if it needs no special action.
+        /// The action of the verb without arguments; nil to leave that line to `CommandEffect`.
         var alone: Action?
-        /// An example that only the dashboard offers.
+        /// The hint at the short form, which follows the verb's own examples. "Enter" means
+        /// pressing that key right after the verb.
         var example: String?
     }
 
@@ -89,7 +92,7 @@ struct TypedCommand: Sendable {
             arguments in
             if arguments.words.isEmpty { return form?.alone }
 
-            // `delay 200ms` is about the selected message.
+            // Only one short form has an argument: `delay 200ms` delays the selected message.
             guard verb.name == "delay" else { return nil }
             return try MessageAction(delay: arguments.words).map(Action.message)
         }
@@ -97,10 +100,12 @@ struct TypedCommand: Sendable {
 
     // MARK: Settings
 
-    /// The settings that the table leaves out. Completing `topology-format` would keep Tab from
-    /// finishing `topology`.
+    /// The settings that the table leaves out. If `topology-format` were listed, `topol` would have
+    /// two completions, and Tab could not finish `topology`.
     private static let unlisted = ["fault", "topology-format"]
 
+    /// The settings. `Setting.all` lacks `fanout`, which stands for the fan-out of the protocol in
+    /// use.
     static let settings: [TypedCommand] = (Setting.all + [.fanout])
         .filter { !unlisted.contains($0.name) }
         .flatMap(commands(for:))
@@ -117,33 +122,36 @@ struct TypedCommand: Sendable {
 
     // MARK: Commands of the dashboard
 
-    /// The words after `view` that released versions know.
+    /// The names of views in earlier releases, which `view` still accepts but does not offer.
     private static let formerViews: [String: Action] = [
         "projector": .view(.open(.map)), "everything": .view(.open(.statistics)),
         "details": .view(.zoom(true)),
     ]
 
-    /// The commands that exist only on the dashboard. In a row, the action after the name is the
-    /// meaning of the command without an argument, and the closure parses its argument.
+    /// The commands that exist only on the dashboard. In a row made by `command`, `alone` is the
+    /// action without an argument, and the closure gets the one argument as a string. In a row made
+    /// by the initializer, the closure gets all `Arguments`.
     static let commands: [TypedCommand] = [
-        command("save", .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
+        command("save", alone: .output(.saveTopology(nil)), example: "mine.dot, mine.json") {
             .output(.saveTopology($0))
         },
-        command("play", .time(.pause(false))),
-        command("again", .run(.again)),
-        command("reset", .run(.reset)),
-        command("shortest", .run(.shrink)),
-        command("step", .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
+        command("play", alone: .time(.pause(false))),
+        command("again", alone: .run(.again)),
+        command("reset", alone: .run(.reset)),
+        command("shortest", alone: .run(.shrink)),
+        command("step", alone: .time(.step(nil)), choices: StepUnit.all.map(\.name)) {
             .time(.step(try StepUnit(text: $0)))
         },
-        command("back", .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
+        command("back", alone: .time(.stepBack(nil)), choices: StepUnit.all.map(\.name)) {
             .time(.stepBack(try StepUnit(text: $0)))
         },
         command("seek", example: "8.2, 1:08, or live") {
             $0 == "live" ? .time(.goLive) : .time(.seek(try Instant(text: $0)))
         },
-        command("value", .selection(.toggleValue), example: "124, slowest, or Enter for the newest")
-        {
+        command(
+            "value", alone: .selection(.toggleValue),
+            example: "124, slowest, or Enter for the newest"
+        ) {
             $0 == "slowest" ? .selection(.slowestValue) : .selection(.follow(try ValueID(text: $0)))
         },
         TypedCommand(name: "messages", choices: MessageAction.scopeWords, example: "all, or n1 n4")
@@ -165,10 +173,11 @@ struct TypedCommand: Sendable {
             }
             return .view(.show(shortcut.pane))
         },
-        command("uplink", .view(.toggleUplink)),
-        command("zoom", .view(.zoom(nil))),
+        command("uplink", alone: .view(.toggleUplink)),
+        command("zoom", alone: .view(.zoom(nil))),
         command(
-            "histogram", .display(.histogram(nil)), choices: LatencyMeasure.allCases.map(\.rawValue)
+            "histogram", alone: .display(.histogram(nil)),
+            choices: LatencyMeasure.allCases.map(\.rawValue)
         ) {
             .display(.histogram(try choice($0, of: "measure")))
         },
@@ -184,17 +193,26 @@ struct TypedCommand: Sendable {
         TypedCommand(name: "race", choices: BareWord.names) {
             try race(of: $0.scenario, against: $0.words)
         },
-        command("select", example: "n3", node: { .selection(.node($0)) }),
+        TypedCommand(name: "select", choices: [], example: "n3") { try selectAction($0) },
         TypedCommand(name: "lesson", choices: Lesson.completions) { try lessonAction($0.words) },
         TypedCommand(
             name: "export", choices: [],
             example:
                 "run.json, run.csv, screen.svg, screen.txt, last.cast, messages, or Enter for all"
         ) { try exportAction($0.words) },
-        command("share", .output(.share)),
-        command("help", .help(.toggle)),
-        command("quit", .quit),
+        command("share", alone: .output(.share)),
+        command("help", alone: .help(.toggle)),
+        command("quit", alone: .quit),
     ]
+
+    /// Parses the arguments of `select NODE`.
+    private static func selectAction(_ arguments: Arguments) throws -> Action {
+        let references = arguments.references
+        guard references.count == 1 else {
+            throw ValidationError("'select' needs one word, such as 'select n3'")
+        }
+        return .selection(.node(try arguments.nodes.node(references[0])))
+    }
 
     /// Parses the arguments of `lesson [NAME [CHAPTER]]`.
     private static func lessonAction(_ words: [String]) throws -> Action {
@@ -217,6 +235,7 @@ struct TypedCommand: Sendable {
         }
         guard let path = words.first else { return .output(.export(nil)) }
 
+        // The extension says what to write: a topology, a diagram of messages, or anything else.
         let isGraphviz = path.hasSuffix(".dot") || path.hasSuffix(".gv")
         if isGraphviz { return .output(.saveTopology(path)) }
 
@@ -224,25 +243,27 @@ struct TypedCommand: Sendable {
         return isMermaid ? .message(.export(path)) : .output(.export(path))
     }
 
-    /// Returns a command that takes at most one argument. Without an argument it means `alone`. The
-    /// argument is parsed by `read`, or is a node name that is passed to `node`.
+    /// Returns a command that takes at most one argument.
+    ///
+    /// - Parameters:
+    ///   - alone: The action without an argument; nil if the argument is required.
+    ///   - example: Examples of the argument, separated by commas.
+    ///   - parseArgument: Returns the action for an argument; nil if the command takes none.
     private static func command(
-        _ name: String, _ alone: Action? = nil, choices: [String] = [], example: String? = nil,
-        read: (@Sendable (String) throws -> Action)? = nil,
-        node: (@Sendable (NodeID) -> Action)? = nil
+        _ name: String, alone: Action? = nil, choices: [String] = [], example: String? = nil,
+        parseArgument: (@Sendable (String) throws -> Action)? = nil
     ) -> TypedCommand {
         TypedCommand(name: name, choices: choices, example: example) { arguments in
             let words = arguments.words
             if words.isEmpty, let alone { return alone }
-            if words.count == 1, let read { return try read(words[0]) }
-            if let node, arguments.references.count == 1 {
-                return node(try arguments.nodes.node(arguments.references[0]))
-            }
+            if words.count == 1, let parseArgument { return try parseArgument(words[0]) }
 
-            let sample = (example ?? "").prefix { $0 != "," }
+            // The number of words is wrong.
+            let requiresArgument = alone == nil
+            let firstExample = (example ?? "").prefix { $0 != "," }
             throw ValidationError(
-                alone == nil
-                    ? "'\(name)' needs one word, such as '\(name) \(sample)'"
+                requiresArgument
+                    ? "'\(name)' needs one word, such as '\(name) \(firstExample)'"
                     : "'\(name)' does not need '\(words.last ?? "")': leave it out")
         }
     }

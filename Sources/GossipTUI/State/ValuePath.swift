@@ -11,37 +11,40 @@ struct ValuePath: Hashable {
         let source: NodeID
         let destination: NodeID
         var times: HopTimes
-        /// False if a repair brought the value, such as anti-entropy or a request.
+        /// True if the protocol's usual forwarding brought the value. False if a repair did, such
+        /// as anti-entropy or a request.
         let isPushed: Bool
-        /// The number of copies of the same message that were before it in the sender's uplink.
+        /// The number of messages with the same values that the sender queued just before this one.
         let earlierCopyCount: Int
         /// The fault that explains the wait before the hop; nil if none does.
         var fault: FaultLog.Period?
-        /// The node that the fault struck; nil if it only cut the link. It has no meaning without
-        /// a `fault`.
+        /// The node that `fault` crashed, paused or cut off; nil for a cut that only blocked the
+        /// link. It has no meaning while `fault` is nil.
         var faultyNode: NodeID?
-        /// True if the receiver had held the value before a crash.
+        /// True if `fault` is a crash, and the receiver had already got the value once before.
         var isRecovery = false
     }
 
     let value: ValueID
     /// The hops from the origin; at least one.
     let hops: [Hop]
-    /// True if the user has chosen the node. Otherwise it is the latest to have got the value.
+    /// True if the user has chosen the destination. Otherwise the path leads to the node that got
+    /// the value last.
     let isChosen: Bool
 
-    /// Creates the path to `node`, or to the last node if that is nil. Returns nil if no other node
-    /// has sent the value there. O(arrivals).
+    /// Creates the path to `node` or, if that is nil, to the node that got the value last. Returns
+    /// nil if no other node has sent the value there. O(arrivals).
     init?(of value: ValueID, to node: NodeID? = nil, in run: WatchedRun) {
-        guard let arrivals = run.arrivals(of: value),
-            let end = node ?? arrivals.arrivals.last?.node
+        guard let allArrivals = run.arrivals(of: value),
+            let end = node ?? allArrivals.arrivals.last?.node
         else { return nil }
         self.value = value
         isChosen = node != nil
 
         let validationTime = run.currentScenario.broadcastProtocol.validationTime
-        hops = arrivals.path(to: end, validationTime: validationTime).compactMap { arrival, times in
-            Hop(endingIn: arrival, of: arrivals, times: times, in: run)
+        let path = allArrivals.path(to: end, validationTime: validationTime)
+        hops = path.compactMap { arrival, times in
+            Hop(endingIn: arrival, of: allArrivals, times: times, in: run)
         }
         if hops.isEmpty { return nil }
     }
@@ -73,11 +76,15 @@ extension ValuePath.Hop {
             isPushed: arrival.kind == .dissemination,
             earlierCopyCount: arrival.transmission.earlierCopyCount)
 
-        // There are two candidates: a fault that blocked the hop while the value waited at the
-        // sender, and an outage of the receiver that ended while the value was spreading.
+        // The first candidate for `fault` is one that blocked the hop while the value waited at the
+        // sender.
         let sentAt = arrival.sentAt ?? arrival.at
-        let wait = (sentAt - max(.zero, times[.waiting]))...sentAt
-        let blockage = run.faultLog.obstacle(from: source, to: destination, during: wait)
+        let waitStart = sentAt - max(.zero, times[.waiting])
+        let blockage = run.faultLog.obstacle(
+            from: source, to: destination, during: waitStart...sentAt)
+
+        // The second is the receiver's latest crash or pause that ended between the start of the
+        // value and its arrival here.
         let outage = run.faultLog.outages(of: destination).last {
             (allArrivals.acceptedAt...arrival.at).contains($0.end)
         }
@@ -86,7 +93,8 @@ extension ValuePath.Hop {
             fault = blockage.period
             faultyNode = blockage.node
         } else {
-            // However short a crash is, it erases what the node had, and what was on its way.
+            // Even a short crash can lose the node's values, and the messages on their way to it.
+            // So if a repair had to bring the value, the crash is the explanation.
             let isRepairAfterCrash = outage?.obstacle == .crash && !isPushed
             fault = isRepairAfterCrash ? outage : nil
             faultyNode = destination
@@ -98,10 +106,12 @@ extension ValuePath.Hop {
             }
         }
 
-        // A message that arrived just as its receiver resumed spent part of its time waiting there.
-        if outage?.obstacle == .pause, outage?.end == arrival.at {
-            let link = run.currentScenario.network.latency(from: source, to: destination)
-            self.times.countPause(beyond: link.mean)
+        // A paused node gets its messages when it resumes. The time for which the message waited
+        // has so far been counted as flight, so move the excess over the link's latency to `pause`.
+        let arrivedAtEndOfPause = outage?.obstacle == .pause && outage?.end == arrival.at
+        if arrivedAtEndOfPause {
+            let latency = run.currentScenario.network.latency(from: source, to: destination)
+            self.times.countPause(beyond: latency.mean)
         }
     }
 }

@@ -2,24 +2,28 @@ import Engine
 
 /// The user's position in the pane that shows which values each node holds, with a column for each
 /// value.
+///
+/// Values are numbered from 0, in the order of their start. The pane shows a window of them:
+///
+///     0 ··· oldestInReach ··· [ the pane's columns ] end ··· valueCount
 struct ValuesBrowser: Hashable {
     /// The number of values by which the pane can scroll back.
     static let maxDepth = 5_000
 
-    /// One more than the newest value in the pane; nil to show the newest values.
+    /// The number of the value after the pane's last column; nil to keep showing the newest values.
     var end: Int?
 
     /// Scrolls by `columns`, to newer values if positive, in a run with `valueCount` values.
     mutating func scroll(by columns: Int, valueCount: Int) {
-        let wanted = (end ?? valueCount) + columns
-        guard wanted < valueCount else {
+        let wantedEnd = (end ?? valueCount) + columns
+        guard wantedEnd < valueCount else {
             end = nil
             return
         }
 
-        // At least the oldest value within reach stays in the pane.
-        let oldest = max(0, valueCount - Self.maxDepth)
-        let lowestEnd = min(valueCount, oldest + 1)
-        end = max(wanted, lowestEnd)
+        // Scrolling back stops when the last column has the oldest value within reach.
+        let oldestInReach = max(0, valueCount - Self.maxDepth)
+        let lowestEnd = min(valueCount, oldestInReach + 1)
+        end = max(wantedEnd, lowestEnd)
     }
 }

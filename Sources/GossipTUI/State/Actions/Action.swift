@@ -9,6 +9,9 @@ import Lessons
 /// `DashboardState.apply` makes the changes that concern only the screen. Work that needs the
 /// clusters, a file or time is returned as an `Effect`. Most cases wrap one of the enums below,
 /// which group the requests by subject.
+///
+/// A *run* is one execution of a cluster from time 0. The *playground* is the main screen. *Real
+/// nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Action: Hashable {
     case quit
     /// Closes the open popup or the selection, or leaves the mode.
@@ -57,6 +60,7 @@ enum InputAction: Hashable {
     case type(String)
     /// Edits the command line with a key.
     case edit(Key)
+    /// Runs the text of the command line.
     case runLine
     /// Explains that pasted text is ignored outside the command line.
     case refusePaste
@@ -97,16 +101,16 @@ enum ViewAction: Hashable {
     case zoom(Bool?)
     /// Scrolls the log or the values by this many lines, down if positive.
     case scroll(Int)
-    /// Shows these events in the log; nil for the next filter.
+    /// Shows only the events that pass this filter in the log; nil for the next filter.
     case filterLog(LogFilter?)
 }
 
-/// A request about the selected node or the followed value.
+/// A request about the selected node, or about the *followed* value, whose spread the map shows.
 enum SelectionAction: Hashable {
     /// Selects the next node in this direction.
     case move(Direction)
     case node(NodeID)
-    /// Follows the newest value, or stops following.
+    /// Follows the value on the map or else the newest, or stops following.
     case toggleValue
     case follow(ValueID)
     /// Follows the value with the longest latency.
@@ -123,7 +127,7 @@ enum TimeAction: Hashable {
     case faster
     case slower
     case speed(Speed)
-    /// Toggles whether real nodes stop at their first mistake.
+    /// Toggles whether real nodes stop at their next mistake.
     case stopAtMistake
     case nextStepUnit
     /// Advances by one step; nil repeats the last step unit.
@@ -136,14 +140,16 @@ enum TimeAction: Hashable {
     case goLive
 }
 
-/// A request that changes the cluster. Applied in the past, it replaces the rest of the run.
+/// A request that changes the cluster. If the user has rewound the run, the change replaces
+/// everything after the moment shown.
 enum ClusterAction: Hashable {
     case nextTopology
     case previousTopology
     case cycleBatchInterval
     /// Partitions the cluster in halves, or heals the partition.
     case toggleCut
-    /// Partitions the cluster along a straight line through its picture.
+    /// Partitions the cluster in halves that keep neighbours together, in place of any other
+    /// partition.
     case cutInHalves
     case openPartitionMenu
     case partition(PartitionKind)
@@ -154,7 +160,8 @@ enum ClusterAction: Hashable {
     case killOrRestart
     /// Pauses the selected node, or resumes it if it is paused.
     case pauseOrResume
-    /// Marks the selected node, or adds or removes the link between it and the marked node.
+    /// Takes the selected node as one end of a link. The second time, it takes the other end, and
+    /// adds or removes the link.
     case toggleLink
     /// Starts a new run with one more node, which is linked to the selected node.
     case addNode
@@ -169,6 +176,7 @@ enum RunAction: Hashable {
     /// Starts the run again.
     case again
     case newSeed
+    /// Starts a run with other settings.
     indirect case restart(Scenario)
     /// Prompts for other clusters to race against, or ends the race.
     case toggleRace
@@ -176,7 +184,7 @@ enum RunAction: Hashable {
     case race([Scenario], names: [String])
     /// Plays the opening animation.
     case intro
-    /// Starts the playground's first cluster.
+    /// Ends the opening animation, and starts the playground.
     case play
     /// Starts the cluster with which the program opened.
     case reset
@@ -184,17 +192,20 @@ enum RunAction: Hashable {
     case wave
     /// Returns to the previous run.
     case back
-    /// Starts or stops shrinking the failure, or shows the minimal run.
+    /// Starts or stops *shrinking*, the search for a minimal run that fails as this run did, or
+    /// shows the run that it has found.
     case shrink
 }
 
-/// A request about lessons.
+/// A request about lessons. A lesson, which the screen calls a course, is a series of chapters. A
+/// `LessonStep` is a chapter, or the puzzle that follows a chapter.
 enum LessonAction: Hashable {
-    /// Starts a chapter of the latest lesson; nil to resume or to leave that lesson.
+    /// Starts the chapter with this index in the latest lesson. Nil resumes that lesson or, if it
+    /// is on the screen, leaves it.
     case chapter(Int?)
-    /// Starts the chapter with this index; nil for the chapter at which the user left off.
+    /// Starts a lesson at the chapter with this index; nil for the chapter where the user left off.
     indirect case open(Lesson, chapter: Int?)
-    /// Starts a chapter, or the puzzle after it.
+    /// Opens a step at its beginning.
     indirect case step(LessonStep)
     /// Shows the list of courses with this selection; nil closes it.
     case showContents(ContentsSelection?)
@@ -204,7 +215,7 @@ enum LessonAction: Hashable {
     case forward
     /// Goes back within the chapter: from the answer to the question, and then to the text.
     case back
-    /// Shows the last frame of a chapter, or starts a puzzle.
+    /// Opens a step that the user goes back to: a chapter at its end, or a puzzle.
     indirect case returnTo(LessonStep)
     /// Shows or hides the chapter's further explanation.
     case toggleMore

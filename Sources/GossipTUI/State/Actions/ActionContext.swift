@@ -5,10 +5,12 @@ import Formats
 ///
 /// The parts of `DashboardState` get a context when they apply an action. A *refusal* is the text
 /// that tells the user why an action is not possible. The footer and the help use the same refusals
-/// to leave keys out.
+/// to leave keys out. *Real nodes* are the user's own programs, which run in place of a simulated
+/// cluster.
 struct ActionContext {
     let mode: Mode
     let cluster: ClusterState
+    /// The key bindings; `keys.watching` has those of the main screen.
     let keys: KeyMap
 
     /// Returns the reason why `feature` is missing now; nil if it is there.
@@ -39,35 +41,45 @@ struct ActionContext {
         }
     }
 
-    /// The bound actions that the help leaves out, because they never apply to this run.
+    /// The actions whose keys the help leaves out: those that need a missing feature, unless the
+    /// help lists the keys of that feature in any case.
     var inapplicableActions: [Action] {
         keys.watching.map(\.action).filter { action in
             action.features.contains { !$0.isAlwaysInHelp && refusal(of: $0) != nil }
         }
     }
 
-    /// Returns the keys that run the command `line`, such as `:heal`.
-    func typing(_ line: String) -> String { keys.label(for: .input(.type(""))) + line }
+    // MARK: Commands that notices suggest
 
-    /// Returns the keys that cut `nodes` off, such as `:partition n3,n7`.
+    /// Returns the text that the user types to run the command `line`, such as `:heal` for `heal`.
+    func typing(_ line: String) -> String {
+        let commandLineKey = keys.label(for: .input(.type("")))
+        return commandLineKey + line
+    }
+
+    /// Returns the text that the user types to cut `nodes` off, such as `:partition n3,n7`.
     func typingPartition(of nodes: NodeSet) -> String {
+        // One or two nodes are written out. `NodeGroup` shortens a longer list to ranges: `n3-n6`.
         let list =
             nodes.count <= 2
             ? nodes.map(\.description).joined(separator: ",") : "\(NodeGroup.nodes(nodes))"
 
-        // The nodes may have names of their own, which the command line must understand.
+        // The list calls the nodes n0, n1 … by their positions. Real nodes are addressed by their
+        // own names. Simulated nodes need their names only where a position would be misread.
         let snapshot = cluster.snapshot
-        let named =
-            cluster.realNodes == nil
-            ? snapshot.scenario.unambiguous(list) : snapshot.names.naming(list)
+        let isSimulated = cluster.realNodes == nil
+        let named = isSimulated ? snapshot.scenario.unambiguous(list) : snapshot.names.naming(list)
         return typing("partition \(named)")
     }
 
-    /// A partition of chosen nodes that works in this cluster.
+    /// An example of the command `partition` whose nodes exist: n3 and n4, or else n0.
     var partitionExample: String {
-        let indices = cluster.snapshot.scenario.nodeCount > 4 ? [3, 4] : [0]
+        let hasNode4 = cluster.snapshot.scenario.nodeCount > 4
+        let indices = hasNode4 ? [3, 4] : [0]
         return typingPartition(of: NodeSet(indices.map(NodeID.init)))
     }
+
+    // MARK: The end of the run
 
     /// Returns `effect` with its `notice`, or a refusal if the run is over. A move in a puzzle is
     /// always allowed, because it starts the run again.
@@ -76,8 +88,9 @@ struct ActionContext {
             return .perform(effect, notice: notice)
         }
 
-        // The code of a protocol file has failed.
-        if cluster.fileStatus.failure != nil {
+        // The user's protocol file has a mistake. Saving a corrected file loads it again.
+        let hasProtocolFileFailed = cluster.fileStatus.failure != nil
+        if hasProtocolFileFailed {
             return .notice(
                 "the run has stopped at an error: save the file, or go back with "
                     + keys.label(for: .time(.stepBack(nil))))

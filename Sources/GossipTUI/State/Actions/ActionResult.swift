@@ -5,14 +5,16 @@
 struct ActionResult: Hashable {
     /// The work that is left to `DashboardModel`; nil if there is none.
     var effect: Effect?
-    /// The response to the user, such as the reason for a refusal; nil for none.
+    /// The text for the user, such as the reason for a refusal; nil for none.
     var notice: String?
     /// A clause after the notice, with a command that the user may want to type; nil for none.
     var advice: String?
-    /// The keys that the notice offers. They have this meaning only while it is shown.
+    /// The keys that the notice names, such as 0 in "0 heals". These bindings apply only while the
+    /// notice is shown.
     var offeredKeys: [KeyBinding] = []
 
-    /// The whole response, to which the effect may add clauses.
+    /// The notice together with its advice and its keys. `DashboardModel` may append to it when it
+    /// performs the effect.
     var response: Notice {
         var response = Notice(notice ?? "")
         response.advice = advice
@@ -20,10 +22,11 @@ struct ActionResult: Hashable {
         return response
     }
 
-    /// Appends `clause` to the notice. Does nothing unless there are a clause, an effect and a
-    /// notice.
+    /// Appends `clause` to the notice, after a semicolon. A clause tells of a further consequence
+    /// of the effect, such as "anti-entropy is now on", so a result without an effect ignores it.
     mutating func add(_ clause: String?) {
-        if let clause, effect != nil { notice? += "; \(clause)" }
+        guard let clause, effect != nil, let text = notice else { return }
+        notice = "\(text); \(clause)"
     }
 
     /// The result of an action that needs neither an effect nor a notice.

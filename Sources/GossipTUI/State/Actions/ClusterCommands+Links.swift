@@ -31,23 +31,25 @@ extension ClusterCommands {
         }
     }
 
-    /// Handles a drag between two nodes. It adds a link if there is none, and removes a link that
-    /// the user has added. A link of the original topology is cut in both directions, or healed,
-    /// if the mode's `ModeTraits.Drag` is `cutOrLink`.
+    /// Handles a drag between two nodes. In the playground, it cuts or heals a link of the original
+    /// topology, and adds or removes any other link. In modes whose `ModeTraits.Drag` is not
+    /// `cutOrLink`, it does what `toggleLink` does.
     func join(_ source: NodeID, _ destination: NodeID) -> ActionResult {
-        guard max(source, destination).index < snapshot.neighbors.count else { return .done }
+        let bothNodesExist = max(source, destination).index < snapshot.neighbors.count
+        guard bothNodesExist else { return .done }
         if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }
 
-        let cutsOrHeals =
-            context.mode.traits.drag == .cutOrLink
-            && snapshot.hasLink(between: source, and: destination)
+        let isOriginalLink =
+            snapshot.hasLink(between: source, and: destination)
             && !snapshot.overlay.hasAddedLink(between: source, and: destination)
-        return cutsOrHeals
-            ? cutOrHeal([LinkGroup(between: source, and: destination)])
-            : toggleLink(source, destination)
+        if isOriginalLink, context.mode.traits.drag == .cutOrLink {
+            return cutOrHeal([LinkGroup(between: source, and: destination)])
+        }
+        return toggleLink(source, destination)
     }
 
-    /// Cuts the links, or heals them if each of them is cut already.
+    /// Cuts the links, or heals them if each of them is cut already. `links` is empty after a drag
+    /// across the map that has crossed no link.
     func cutOrHeal(_ links: [LinkGroup]) -> ActionResult {
         guard let first = links.first else { return .notice("no link crossed") }
 
@@ -57,33 +59,37 @@ extension ClusterCommands {
                 if case .cut(let cut) = fault { link.isSame(as: cut) } else { false }
             }
         }
-        return request(
-            links.map { areCut ? .healLinks($0) : .strike(.cut($0)) },
-            notice: areCut
-                ? "healed \(name)" : "cut \(name); do it again to heal"
-        )
+        if areCut { return request(links.map { .healLinks($0) }, notice: "healed \(name)") }
+        return request(links.map { .strike(.cut($0)) }, notice: "cut \(name); do it again to heal")
     }
 
-    /// Returns advice if `commands` have cut single links, and the cluster is still in one piece.
-    /// It suggests the partition that the user may have meant: "to cut 2 nodes off from the rest,
-    /// type :partition n3,n4".
+    /// Returns advice if `commands` have cut some links without partitioning the network. Messages
+    /// between other pairs of nodes still get through, so the advice suggests the partition that
+    /// the user may have meant: "to cut 2 nodes off from the rest, type :partition n3,n4".
     func adviceOnPartialCut(by commands: [LiveCommand]) -> String? {
         var cuts: [LinkGroup] = []
         for case .strike(.cut(let links)) in commands { cuts.append(links) }
         guard let cut = cuts.first, cut.isMutual else { return nil }
 
-        // Real nodes may not have got the commands yet.
+        // The cut is not in force yet if real nodes, the user's own programs, are still to get it.
         let isInForce = snapshot.faults.contains(.cut(cut))
+        // The sides of a partition are numbered from 0, so there is a side 1 only in a partition.
         let isPartitioned = snapshot.sides.contains(1)
         guard isInForce, !isPartitioned else { return nil }
 
-        // The user may have meant the nodes behind the cut links, or the ends of a single cut.
+        // Guess the nodes that the user wanted to cut off: those that the topology no longer
+        // connects to the rest, or else the nodes at both ends of a single cut.
         let nodeCount = snapshot.scenario.nodeCount
-        let ends = cut.sources.nodes(nodeCount: nodeCount).union(
-            cut.destinations.nodes(nodeCount: nodeCount))
-        guard let side = snapshot.nodesBehindCutLinks ?? (cuts.count == 1 ? ends : nil),
-            side.count < nodeCount
-        else { return nil }
+        let side: NodeSet
+        if let disconnected = snapshot.nodesBehindCutLinks {
+            side = disconnected
+        } else if cuts.count == 1 {
+            let sources = cut.sources.nodes(nodeCount: nodeCount)
+            side = sources.union(cut.destinations.nodes(nodeCount: nodeCount))
+        } else {
+            return nil
+        }
+        guard side.count < nodeCount else { return nil }
 
         let line = context.typingPartition(of: side)
         guard line.count <= Self.maxAdviceLength else { return nil }
@@ -102,17 +108,18 @@ extension ClusterSnapshot {
         }
     }
 
-    /// The smaller part of a topology that cut links divide; nil if they do not divide it.
+    /// The smaller of two groups: the nodes that n0 reaches over links that are not cut, and the
+    /// others. Nil if n0 reaches all nodes, or if `neighbors` does not list the links in use.
     fileprivate var nodesBehindCutLinks: NodeSet? {
         guard !ignoresLinks, !hasImplicitLinks else { return nil }
         var search = BreadthFirstSearch(openNeighbors)
-        guard !search.run(from: NodeID(0)).isComplete else { return nil }
+        let reachesAllNodes = search.run(from: NodeID(0)).isComplete
+        if reachesAllNodes { return nil }
 
-        let isReachedPartSmaller = 2 * search.reachedCount <= neighbors.count
-        return NodeSet(
-            neighbors.indices.map(NodeID.init).filter {
-                search.hasReached($0) == isReachedPartSmaller
-            })
+        let nodes: [NodeID] = neighbors.indices.map { NodeID($0) }
+        let isReachedPartSmaller = 2 * search.reachedCount <= nodes.count
+        if isReachedPartSmaller { return NodeSet(nodes.filter { search.hasReached($0) }) }
+        return NodeSet(nodes.filter { !search.hasReached($0) })
     }
 
     /// Returns true if either node sends to the other.
@@ -120,12 +127,15 @@ extension ClusterSnapshot {
         neighbors[one.index].contains(other) || neighbors[other.index].contains(one)
     }
 
-    /// Returns a clause to append to a notice if the new topology of `scenario` is not connected,
-    /// or if an edit or its file has a flaw. Otherwise the result is empty.
+    /// Returns a clause to append to a notice about the new topology of `scenario`, or else an
+    /// empty string. It has the first of these warnings: the topology is not connected, an edit has
+    /// no effect, or the file of an unedited topology has a flaw.
     func topologyWarning(in scenario: Scenario) -> String {
-        guard scenario.overlay != self.scenario.overlay else { return "" }
+        let isNewTopology = scenario.overlay != self.scenario.overlay
+        guard isNewTopology else { return "" }
 
-        let fileWarning = scenario.overlay.edits.isEmpty ? scenario.topologyWarnings.first : nil
+        let isEdited = !scenario.overlay.edits.isEmpty
+        let fileWarning = isEdited ? nil : scenario.topologyWarnings.first
         guard let warning = scenario.connectivityWarning ?? scenario.editWarning ?? fileWarning
         else { return "" }
         return "; \(warning)"
@@ -143,7 +153,7 @@ extension ClusterSnapshot {
 }
 
 extension LinkGroup {
-    /// Creates both directions between two nodes.
+    /// Creates the group of the two links between two nodes, one in each direction.
     init(between one: NodeID, and other: NodeID) {
         self.init(from: .nodes(NodeSet([one])), to: .nodes(NodeSet([other])), isMutual: true)
     }

@@ -7,6 +7,9 @@ import Formats
 /// There are two sorts of partitions. `cutInHalves` chooses the sides itself, and cuts the links
 /// between them (`Fault.cut`). A `PartitionKind` has random sides (`Fault.partition`). In the
 /// partition menu, the digits 1 to 5 choose a partition, and 0 heals.
+///
+/// There are also two ways to heal. `.healLinks` ends the fault of certain links, whereas `.heal`
+/// ends all faults of links that the user has caused, such as cuts and losses.
 extension ClusterCommands {
     func partition(_ kind: PartitionKind) -> ActionResult {
         guard snapshot.scenario.nodeCount <= kind.largestNodeCount else {
@@ -15,42 +18,51 @@ extension ClusterCommands {
         return request([.partition(kind)], notice: kind.notice)
     }
 
-    /// True if `toggleCut` would heal.
+    /// True if `toggleCut` would heal: some links are cut, and there is a fault that it can end.
     var toggleHeals: Bool {
-        !snapshot.blockedLinks.isEmpty && (snapshot.isHealable || !healCommands.isEmpty)
+        let hasCutLinks = !snapshot.blockedLinks.isEmpty
+        return hasCutLinks && (snapshot.isHealable || !commandsToHealPartitions.isEmpty)
     }
 
-    /// Heals all partitions, or partitions the cluster in halves if there are none. The notice
-    /// offers the digits of the partition menu, which released manuals promise after this key.
+    /// Heals if `toggleHeals` is true, and otherwise partitions the cluster in halves. While the
+    /// notice is shown, the digits of the partition menu work too.
     func toggleCut() -> ActionResult {
         let key = context.keys.label(for: .cluster(.toggleCut))
-        let otherPartitions = "1-5 pick another partition"
+        let digitsHint = "1-5 pick another partition"
 
-        var result: ActionResult
-        let offersHealing: Bool
-        if toggleHeals {
-            let commands = healCommands.isEmpty ? [.heal] : healCommands
-            let leavesFaults =
-                commands != [.heal] && snapshot.faults.count(where: \.isOfLinks) > commands.count
-            let healed =
-                leavesFaults
-                ? "partition healed: 0 heals the other links" : "healed: \(key) partitions again"
-            result = request(commands, notice: "\(healed), \(otherPartitions)")
-            offersHealing = leavesFaults
-        } else {
-            result = cutInHalves(offering: "\(key) or 0 heals, \(otherPartitions)")
-            offersHealing = true
+        guard toggleHeals else {
+            let result = cutInHalves(offering: "\(key) or 0 heals, \(digitsHint)")
+            return offeringDigits(with: result, includingHeal: true)
         }
+
+        // Heal the partitions. If the cut links form no partition, heal everything.
+        let commands = commandsToHealPartitions.isEmpty ? [.heal] : commandsToHealPartitions
+
+        // Each `.healLinks` ends one fault, so any further faults of links remain.
+        let linkFaultCount = snapshot.faults.count(where: \.isOfLinks)
+        let leavesFaults = commands != [.heal] && linkFaultCount > commands.count
+        let words =
+            leavesFaults
+            ? "partition healed: 0 heals the other links" : "healed: \(key) partitions again"
+        let result = request(commands, notice: "\(words), \(digitsHint)")
+        return offeringDigits(with: result, includingHeal: leavesFaults)
+    }
+
+    /// Returns `result` with the keys 1 to 5 of the partition menu, and with 0 if `includingHeal`
+    /// is true. A result without an effect, such as a refusal, offers no keys.
+    private func offeringDigits(with result: ActionResult, includingHeal: Bool) -> ActionResult {
         guard result.effect != nil else { return result }
 
+        var result = result
         result.offeredKeys = context.keys.partitionMenu.filter { binding in
-            binding.action == .cluster(.heal) ? offersHealing : binding.action != .close
+            if binding.action == .cluster(.heal) { return includingHeal }
+            return binding.action != .close
         }
         return result
     }
 
-    /// Partitions the cluster in halves, replacing any other partition. The notice has the
-    /// `offer`, or else the key that heals.
+    /// Partitions the cluster in halves, replacing any other partition. The notice ends with the
+    /// keys in `offer`, or else names the key that heals.
     func cutInHalves(offering offer: String? = nil) -> ActionResult {
         let (one, other) = snapshot.halves
         guard !other.isEmpty else { return .notice("a single node has no links to cut") }
@@ -58,25 +70,30 @@ extension ClusterCommands {
         let key = context.keys.label(for: .cluster(.toggleCut))
         let words = "partitioned: " + (offer ?? "\(key) heals")
         let links = LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
-        if snapshot.faults.contains(.cut(links)) { return .notice(words) }
-        return request(healCommands + [.strike(.cut(links))], notice: words)
+        let isCutAlready = snapshot.faults.contains(.cut(links))
+        if isCutAlready { return .notice(words) }
+        return request(commandsToHealPartitions + [.strike(.cut(links))], notice: words)
     }
 
-    /// The commands that heal the current partitions. Unless a partition is random, they leave
-    /// other faults of links in place.
-    private var healCommands: [LiveCommand] {
-        // A random partition cannot be identified by its links.
+    /// The commands that heal the current partitions; empty if there are none. Unless a partition
+    /// is random, they leave other faults of links in place.
+    private var commandsToHealPartitions: [LiveCommand] {
+        // The fault of a random partition does not list its links, which `.healLinks` would need.
         let isRandom = snapshot.faults.contains { if case .partition = $0 { true } else { false } }
         if isRandom { return [.heal] }
 
-        // A cut is a partition if it separates some nodes from all others, in both directions.
         return snapshot.faults.compactMap { fault in
-            guard case .cut(let links) = fault, links.isMutual,
-                case (.nodes(let one), .nodes(let other)) = (links.sources, links.destinations),
-                one.complement(nodeCount: snapshot.scenario.nodeCount) == other
-            else { return nil }
+            guard case .cut(let links) = fault, isPartition(links) else { return nil }
             return .healLinks(links)
         }
+    }
+
+    /// Returns true if cutting `links` separates some nodes from all others, in both directions.
+    private func isPartition(_ links: LinkGroup) -> Bool {
+        guard links.isMutual, case .nodes(let one) = links.sources,
+            case .nodes(let other) = links.destinations
+        else { return false }
+        return one.complement(nodeCount: snapshot.scenario.nodeCount) == other
     }
 }
 

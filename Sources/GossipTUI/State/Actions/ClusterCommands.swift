@@ -10,23 +10,25 @@ import Formats
 /// n3", or only the notice "n3 is down: it cannot broadcast".
 struct ClusterCommands {
     let context: ActionContext
-    /// True if the run ends in a verdict.
+    /// True if the run gets a *verdict* at its end: it has real nodes (the user's own programs), or
+    /// a challenge applies to it.
     let hasOutcome: Bool
     /// True if the user has chosen the *pace*, the rule by which clients send new values.
     let hasChosenPace: Bool
 
     var snapshot: ClusterSnapshot { cluster.snapshot }
     private var cluster: ClusterState { context.cluster }
+    private var isSimulated: Bool { cluster.realNodes == nil }
 
     /// Returns `commands` with their `notice`, or a refusal if they are impossible or useless.
     func request(_ commands: [LiveCommand], notice: String) -> ActionResult {
         let effective = commands.filter { unmetRequirement(of: $0) == nil }
         let reason = noOpReason(of: commands) ?? context.refusal(of: .cluster(.commands(effective)))
         if let reason {
-            // A typed `restart` without nodes becomes a command for each node, from n0 on. If none
-            // of them is down, the user may have meant the run.
-            let mayMeanRun =
-                effective.isEmpty && commands.count > 1 && commands[0] == .restart(NodeID(0))
+            // A typed `restart` without nodes becomes a command for each node, from n0 on. If no
+            // node is down, the user may have wanted to restart the run instead.
+            let restartsAllNodes = commands.count > 1 && commands[0] == .restart(NodeID(0))
+            let mayMeanRun = restartsAllNodes && effective.isEmpty
             return ActionResult(
                 notice: reason,
                 advice: mayMeanRun ? "to restart the run, type \(context.typing("again"))" : nil)
@@ -35,16 +37,17 @@ struct ClusterCommands {
         // New settings may call for another pace of the clients, which is one more command.
         var next = snapshot.scenario
         for case .change(let change) in effective { change.apply(to: &next) }
-        let paceCommands = pace(for: next).map { [LiveCommand.change(.pace($0))] } ?? []
-        return context.whileRunning(.commands(effective + paceCommands), notice: notice)
+        var allCommands = effective
+        if let pace = pace(for: next) { allCommands.append(.change(.pace(pace))) }
+        return context.whileRunning(.commands(allCommands), notice: notice)
     }
 
     /// Returns the pace that goes with the `next` settings; nil if the clients go on as they are.
-    /// `SteadyLoad` explains why batches need a pace of their own.
+    /// Batches save messages only if values keep coming, so they get a `SteadyLoad`.
     func pace(for next: Scenario) -> Workload.Pace? {
-        let mayChoose =
+        let mayChangePace =
             !hasChosenPace && context.mode.traits.isUserRun && cluster.isSingleSimulation
-        guard mayChoose, next != snapshot.scenario else { return nil }
+        guard mayChangePace, next != snapshot.scenario else { return nil }
         return SteadyLoad.pace(for: next, after: snapshot.scenario)
     }
 
@@ -80,10 +83,10 @@ struct ClusterCommands {
         }
     }
 
-    /// The effects of a crash and of a restart on a node's values.
+    /// The words after a node's name in the notices of a kill and of a restart.
     private var crashWords: (kill: String, restart: String) {
         // A real node may or may not store its values.
-        guard cluster.realNodes == nil else { return ("is killed", "restarts") }
+        guard isSimulated else { return ("is killed", "restarts") }
         guard snapshot.scenario.hasDurableNodes else {
             return ("is killed and loses its values", "restarts without any values")
         }
@@ -95,19 +98,26 @@ struct ClusterCommands {
 
     // MARK: Settings
 
-    /// Switches to the next or the previous topology that allows this many nodes.
+    /// True if the model may start a new run for a topology or batch interval whose effect the
+    /// present run cannot show. It does so only in modes that demonstrate each command's effect.
+    private var modeAllowsNewRun: Bool { context.mode.traits.demonstratesCommands }
+
+    /// Switches to the next (`offset` 1) or the previous (-1) topology that allows this many nodes.
     func switchTopology(by offset: Int, in exploration: Exploration) -> ActionResult {
-        let next = snapshot.scenario.topology(offset: offset, own: exploration.topologies.own)
+        let userGraph = exploration.topologies.own
+        let next = snapshot.scenario.topology(offset: offset, own: userGraph)
         let remark = snapshot.isTopologyUnused ? ": the nodes do not use its links" : ""
 
-        // If the nodes ignore the topology, a new run would only repeat the verdict or the result.
+        // If the run gets a verdict or is over, another topology usually means a new run. With
+        // nodes that ignore the topology, that run would only repeat this one.
         if snapshot.isTopologyUnused, hasOutcome || cluster.isOver {
             return .notice("the topology has no effect\(remark)")
         }
 
+        // `request` refuses commands once the run is over. Pass them on directly instead, so that
+        // the model starts a new run with the topology.
         let commands: [LiveCommand] = [.change(.overlay(next))]
-        // `request` would refuse after the end of a run. The model gives the topology a new run.
-        if cluster.isOver, cluster.realNodes == nil, context.mode.traits.demonstratesCommands {
+        if cluster.isOver, isSimulated, modeAllowsNewRun {
             return .perform(.commands(commands), notice: "topology \(next.title)")
         }
         return request(
@@ -116,9 +126,11 @@ struct ClusterCommands {
 
     /// Switches to the next batch interval, in the order of `nextBatchInterval(of:)`.
     func cycleBatchInterval(in exploration: inout Exploration) -> ActionResult {
-        let settings = snapshot.scenario.protocolFile?.declarations?.settings ?? []
-        if let own = settings.first(where: { $0.name == "batch_interval" }) {
-            return .notice("the file has its own batches: change them with :set \(own.name)=0.1")
+        // The user's protocol file may do its own batching.
+        let fileSettings = snapshot.scenario.protocolFile?.declarations?.settings ?? []
+        if let setting = fileSettings.first(where: { $0.name == "batch_interval" }) {
+            return .notice(
+                "the file has its own batches: change them with :set \(setting.name)=0.1")
         }
         if let inactiveReason = Parameter.batchInterval.inactiveReason(in: snapshot.scenario) {
             return .notice("batches have no effect: \(inactiveReason)")
@@ -126,20 +138,28 @@ struct ClusterCommands {
 
         var next = snapshot.scenario.broadcastProtocol
         let interval = Self.nextBatchInterval(of: next)
-        // The choice about empty batches must outlast the part of the cycle without batches.
+
+        // `.eager`, which means no batches, has no place for the option to send empty batches. So
+        // `exploration` remembers that option until the cycle returns to batches.
         if case .every(_, let sendsEmpty) = next.batching {
             exploration.sendsEmptyBatches = sendsEmpty
         }
-        next.batching =
-            interval.map { .every($0, sendsEmpty: exploration.sendsEmptyBatches) } ?? .eager
 
+        let words: String
+        if let interval {
+            next.batching = .every(interval, sendsEmpty: exploration.sendsEmptyBatches)
+            words = "a batch every \(interval.spaced)"
+        } else {
+            next.batching = .eager
+            words = "no batching: values are sent at once"
+        }
         let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
-        let words =
-            interval.map { "a batch every \($0.spaced)" } ?? "no batching: values are sent at once"
 
-        // `request` would refuse after a verdict. The model gives the next batches a new run.
-        let hasVerdict = cluster.phase == .finished && hasOutcome && snapshot.faults.isEmpty
-        if hasVerdict, cluster.isSingleSimulation, context.mode.traits.demonstratesCommands {
+        // `request` refuses commands once the run is over. Pass them on directly instead, so that
+        // the model starts a new run for another verdict. This is not done while faults are active,
+        // because a new run would end those that the user has caused.
+        let wantsNewVerdict = cluster.phase == .finished && hasOutcome && snapshot.faults.isEmpty
+        if wantsNewVerdict, cluster.isSingleSimulation, modeAllowsNewRun {
             return .perform(.commands(commands), notice: words)
         }
         return request(commands, notice: words)
@@ -151,12 +171,12 @@ struct ClusterCommands {
     ///
     /// The cycle begins with the 50 ms of the article that the project follows, so the shortest
     /// interval comes last. A protocol that always batches skips "none".
-    private static func nextBatchInterval(of spreading: BroadcastProtocol) -> TimeSpan? {
+    private static func nextBatchInterval(of broadcastProtocol: BroadcastProtocol) -> TimeSpan? {
         let ascending: [TimeSpan] = [50, 100, 200, 500].map { .milliseconds($0) }
         let shortest = TimeSpan.milliseconds(20)
-        let present = spreading.batching.interval ?? .zero
+        guard let present = broadcastProtocol.batching.interval else { return ascending[0] }
 
-        if present == shortest && !spreading.traits.sending.alwaysBatches { return nil }
+        if present == shortest && !broadcastProtocol.traits.sending.alwaysBatches { return nil }
         return ascending.first { $0 > present } ?? shortest
     }
 
@@ -174,7 +194,7 @@ struct ClusterCommands {
 
         // Healing certain links that have no fault.
         if case .healLinks(let links)? = commands.first {
-            let hasFault = snapshot.faults.contains { $0.links.map(links.isSame) ?? false }
+            let hasFault = snapshot.faults.compactMap(\.links).contains(where: links.isSame)
             if !hasFault {
                 return snapshot.names.naming("\(links)")
                     + " has no fault to heal; :heal alone ends the faults of all links"
@@ -201,8 +221,8 @@ struct ClusterCommands {
         return clauses.joined(separator: "; ")
     }
 
-    /// Returns the node of a restart or a resumption, and the word for the state that it would have
-    /// to be in; nil if it is in that state, and for all other commands.
+    /// Returns the requirement that `command` does not meet: a restart needs a node that is "down",
+    /// and a resumption needs one that is "paused". Nil if it is met, and for all other commands.
     private func unmetRequirement(of command: LiveCommand) -> (node: NodeID, state: String)? {
         // In a race, it is enough if the command changes one of the clusters.
         let isInState = { (node: NodeID, state: NodeState) in

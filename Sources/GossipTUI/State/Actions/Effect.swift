@@ -7,41 +7,47 @@ import Search
 ///
 /// `DashboardState` has only snapshots of the clusters. So it returns an effect in its
 /// `ActionResult`, and `DashboardModel`, which owns the running clusters, performs it.
+///
+/// A *run* is one execution of a cluster from time 0. The model keeps a stack of previous runs, to
+/// which the user can return.
 enum Effect: Hashable {
     case quit
 
     // MARK: The clusters
 
-    /// Shows a moment of the part of the run that has been simulated.
+    /// Jumps to a moment that has already been simulated.
     case seek(Instant)
     case step(StepUnit)
     case stepBack(StepUnit)
-    /// Runs to the waypoint as fast as possible.
+    /// Simulates as fast as possible, up to the time or the event of the waypoint.
     case advance(Waypoint)
     /// Applies commands, in order.
     case commands([LiveCommand])
     case message(MessageEffect)
-    /// Removes the earlier run from the charts, which show it after a change in the past has
-    /// replaced it.
+    /// Removes the earlier run from the charts. When the user rewinds and changes something, the
+    /// rest of the run is replaced, but the charts keep showing it for comparison.
     case hideEarlierRun
     /// Takes the comparison of a change off the screen.
     case closeComparison(ChangeID)
 
     // MARK: Other runs
 
+    /// Starts a variation of the present run, such as one with another seed or topology.
     indirect case restart(Scenario)
-    /// Starts a cluster as the program does, without a comparison with the present run.
+    /// Starts an unrelated cluster, as at the program's start. Unlike `restart`, it is not compared
+    /// with the present run.
     indirect case open(Scenario)
     /// Starts one cluster, or several side by side.
     case start([Chapter.Scene])
-    /// Repeats the run of each cluster with its protocol file from this list; nil for no change.
+    /// Repeats the run with other protocol files. Entry i is the new file of cluster i, or nil if
+    /// that cluster stays as it is.
     case replay([ProtocolFile?])
     /// Continues with the first cluster of a race.
     case endRace
     /// Starts a chapter, or the puzzle after it. With `atAnswer`, a chapter opens at its end.
     indirect case openLesson(LessonStep, atAnswer: Bool = false)
     case puzzle(PuzzleAction)
-    /// Plays the small failing run that shrinking has found.
+    /// Plays the result of *shrinking*: a minimal run that fails as the user's run did.
     indirect case showMinimalRun(MinimalRun)
     /// Returns to the previous run, and then performs the action there, if one is given.
     case popRun(then: RunAction? = nil)
@@ -55,14 +61,15 @@ enum Effect: Hashable {
     /// Shows and copies this command, or the command that repeats the run if nil.
     case share(String?)
 
-    /// Returns true if the effect replaces the run of `cluster`, and the user could return to that.
-    /// A new run of real nodes ends the previous run for good.
+    /// Returns true if the effect replaces the run of `cluster`, and the user could return to that
+    /// run. A new run of real nodes, the user's own programs, ends their previous run for good.
     func canBeUndone(in cluster: ClusterState) -> Bool {
-        switch self {
+        let isSimulated = cluster.realNodes == nil
+        return switch self {
         case .showMinimalRun: true
-        case .restart, .open, .start, .replay, .openLesson: cluster.realNodes == nil
-        // A command in the past replaces the rest of the run.
-        case .commands: cluster.realNodes == nil && cluster.isPast
+        case .restart, .open, .start, .replay, .openLesson: isSimulated
+        // A command at a moment to which the user has rewound replaces the rest of the run.
+        case .commands: isSimulated && cluster.isPast
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .endRace, .puzzle, .popRun, .export, .saveTopology, .share:
             false
@@ -70,17 +77,19 @@ enum Effect: Hashable {
     }
 }
 
-/// The work on the single messages of the sequence diagram. Only the model has all messages.
+/// The work on individual messages in the sequence diagram. It is left to the model, because the
+/// state does not hold all messages of the run.
 enum MessageEffect: Hashable {
     /// Fetches the messages that pass a new filter.
     case fetch
     /// Moves the selection by this many rows of the diagram.
     case move(Int)
-    /// Selects the message that this event sent.
+    /// Selects the message that the event with this number sent.
     case selectEvent(Int)
+    /// Selects the message with this number.
     case selectNumber(Int)
     /// Drops, duplicates or delays a message.
     case alter(MessageCommand)
-    /// Writes the diagram to a file; nil for files of both kinds.
+    /// Writes the diagram to a file of this name, or to a file of each format if nil.
     case export(String?)
 }

@@ -6,31 +6,33 @@ import Engine
 /// missing. For example, changing the topology needs `clusterSettings`, which a race lacks.
 /// *Real nodes* are the user's own programs, which run in place of a simulated cluster.
 enum Feature {
-    /// Further simulated clusters, for a race or a lesson.
+    /// Starting other simulated clusters, as for a race or a lesson. Real nodes lack it.
     case simulator
+    /// Real nodes, which a simulated cluster lacks.
     case realNodes
-    /// A protocol whose settings the dashboard controls.
+    /// Protocol settings that the dashboard controls. Real nodes decide on their own how to send.
     case protocolSettings
-    /// A workload whose nodes spread values.
+    /// Nodes that spread values. Real nodes lack it if their workload has no values to spread.
     case values
-    /// Clients that broadcast.
+    /// Clients that broadcast. Real nodes lack it under the same condition as `values`.
     case broadcasts
+    /// A topology. Real nodes lack it under the same condition as `values`.
     case topology
-    /// A number of nodes that can change.
+    /// A number of nodes that can change. That of real nodes is fixed.
     case nodeCount
-    /// The single messages of a cluster.
+    /// The list of individual messages. A race lacks it, because each cluster has its own.
     case messages
-    /// Dropping, duplicating and delaying a single message.
+    /// Dropping, duplicating and delaying an individual message. Real nodes and races lack it.
     case messageCommands
-    /// The panes of the views.
+    /// The usual views with their panes. A race has a screen of its own.
     case panes
-    /// A single topology and protocol, which can change.
+    /// Changing the topology or the protocol. In a race, each cluster keeps its own.
     case clusterSettings
-    /// Nodes that run, and are not just recorded.
+    /// Nodes that run. They are missing if only a recording of real nodes is shown.
     case liveNodes
-    /// Nodes that use the links of the given topology.
+    /// Nodes that use the links of the given topology. Real nodes may form their own instead.
     case givenLinks
-    /// Nodes that accept a command at the moment shown.
+    /// Nodes that accept a command now. Real nodes do not while they start, or after a rewind.
     case commands
 
     /// True if the help lists the keys that need the feature even while it is missing.
@@ -45,7 +47,7 @@ enum Feature {
 }
 
 extension Action {
-    /// The features that the action needs. A refusal names the first that is missing.
+    /// The features that the action needs. A refusal gives the reason for the first missing one.
     var features: [Feature] {
         switch self {
         case .quit, .close, .point, .help, .menu, .input, .puzzle: []
@@ -76,7 +78,7 @@ extension Action {
 extension ViewAction {
     fileprivate var features: [Feature] {
         switch self {
-        // A race has maps, spreads and statistics of its own.
+        // These views work in a race too, which draws its own versions of them.
         case .toggleStatistics, .toggleSpread, .open(.map), .open(.spread), .open(.statistics): []
         case .show(.value), .show(.tradeOff): [.values, .panes]
         case .next, .previous, .open, .show, .toggleUplink, .zoom, .scroll, .filterLog: [.panes]
@@ -95,20 +97,20 @@ extension ClusterAction {
         case .toggleCut, .cutInHalves, .openPartitionMenu, .partition, .heal, .killOrRestart,
             .pauseOrResume:
             [.liveNodes, .commands]
-        case .commands(let commands): commands.flatMap(\.equivalentAction.features)
+        case .commands(let commands): commands.flatMap(\.features)
         }
     }
 }
 
 extension LiveCommand {
-    /// The action of a key that needs the same features as this command.
-    fileprivate var equivalentAction: ClusterAction {
+    /// The features that the command needs. A broadcast, a new topology and a new protocol need the
+    /// same features as the keys for them.
+    fileprivate var features: [Feature] {
         switch self {
-        case .broadcast(let node): .broadcast(at: node)
-        case .change(let change) where change.overlay != nil: .nextTopology
-        case .change(.broadcastProtocol): .cycleBatchInterval
-        // Any other command needs only what a fault needs.
-        default: .heal
+        case .broadcast(let node): ClusterAction.broadcast(at: node).features
+        case .change(let change) where change.overlay != nil: ClusterAction.nextTopology.features
+        case .change(.broadcastProtocol): ClusterAction.cycleBatchInterval.features
+        default: [.liveNodes, .commands]
         }
     }
 }

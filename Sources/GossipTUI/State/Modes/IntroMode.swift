@@ -1,14 +1,15 @@
 import Engine
 
-/// The opening animation. Its end, or any key, starts the playground.
+/// The opening animation. Its end, the mouse, or any key that does not quit starts the
+/// *playground*, the main screen. The action for that is `.run(.play)`.
 struct IntroMode: ModeBehavior, Hashable {
-    /// The line below the caption.
+    /// The hint at the keys, which the screen shows below the animation's caption.
     static let keysText = "any key: try it yourself   q: quit"
 
     /// Returns true if a key that ends the intro then also performs its usual `action`.
     ///
-    /// That holds for the keys that the README tells the user to try. Any other key was perhaps
-    /// pressed as "any key", without the wish for its action.
+    /// That holds for the keys that the README tells the user to try. The user may have pressed any
+    /// other key only because the screen says "any key", and would be surprised by its action.
     static func passesOn(_ action: Action) -> Bool {
         [
             .cluster(.nextTopology), .cluster(.toggleCut), .cluster(.cycleBatchInterval),

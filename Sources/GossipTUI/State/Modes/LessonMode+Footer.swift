@@ -6,6 +6,9 @@ import Lessons
 ///
 /// A lesson's own keys are not in the main screen's key table, so they are listed here by hand.
 /// They must agree with `action(for:in:)`. `LessonScreen` shows as many entries as fit.
+///
+/// `shown` is the chapter on the screen. Its `stage` says whether its run is playing, or has
+/// stopped for the text (`reading`), the question (`asking`) or the answer (`answered`).
 extension LessonMode {
     /// An entry of the footer.
     struct Entry {
@@ -32,7 +35,8 @@ extension LessonMode {
 
     /// Returns the entries of the footer, most important first.
     func footerEntries(in state: DashboardState, isNarrow: Bool) -> [Entry] {
-        if shown.contents != nil { return Self.courseListEntries }
+        let isCourseListOpen = shown.contents != nil
+        if isCourseListOpen { return Self.courseListEntries }
         guard let puzzle = shown.puzzle else {
             return chapterEntries(in: state, isNarrow: isNarrow)
         }
@@ -55,23 +59,27 @@ extension LessonMode {
 
         // Moving through the chapter.
         if stage == .asking {
-            entries.append(Entry(keys: "1-\(chapter.question?.choices.count ?? 0)", "choose"))
+            let choiceCount = chapter.question?.choices.count ?? 0
+            entries.append(Entry(keys: "1-\(choiceCount)", "choose"))
         }
         let isEndOfLesson = stage == .answered && shown.step.next == nil
         if !isEndOfLesson { entries.append(Entry(.right, forwardWord(at: stage))) }
-        if backward != nil { entries.append(Entry(.left, "back")) }
+        let canGoBack = backwardAction != nil
+        if canGoBack { entries.append(Entry(.left, "back")) }
         if !stage.isStill {
             let isPaused = state.run.clock.playback == .paused
             entries.append(Entry(" ", isPaused ? "resume" : "pause"))
         }
 
-        // Another text, or another measure of the curves.
+        // `m` swaps the answer for further reading, or the question for the text before it.
         if stage == .answered && !chapter.more.isEmpty {
             entries.append(Entry("m", shown.showsMore ? "less" : "more"))
         }
         if stage == .asking {
             entries.append(Entry("m", shown.showsMore ? "question" : "text"))
         }
+
+        // `y` switches the curves to their other measure.
         if chapter.view.hasCurves { entries.append(Entry("y", shown.measure.other.word)) }
 
         // The keys of every stage.
@@ -85,10 +93,12 @@ extension LessonMode {
 
     /// Returns the word for the right arrow, which names what comes next.
     private func forwardWord(at stage: ChapterState.Stage) -> String {
-        switch stage {
+        let hasQuestion = shown.chapter.question != nil
+        let isFollowedByPuzzle = shown.step.exercise != nil
+        return switch stage {
         case .watching, .asking, .answering: "continue"
-        case .reading: shown.chapter.question == nil ? "continue" : "question"
-        case .answered: shown.step.exercise == nil ? "next" : "puzzle"
+        case .reading: hasQuestion ? "question" : "continue"
+        case .answered: isFollowedByPuzzle ? "puzzle" : "next"
         }
     }
 
@@ -112,12 +122,16 @@ extension LessonMode {
 
     /// Returns the entries of a puzzle that follow those for its moves.
     private func otherEntries(of puzzle: Puzzle, in state: DashboardState) -> [Entry] {
-        let hasMoves = shown.attempts?.current.attempt.moves.isEmpty == false
-        let isSolved = shown.attempts?.current.isSolved ?? false
-        // While the arrows select nodes, letters move through the lesson.
+        let grade = shown.attempts?.current
+        let moves = grade?.attempt.moves ?? []
+        let hasMoves = !moves.isEmpty
+        let isSolved = grade?.isSolved ?? false
+
+        // ← and → turn pages until the user selects nodes with the keyboard. Then they move the
+        // selection, and `p` and `n` turn pages.
         let previousKey: Key = shown.selectsWithArrows ? "p" : .left
         let nextKey: Key = shown.selectsWithArrows ? "n" : .right
-        let selectsNodes =
+        let hasMovesOnNodes =
             puzzle.dragsDrop || puzzle.changes.contains(.links) || puzzle.changes.contains(.crashes)
 
         var entries: [Entry] = []
@@ -127,7 +141,7 @@ extension LessonMode {
         if let word = extraTextWord {
             entries.append(Entry("m", shown.showsMore ? "back" : word))
         }
-        if selectsNodes && !shown.selectsWithArrows {
+        if hasMovesOnNodes && !shown.selectsWithArrows {
             entries.append(Entry(keys: "↑ ↓", "select"))
         }
 
@@ -136,7 +150,8 @@ extension LessonMode {
         entries.append(Entry(.escape, "leave"))
         if hasMoves { entries.append(Entry("R", "reset")) }
         entries.append(Entry(" ", "replay"))
-        if shown.previousIndex != nil { entries.append(Entry(previousKey, "previous")) }
+        let isFirstStep = shown.previousIndex == nil
+        if !isFirstStep { entries.append(Entry(previousKey, "previous")) }
         return entries
     }
 
@@ -154,8 +169,9 @@ extension LessonMode {
     private func spreadEntry(in state: DashboardState) -> Entry? {
         guard let key = boundKey(for: .view(.toggleSpread), in: state) else { return nil }
 
-        // The user may have bound a key that the lesson takes for itself. While the list of keys is
-        // open, the key's action is to close that list, and so tells nothing.
+        // The user may have bound the spread to a key that means something else in a lesson, so ask
+        // what the key does here. That test fails while the help is open, where a key only closes
+        // the help, so the entry is then kept.
         let isAvailable = action(for: key, in: state) == .view(.toggleSpread) || shown.showsHelp
         guard isAvailable else { return nil }
         return Entry(key, state.run.views.showsSpread ? "map" : "spread")

@@ -4,10 +4,14 @@ import Lessons
 /// The keys of a chapter, of a puzzle and of the list of courses.
 ///
 /// A lesson has fixed keys of its own. Only the key for the spread view and a puzzle's moves come
-/// from the main screen's key bindings, `state.keys.watching`.
+/// from the main screen's key bindings, `state.keys.watching`. (The *spread* is a
+/// value's broadcast tree.)
+///
+/// `shown` is the chapter on the screen. Its run stops at *still frames*, whose stages are
+/// `reading` for the text, `asking` for the question, and `answered` for the answer.
 extension LessonMode {
-    /// Returns the action of `key`. Whatever is on top gets the key first: the list of keys, which
-    /// any key but Ctrl-C closes, then the list of courses, a puzzle, and the chapter.
+    /// Returns the action of `key`. Whatever is on top gets the key first: the help, which any
+    /// key but Ctrl-C closes, then the list of courses, a puzzle, and the chapter.
     func action(for key: Key, in state: DashboardState) -> Action? {
         if key == .control("c") { return .quit }
         if shown.showsHelp { return .lesson(.toggleHelp) }
@@ -27,6 +31,7 @@ extension LessonMode {
     private func chapterAction(for key: Key, in state: DashboardState) -> Action? {
         let stage = shown.stage(at: state.run.cluster.now)
         let nextChapter: Action? = shown.step.nextIndex.map { .lesson(.chapter($0)) }
+        let isPuzzle = shown.attempts != nil
 
         // A key may occur twice. Its case with a condition then comes first.
         switch key {
@@ -34,29 +39,33 @@ extension LessonMode {
         case .escape where shown.showsMore: return .lesson(.toggleMore)
 
         // Moving between the chapter's still frames: its text, its question and its answer.
-        case .enter where shown.attempts != nil:
+        case .enter where isPuzzle:
             let isPuzzleSolved = shown.attempts?.current.isSolved ?? false
             return isPuzzleSolved ? nextChapter : nil
         case " " where !stage.isStill: return .time(.togglePause)
         case .right, .enter, " ": return .lesson(.forward)
-        case .left: return backward
+        case .left: return backwardAction
         // Many remotes for presenters send these keys instead of arrows.
         case .pageDown where state.preferences.isForProjector: return .lesson(.forward)
-        case .pageUp where state.preferences.isForProjector: return backward
+        case .pageUp where state.preferences.isForProjector: return backwardAction
 
         // Moving between chapters, and leaving.
-        case .backspace, .pageUp, "p": return .lesson(.chapter(shown.previousIndex ?? 0))
+        case .backspace, .pageUp, "p":
+            // The first chapter has no predecessor, and starts again instead.
+            return .lesson(.chapter(shown.previousIndex ?? 0))
         case .pageDown, "n": return nextChapter
         case .escape, "u": return .run(.back)
         case "R": return .lesson(.chapter(shown.step.index))
+        // Without an index, this leaves the lesson and keeps its cluster.
         case "L": return .lesson(.chapter(nil))
         case "c":
+            // Open the list of courses at this lesson, or at the top if it is not listed.
             let index = state.preferences.catalog.lessons.firstIndex {
                 $0.id == shown.step.lesson.id
             }
             return .lesson(.showContents(ContentsSelection(lesson: index ?? 0)))
 
-        // The text and the picture.
+        // `m` switches to the chapter's other text, and `y` to the other measure of its curves.
         case "m" where stage == .answered && !shown.chapter.more.isEmpty:
             return .lesson(.toggleMore)
         case "m" where stage == .asking: return .lesson(.toggleMore)
@@ -64,11 +73,13 @@ extension LessonMode {
 
         // A digit answers the question. While the text is still shown, it opens the question first.
         case .character(let character) where stage == .reading && character.isWholeNumber:
-            return shown.chapter.question == nil ? nil : .lesson(.forward)
+            let hasQuestion = shown.chapter.question != nil
+            return hasQuestion ? .lesson(.forward) : nil
         case .character(let character) where stage == .asking && character.isWholeNumber:
-            let choice = (character.wholeNumberValue ?? 0) - 1
-            let count = shown.chapter.question?.choices.count ?? 0
-            return (0..<count).contains(choice) ? .lesson(.answer(choice)) : nil
+            guard let digit = character.wholeNumberValue, let question = shown.chapter.question
+            else { return nil }
+            let index = digit - 1
+            return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
 
         default:
             let usual = KeyMap.action(for: key, in: state.keys.watching)
@@ -76,8 +87,9 @@ extension LessonMode {
         }
     }
 
-    /// The action that goes back by one still frame; nil at the start of the lesson.
-    var backward: Action? {
+    /// The action that goes back by one still frame, from a chapter's first frame to the end of the
+    /// step before it; nil at the start of the lesson.
+    var backwardAction: Action? {
         if shown.previousFrame != nil { return .lesson(.back) }
         return shown.step.previous.map { .lesson(.returnTo($0)) }
     }
@@ -87,36 +99,44 @@ extension LessonMode {
     /// Returns the action of `key` in a puzzle; nil if it has the same meaning as in any chapter.
     private func puzzleAction(for key: Key, at puzzle: Puzzle, in state: DashboardState) -> Action?
     {
-        // These arrows move through the lesson, unless they select nodes by now.
+        // ← and → turn pages, as in any chapter, until the user selects nodes with the keyboard.
         if key == .left || key == .right, !shown.selectsWithArrows { return nil }
 
         let usual = KeyMap.action(for: key, in: state.keys.watching)
         if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
 
-        let hasSelection = state.run.selection.linkStart != nil || state.run.selectedMessage != nil
+        let hasSelection = isChoosingLink(in: state) || state.run.selectedMessage != nil
+        let hasProofOrHint = puzzle.proof != nil || !shown.chapter.more.isEmpty
         switch key {
         case .escape where hasSelection: return .close
         case " ": return .puzzle(.replay)
         case "u", .backspace: return .puzzle(.undo)
         case "R": return .puzzle(.reset)
         case "s": return .output(.share)
-        case "m" where puzzle.proof != nil || !shown.chapter.more.isEmpty:
-            return .lesson(.toggleMore)
+        case "m" where hasProofOrHint: return .lesson(.toggleMore)
         default: return nil
         }
     }
 
+    /// Returns true if the user has chosen the first node of a link, and not yet the second.
+    private func isChoosingLink(in state: DashboardState) -> Bool {
+        state.run.selection.linkStart != nil
+    }
+
     /// Returns the meaning of an action of the main screen in a puzzle; nil if it has none.
     private func move(for action: Action, at puzzle: Puzzle, in state: DashboardState) -> Action? {
-        switch action {
-        // The menu's key completes a link whose first node is marked.
-        case .menu(.open) where state.run.selection.linkStart != nil: .cluster(.toggleLink)
+        // `.toggleLink` picks two nodes. If `puzzle.dragsDrop` is true, it drops a message between
+        // them; otherwise it adds or removes their link.
+        let allowsPairMoves = puzzle.dragsDrop || puzzle.changes.contains(.links)
+        let dropsByPair = puzzle.dragsDrop && state.run.selectedMessage == nil
+
+        return switch action {
+        // The menu's key, usually Enter, confirms the second node of a pair.
+        case .menu(.open) where isChoosingLink(in: state): .cluster(.toggleLink)
         case .menu(.open) where state.menu.parameters.isEmpty: nil
-        // Without a selected message, the user picks two nodes, as for a link, to drop a message.
-        case .message(.alter(.drop, nil))
-        where puzzle.dragsDrop && state.run.selectedMessage == nil: .cluster(.toggleLink)
-        case .cluster(.toggleLink) where !puzzle.dragsDrop && !puzzle.changes.contains(.links):
-            .puzzle(.refuse)
+        // Without a selected message to drop, the key for dropping picks two nodes.
+        case .message(.alter(.drop, nil)) where dropsByPair: .cluster(.toggleLink)
+        case .cluster(.toggleLink) where !allowsPairMoves: .puzzle(.refuse)
         // These actions keep their meaning.
         case .cluster(.toggleLink), .cluster(.killOrRestart), .cluster(.nextTopology),
             .cluster(.previousTopology), .cluster(.cycleBatchInterval), .selection(.move), .message,
@@ -145,7 +165,7 @@ extension LessonMode {
         case .enter, " ": return opening(selection, in: state)
         case .left, "h": next.step = nil
         case .right, "l", .control("i"):
-            // Enter the lesson's steps at the chapter where the user left off.
+            // Enter the lesson's steps at the chapter where the user left off. Ctrl-I is Tab.
             let index = state.preferences.catalog.progress.resumption(of: lesson)
             next.step = selection.step ?? lesson.steps.firstIndex { $0.index == index }
         case .up, "k", .down, "j":
@@ -169,8 +189,10 @@ extension LessonMode {
 
     // MARK: Leaving a chapter
 
-    /// Returns true if `action` leaves the chapter on the screen, or starts it again. The arrows do
-    /// not count, because they may move within a chapter that is still being opened.
+    /// Returns true if `action` leaves the chapter on the screen, or starts it again. The dashboard
+    /// then interrupts the model, which may still be computing that chapter's results.
+    ///
+    /// The arrows' actions do not count, because they may stay in the chapter and need its results.
     static func leavesChapter(_ action: Action) -> Bool {
         if case .lesson(.chapter) = action { return true }
         if case .lesson(.open) = action { return true }

@@ -12,12 +12,17 @@ import Lessons
 ///                 (text)    (question)              (answer)
 ///
 /// In a puzzle, the usual actions on the cluster are *moves*, which the model grades. The keys and
-/// the footer are in the extensions of this type.
+/// the footer are in the extensions of this type. `ModeBehavior` says when its methods are called.
 struct LessonMode: ModeBehavior, Hashable {
     /// The chapter on the screen, and the user's progress in it.
     @Indirect var shown: ChapterState
 
-    var clusterNames: [String] { shown.scenes.count == 1 ? [] : shown.scenes.map(\.name) }
+    private var isPuzzle: Bool { shown.puzzle != nil }
+
+    /// True if the chapter shows one cluster. Each of its `scenes` is a cluster with a name.
+    private var hasOneCluster: Bool { shown.scenes.count == 1 }
+
+    var clusterNames: [String] { hasOneCluster ? [] : shown.scenes.map(\.name) }
 
     var traits: ModeTraits {
         var traits = ModeTraits(
@@ -26,6 +31,7 @@ struct LessonMode: ModeBehavior, Hashable {
         traits.withholdsAnswer = shown.hidesCounts
         traits.latencyMeasure = shown.latencyMeasure
 
+        // In a puzzle, the mouse makes the kinds of moves that `puzzle.changes` allows.
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return traits }
         traits.commandsAreMoves = true
         traits.selectsMessages = true
@@ -43,22 +49,25 @@ struct LessonMode: ModeBehavior, Hashable {
         case .lesson(let action): return apply(action, in: &state)
         case .help(.toggle): return apply(.toggleHelp, in: &state)
         case .display(.nextLatencyScale):
+            // Here this key switches the curves between the nodes reached and those missing.
             updateChapter(in: &state) { $0.chosenMeasure = shown.measure.other }
             return .done
         case .view(.toggleSpread) where state.run.views.showsSpread:
+            // Leaving the spread, a value's broadcast tree, returns to the chapter's own view.
             state.run.views.spread.isShown = false
             state.run.views.open(shown.viewWithoutSpread)
             return .done
         case .selection(.move), .cluster(.toggleLink):
-            // These actions keep their usual effects. The lesson only notes the keyboard's use.
+            // From now on, ← and → select the nodes of a puzzle, and no longer turn pages.
+            // Returning nil lets the action have its usual effect too.
             updateChapter(in: &state) { $0.hasSelectedByKey = true }
             return nil
         case .input(.runLine) where isTypingSeveralMoves(in: state):
             return .perform(.puzzle(.add(state.input.takeCommand())))
         case .menu(.change) where needsTypedValue(state.run.views.menuRow, in: state):
             return state.apply(.menu(.typeValue))
-        case .run(.reset) where shown.puzzle != nil: return .perform(.puzzle(.reset))
-        case .run(.shrink) where shown.puzzle != nil: return leaveAndShrink(in: &state)
+        case .run(.reset) where isPuzzle: return .perform(.puzzle(.reset))
+        case .run(.shrink) where isPuzzle: return leaveAndShrink(in: &state)
         case .run(.shrink):
             return .notice("a lesson cannot be shrunk; L leaves it, and keeps its cluster")
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
@@ -69,13 +78,14 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// Returns true if the command line of a puzzle has a list of moves, separated by commas.
     private func isTypingSeveralMoves(in state: DashboardState) -> Bool {
-        guard shown.puzzle != nil, let line = state.input.popup.commandLine else { return false }
+        guard isPuzzle, let line = state.input.popup.commandLine else { return false }
         return line.text.contains(",")
     }
 
     /// Returns true if a row of the menu is active, but has no list of values to step through.
     private func needsTypedValue(_ row: Parameter, in state: DashboardState) -> Bool {
-        row.steps.isEmpty && state.menu.inactiveReason(of: row) == nil
+        let hasValueList = !row.steps.isEmpty
+        return !hasValueList && state.menu.inactiveReason(of: row) == nil
     }
 
     /// Replaces the mode in `state` with this mode, after a `change` to its chapter.
@@ -90,6 +100,7 @@ struct LessonMode: ModeBehavior, Hashable {
     /// Applies `action`; returns nil if it has the same meaning as outside a lesson.
     private func apply(_ action: LessonAction, in state: inout DashboardState) -> ActionResult? {
         switch action {
+        // The key that opens the lesson leaves it again.
         case .chapter(nil): return leave(in: &state)
         case .chapter(let index?):
             return .perform(.openLesson(LessonStep(shown.step.lesson, index: index)))
@@ -111,18 +122,22 @@ struct LessonMode: ModeBehavior, Hashable {
 
         state.run.mode = .lesson(LessonMode(shown: earlier))
         state.run.clock.playback = .playing
-        return state.run.cluster.now > earlier.stop ? .perform(.seek(earlier.stop)) : .done
+
+        // The run may not have passed that frame: the text and the question share one instant.
+        let needsRewind = state.run.cluster.now > earlier.stop
+        return needsRewind ? .perform(.seek(earlier.stop)) : .done
     }
 
     /// Goes to the next still frame or, from the answer or a puzzle, to the lesson's next step.
     private func goForward(in state: inout DashboardState) -> ActionResult {
-        guard shown.puzzle == nil else { return openingNextStep }
+        if isPuzzle { return openNextStep() }
 
         switch shown.stage(at: state.run.cluster.now) {
         case .reading:
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .done
         case .watching, .answering:
+            // Fast-forward to `shown.stop`, the time of the next still frame.
             updateChapter(in: &state) { $0.hasReadIntroduction = true }
             return .perform(.advance(Waypoint(limit: shown.stop, resumesPlayback: true)))
         case .asking:
@@ -132,20 +147,25 @@ struct LessonMode: ModeBehavior, Hashable {
                 chapter.answer(nil)
             }
             return .done
-        case .answered: return openingNextStep
+        case .answered: return openNextStep()
         }
     }
 
-    /// The result that opens the next chapter or puzzle; it does nothing at the lesson's end.
-    private var openingNextStep: ActionResult { .perform(shown.step.next.map { .openLesson($0) }) }
+    /// Asks the model to open the next chapter or puzzle; does nothing at the lesson's end.
+    private func openNextStep() -> ActionResult {
+        guard let next = shown.step.next else { return .done }
+        return .perform(.openLesson(next))
+    }
 
     // MARK: Leaving
 
     /// Keeps the chapter's cluster running in the playground, or races its clusters.
     private func leave(in state: inout DashboardState) -> ActionResult {
-        guard clusterNames.isEmpty else { return leaveForRace(in: &state) }
+        let hasSeveralClusters = !clusterNames.isEmpty
+        if hasSeveralClusters { return leaveForRace(in: &state) }
 
         state.run.mode = .playground(PlaygroundMode())
+        // Forget a link of which the user has chosen only the first node.
         state.run.selection.linkStart = nil
         let key = state.keys.label(for: .lesson(.chapter(nil)))
         return .notice("Try anything. \(key) opens the lesson again.")
@@ -165,15 +185,19 @@ struct LessonMode: ModeBehavior, Hashable {
         return state.start(race: shown.scenes.map(\.scenario), names: clusterNames)
     }
 
-    /// Leaves a puzzle to shrink its run, or else stays and says why the run cannot be shrunk.
+    /// Leaves a puzzle to *shrink* its run, that is, to search for a minimal run that fails in the
+    /// same way. If the run cannot be shrunk, the puzzle stays, and the result says why.
     private func leaveAndShrink(in state: inout DashboardState) -> ActionResult {
-        // Only the playground can shrink, so try it there, and come back if no search has begun.
-        let previous = state.run
+        // Only the playground can shrink, so switch to it and try. The notice of leaving is unused.
+        let puzzleRun = state.run
         _ = leave(in: &state)
         let result = state.apply(.run(.shrink))
-        if case .playground(let next) = state.run.mode, next.shrinking.isSearching { return result }
+        if case .playground(let playground) = state.run.mode, playground.shrinking.isSearching {
+            return result
+        }
 
-        state.run = previous
+        // No search has begun, so return to the puzzle.
+        state.run = puzzleRun
         return result
     }
 
@@ -181,7 +205,7 @@ struct LessonMode: ModeBehavior, Hashable {
 
     // MARK: The menu, undo and the clock
 
-    /// A puzzle has only the settings that it allows.
+    /// Returns the settings that a puzzle lets the user change; none in any other chapter.
     func parameters(in state: DashboardState) -> [Parameter] {
         (shown.puzzle?.changes ?? []).compactMap { Setting.named($0.name) }.map(Parameter.init)
     }
@@ -193,35 +217,42 @@ struct LessonMode: ModeBehavior, Hashable {
 
     /// The clock stops at the text, the question and the answer, and behind the list of courses.
     func holdsClock(at now: Instant) -> Bool {
-        shown.contents != nil || shown.stage(at: now).isStill
+        let isCourseListOpen = shown.contents != nil
+        return isCourseListOpen || shown.stage(at: now).isStill
     }
 
-    /// Returns the value that the map follows. While the run plays, that is the usual focus.
+    /// Returns the value whose spread the map shows.
     ///
-    /// Under load, a still frame shows the middle one of the values that are still spreading, or
-    /// else the newest. It is then the same, however the run was played.
+    /// While the run plays, that is the value in `run.selection.focus`, which depends on the speed
+    /// of playback. The picture of a still frame must fit its text at any speed, so a still frame
+    /// chooses its value from the state of the cluster where it can.
     func focus(in run: RunState) -> ValueID? {
         guard holdsClock(at: run.cluster.now) else { return run.selection.focus }
 
         let snapshot = run.cluster.snapshot
         let values = snapshot.recentValues.map(\.value)
+        let newest = values.last
+
+        // Under load, take the middle one of the values that are still spreading.
         let isUnderLoad = snapshot.scenario.workload.rate > 0
-        guard isUnderLoad else {
-            guard let focus = run.selection.focus else { return nil }
-            // At a high speed, a finished value would outstay the newer value of this frame.
-            let isFinished = snapshot.valueStates.state(of: focus) == .complete
-            return isFinished ? values.last : focus
+        if isUnderLoad {
+            let spreading = values.filter { snapshot.valueStates.state(of: $0).isMoving }
+            return spreading.isEmpty ? newest : spreading[spreading.count / 2]
         }
 
-        let moving = values.filter { snapshot.valueStates.state(of: $0).isMoving }
-        return moving.isEmpty ? values.last : moving[moving.count / 2]
+        // A finished value stays in focus for some wall time. At a high speed, it may still be in
+        // focus when the text is about a newer value.
+        guard let focus = run.selection.focus else { return nil }
+        let isFinished = snapshot.valueStates.state(of: focus) == .complete
+        return isFinished ? newest : focus
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? { PlaybackStop(instant: shown.stop) }
 }
 
 extension ChapterState {
-    /// The view that the chapter has while the spread, a value's broadcast tree, is not shown.
+    /// The view that the chapter has while the spread, a value's broadcast tree, is not shown: the
+    /// dashboard's view with the name that the chapter gives, or else the map.
     var viewWithoutSpread: ViewKind {
         ViewKind.allCases.first { $0.rawValue == chapter.view.rawValue } ?? .map
     }

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Search
 
-/// The playback of a `MinimalRun`: the small failing run that shrinking has made of the user's run.
+/// The playback of a `MinimalRun`. That is the result of *shrinking*, the search for the smallest
+/// run that still fails as the user's run did.
 ///
 /// The run comes with `lines` of text that describe its events. Playback pauses briefly at each
 /// line, so that it can be read. The user's own run is kept, and `.popRun` returns to it.
@@ -13,9 +14,10 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     private static let maxReadingTimePerLine = Duration.milliseconds(600)
     /// The longest time for the pauses of all lines together.
     private static let maxTotalReadingTime = Duration.seconds(10)
-    /// The simulated time by which a skip ends before the next line's event.
+    /// The simulated time before a line's event at which a skip ends and normal playback resumes.
     private static let leadTime = TimeSpan.milliseconds(20)
 
+    /// The run that is played. In contrast, `state.run` is the state of the screen that shows it.
     @Indirect var run: MinimalRun
 
     var traits: ModeTraits { ModeTraits(isUserRun: false) }
@@ -24,46 +26,52 @@ struct MinimalRunMode: ModeBehavior, Hashable {
     var speed: Speed { .slowest(showing: run.length, within: Self.maxPlaybackTime) }
 
     func respond(to action: Action, in state: inout DashboardState) -> ActionResult? {
-        // The run is only for viewing, so the user's own run starts again instead.
-        let effects: [Action: Effect] = [
-            .run(.again): .popRun(then: .again), .run(.newSeed): .popRun(then: .newSeed),
-            .run(.shrink): .showMinimalRun(run), .output(.share): .share(run.command),
-        ]
-        return effects[action].map { .perform($0) }
+        // The keys for a new run return to the user's own run, and start that one again.
+        if action == .run(.again) { return .perform(.popRun(then: .again)) }
+        if action == .run(.newSeed) { return .perform(.popRun(then: .newSeed)) }
+
+        // The key that opened the minimal run plays it from the start.
+        if action == .run(.shrink) { return .perform(.showMinimalRun(run)) }
+        if action == .output(.share) { return .perform(.share(run.command)) }
+        return nil
     }
 
     func close(in state: inout DashboardState) -> ActionResult { .perform(.popRun()) }
 
-    /// Playing the minimal run from its start adds no run to which the user could return.
+    /// Returns true if undo should come back to this playback after `effect`. It should not if the
+    /// minimal run only starts again, so that undo still leads straight to the user's own run.
     func isKept(after effect: Effect) -> Bool {
         if case .showMinimalRun = effect { false } else { true }
     }
 
-    /// After a change, the lines of the minimal run no longer apply, so the playground takes over.
+    /// Switches to the playground, the main screen, when the user changes the cluster. The lines
+    /// would no longer describe what happens.
     func noteCommand(in state: inout DashboardState) {
         state.run.mode = .playground(PlaygroundMode(shrinking: .found(run)))
     }
 
     func footer(in state: DashboardState) -> FooterKeys {
-        FooterKeys.usual(in: state).calling(.run(.back), "your run").calling(
-            .run(.shrink), "from the start")
+        FooterKeys.usual(in: state)
+            .calling(.run(.back), "your run")
+            .calling(.run(.shrink), "from the start")
     }
 
     /// Playback pauses so that each line can be read, unless the user has raised the speed.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
-        guard state.run.clock.speed.thousandths <= speed.thousandths else { return nil }
+        let hasRaisedSpeed = state.run.clock.speed.thousandths > speed.thousandths
+        if hasRaisedSpeed { return nil }
         guard let next = run.nextStop(after: state.run.cluster.now) else { return nil }
 
-        let shareOfLine = Self.maxTotalReadingTime / max(1, run.lines.count)
+        let evenShare = Self.maxTotalReadingTime / max(1, run.lines.count)
         return PlaybackStop(
-            instant: next, readingTime: min(Self.maxReadingTimePerLine, shareOfLine))
+            instant: next, readingTime: min(Self.maxReadingTimePerLine, evenShare))
     }
 
     /// After the clients have stopped, playback skips to the next line's event, or else to the end.
     func shortcut(in state: DashboardState) -> Waypoint? {
-        guard state.run.clock.playback == .playing, state.run.cluster.phase == .recovering else {
-            return nil
-        }
+        let haveClientsStopped = state.run.cluster.phase == .recovering
+        guard state.run.clock.playback == .playing, haveClientsStopped else { return nil }
+
         guard let next = run.nextStop(after: state.run.cluster.now) else {
             return Waypoint(limit: .distantFuture, resumesPlayback: true)
         }
@@ -73,7 +81,8 @@ struct MinimalRunMode: ModeBehavior, Hashable {
 }
 
 extension Speed {
-    /// Returns the slowest speed at which `span` of the cluster's time takes at most `limit`.
+    /// Returns the slowest speed at which `span` of the cluster's time takes at most `limit`
+    /// of wall time, or real time if no speed is fast enough.
     static func slowest(showing span: TimeSpan, within limit: TimeSpan) -> Speed {
         all.first { $0.clusterTime(of: limit) >= span } ?? .real
     }

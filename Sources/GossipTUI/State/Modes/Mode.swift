@@ -3,9 +3,11 @@ import Formats
 
 /// The activity of the dashboard. Each case has the state that exists only in that mode.
 ///
-/// Some activities are no modes of their own. Real nodes, the user's own programs, run in the
-/// playground and in the minimal run, in place of the simulated cluster. A puzzle is a chapter of a
-/// lesson, and so is a comparison of clusters that a lesson shows.
+/// Two activities have no case of their own:
+///
+/// * Testing *real nodes*, the user's own programs. They take the place of the simulated cluster in
+///   the playground and in the minimal run.
+/// * Solving a puzzle, or comparing clusters in a lesson. Both are chapters of a lesson.
 ///
 /// Code that works in several modes asks `behavior` or `traits` for the fact that it needs.
 enum Mode: Hashable {
@@ -16,7 +18,7 @@ enum Mode: Hashable {
     /// Several clusters side by side.
     case race(RaceMode)
     case lesson(LessonMode)
-    /// The playback of the small failing run that shrinking has found.
+    /// The playback of a minimal run that fails as the user's run did.
     case minimalRun(MinimalRunMode)
 
     var behavior: any ModeBehavior {
@@ -56,23 +58,26 @@ protocol ModeBehavior {
     func close(in state: inout DashboardState) -> ActionResult
     /// Returns the reason why the mode lacks `feature`; nil if it has it.
     func refusal(of feature: Feature, keys: KeyMap) -> String?
-    /// Returns the parameters of the menu.
+    /// Returns the rows of the menu of settings.
     func parameters(in state: DashboardState) -> [Parameter]
 
     // MARK: Runs
 
     /// Starts the new run that the typed `line` asks for, or throws an error for the user.
+    /// `scenario` is the first cluster's scenario with the settings of `line`.
     func restart(as scenario: Scenario, typed line: String, in state: inout DashboardState) throws
         -> ActionResult
-    /// Returns true if the user can return to this run after `effect` has replaced it.
+    /// Returns true if the present run is kept for undo when `effect` replaces it.
     func isKept(after effect: Effect) -> Bool
-    /// Reacts to a command that changes the cluster.
+    /// Updates the mode just before commands change the cluster. It may switch to another mode.
     func noteCommand(in state: inout DashboardState)
 
     // MARK: The screen and the clock
 
+    /// Returns the keys that the screen's last line offers.
     func footer(in state: DashboardState) -> FooterKeys
-    /// Returns the header's phrases, given those of the first cluster.
+    /// Returns the phrases that describe the run in the header. `first` describes the first
+    /// cluster, in short words if `isBrief` is true.
     func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     /// Returns the value that the map follows unless the user has selected one.
@@ -83,7 +88,7 @@ protocol ModeBehavior {
     func nextStop(in state: DashboardState) -> PlaybackStop?
     /// Returns the speed that the mode chooses for this moment; nil to keep the speed.
     func speed(in state: DashboardState) -> Speed?
-    /// Returns the point in the run to which playback skips now; nil to play on.
+    /// Returns the point to which playback should fast-forward now; nil to play on as usual.
     func shortcut(in state: DashboardState) -> Waypoint?
 }
 

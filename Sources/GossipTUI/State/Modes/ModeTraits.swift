@@ -1,6 +1,7 @@
 import Engine
 
-/// The facts about a mode that code for all modes needs. The defaults are the playground's.
+/// The facts about a mode that code for all modes needs. The defaults are those of the
+/// *playground*, the main screen.
 ///
 /// Such code asks for a trait instead of testing for a mode. For example, a `click` on a node
 /// broadcasts in the playground, and crashes the node in some puzzles.
@@ -26,28 +27,35 @@ struct ModeTraits {
     var hasMainKeys = true
     var click = Click.broadcast
     var drag = Drag.cutOrLink
-    /// True if a drag across links cuts them.
+    /// True if a drag that begins beside the nodes cuts the links that it crosses.
     var cutsAcrossLinks = true
     /// True if a command is a puzzle's move, which starts the run again and is graded at once.
     var commandsAreMoves = false
-    /// True if the map follows a value that shows the effect of each command.
+    /// True if the dashboard shows the effect of a command by itself: it may broadcast a value for
+    /// the map to follow, or start a new run if the present run cannot show the effect.
     var demonstratesCommands = true
-    /// True if the run is the user's own, which the exit message repeats.
+    /// True if the run is the user's own, and not a prepared one such as a lesson's. On quitting,
+    /// the program may print the command that repeats such a run.
     var isUserRun = true
-    /// True if the run gets a verdict when a challenge applies to it, or when it has real nodes.
+    /// True if the run may get a verdict, such as passed or failed. It gets one only if a challenge
+    /// applies to it, or if its nodes are the user's own programs.
     var isJudged = true
-    /// True if a text accompanies the picture. The map then shows a value at any speed, or without
-    /// values the failure detector, and the panes leave out what the text does not explain.
+    /// True if a lesson's text explains the picture. This has three consequences:
+    ///
+    /// * The map follows a value even at a speed that is otherwise too high for that.
+    /// * In a run without values, the map shows the failure detector.
+    /// * The panes leave out some details, which the text does not explain.
     var isNarrated = false
-    /// True before a question is answered. The picture then predicts neither when a value
-    /// will arrive nor whether it will.
+    /// True while a lesson's question is unanswered. The picture must not give the answer away, so
+    /// it predicts neither when a value will arrive nor whether it will.
     var withholdsAnswer = false
-    /// The latency that a question is about; nil if there is none.
+    /// The kind of latency that a lesson's question is about; nil if there is none.
     var latencyMeasure: LatencyMeasure?
-    /// True if a message can be selected, so that the sequence diagram has room for its details.
+    /// True if the user can select a message. The sequence diagram then reserves rows for the
+    /// details of the selected message.
     var selectsMessages = true
     /// The text that the header shows instead of the time; nil for the time.
     var headerClock: String?
-    /// The messages that the map marks as dropped.
+    /// The messages that the moves of a puzzle drop, which the map marks.
     var drops: [MessageCommand] = []
 }

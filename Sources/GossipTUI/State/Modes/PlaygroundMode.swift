@@ -3,7 +3,8 @@ import Engine
 import Formats
 import Text
 
-/// Free play with one cluster, of simulated or real nodes: the main screen.
+/// Free play with one cluster: the main screen. Its nodes are simulated, or they are *real nodes*,
+/// the user's own programs.
 ///
 /// A failed run can be *shrunk*: a search in the background looks for a minimal run that still
 /// fails. One key starts the search, stops it, and shows its result:
@@ -17,13 +18,17 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         action == .run(.shrink) ? shrink(in: &state) : nil
     }
 
-    /// Closes the first of these that is open: the comparison after a change, the selected node's
-    /// uplink beside the map, or the cluster of a thousand nodes (the "wave").
+    /// Closes the first of these that is open:
+    ///
+    /// 1. The comparison that shows the effect of the user's latest change.
+    /// 2. The pane with the selected node's uplink, its queue of outgoing messages.
+    /// 3. The "wave", a demonstration with 1,024 nodes. The run before it returns.
     func close(in state: inout DashboardState) -> ActionResult {
         if let comparison = state.run.cluster.comparison {
             return .perform(.closeComparison(comparison.change.id))
         }
         if state.run.hasUplinkBesideMap {
+            // Taking the mark off the selected node hides its pane.
             state.run.selection.isMarked = false
             return .done
         }
@@ -35,7 +40,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         FooterKeys.usual(in: state).calling(.run(.shrink), shrinkWord(in: state))
     }
 
-    /// Playback must not step over the moment at which the automatic speed turns to slow motion.
+    /// Returns the moment, just before the next value starts, at which `AutomaticSpeed` turns to
+    /// slow motion. A fast frame must end there, or it would skip the start of that value.
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         AutomaticSpeed(state.run.cluster, state.preferences)?.slowMotionStop
     }
@@ -72,7 +78,8 @@ struct PlaygroundMode: ModeBehavior, Hashable {
         }
 
         // A simulated run has failed if nodes still lack values at its end.
-        if snapshot.scenario.workload.timeLimit == nil {
+        let isEndless = snapshot.scenario.workload.timeLimit == nil
+        if isEndless {
             return "\(key) needs a run with an end: :time-limit 20 starts one"
         }
         let hasLostValues =
@@ -82,17 +89,25 @@ struct PlaygroundMode: ModeBehavior, Hashable {
             : "\(key) needs a run that has lost values at its end, and shrinks it to a minimal run"
     }
 
+    /// The narrowest screen whose footer gives the search's whole progress, such as `24 runs in
+    /// 35 s of up to 2 min`. A narrower footer gives only the seconds.
+    private static let minColumnsForFullProgress = 70
+
     /// Returns the footer's word for the shrink key; nil if the key currently does nothing.
     private func shrinkWord(in state: DashboardState) -> String? {
         switch shrinking {
         case .searching(let progress):
-            "stop: \(state.columns >= 70 ? progress.words : "\(progress.seconds) s")"
-        case .found: "minimal run"
-        case .idle: shrinkingObstacle(in: state) == nil ? "minimal run" : nil
+            let hasRoom = state.columns >= Self.minColumnsForFullProgress
+            return hasRoom ? "stop: \(progress.words)" : "stop: \(progress.seconds) s"
+        case .found: return "minimal run"
+        case .idle:
+            let canShrink = shrinkingObstacle(in: state) == nil
+            return canShrink ? "minimal run" : nil
         }
     }
 
-    /// Returns the hint beside the outcome of a failed run; nil while it is being shrunk.
+    /// Returns the hint `S minimal run`, for the line with a failed run's outcome; nil if the run
+    /// cannot be shrunk, and while the search is under way.
     func shrinkHint(in state: DashboardState) -> StyledText? {
         guard !shrinking.isSearching, let word = shrinkWord(in: state) else { return nil }
         return StyledText(state.keys.label(for: .run(.shrink)), .key) + .label(" \(word)")

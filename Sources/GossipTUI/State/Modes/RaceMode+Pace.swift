@@ -7,32 +7,38 @@ import Engine
 ///
 ///     ──┤ heat ├─ rest ─┤ heat ├─ rest ─ … ─┤ last heat ├─ rest ─ pause ─┤ next lap
 ///
-/// The first heats of a lap play in slow motion, and later heats faster and faster.
+/// The first heats of a lap play in slow motion, and later heats faster and faster. *Wall time* is
+/// the time that passes for the user; `speed.clusterTime(of:)` converts it to simulated time.
 extension RaceMode {
-    /// The wall time for a heat and its rest, from each place in a lap on; places count from 0. A
-    /// lap of 25 takes about a minute.
-    private static let heatDurations: [(place: Int, time: TimeSpan)] = [
+    /// The wall time for a heat and its rest, by the heat's place in its lap, which counts from 0.
+    /// An entry applies from its place up to the next entry's. A lap of 25 takes about a minute.
+    private static let heatDurations: [(fromPlace: Int, wallTime: TimeSpan)] = [
         (2, .seconds(5)), (4, .milliseconds(2_500)), (8, .milliseconds(1_250)),
         (25, .milliseconds(600)), (50, .milliseconds(300)),
     ]
 
-    /// The speed of the first heats.
+    /// The simulated time for which the race waits for a node to accept the next value.
+    private static let acceptanceTimeout = TimeSpan.seconds(1)
+
+    /// The speed of the heats before the first entry of `heatDurations`.
     private var slowMotion: Speed { .slowMotion(of: race.expectedTime) }
 
+    /// Returns the speed for the latest heat; nil if the user has chosen a speed.
     func speed(in state: DashboardState) -> Speed? {
         guard state.preferences.hasAutomaticSpeed else { return nil }
 
         let place = race.course.placeInLap
-        guard let wallTime = Self.heatDurations.last(where: { $0.place <= place })?.time,
-            !isFirstWin(at: state.run.cluster.now)
+        guard let wallTime = Self.heatDurations.last(where: { $0.fromPlace <= place })?.wallTime
         else { return slowMotion }
+        if isFirstWin(at: state.run.cluster.now) { return slowMotion }
 
         // Choose the slowest speed at which a heat and its rest fit into that wall time.
         let simulatedTime = race.expectedTime + rest(at: slowMotion)
         return Speed.all.first { $0.clusterTime(of: wallTime) >= simulatedTime } ?? Speed.all.last
     }
 
-    /// Returns true if the latest heat is a cluster's first win, which needs time to be read.
+    /// Returns true if the latest heat is over, and its winner has not won before. The rest after
+    /// such a heat plays in slow motion, so that the user has time to read the result.
     private func isFirstWin(at now: Instant) -> Bool {
         guard let heat = race.course.heats.last, heat.isOver,
             let outcome = heat.outcome(at: now), outcome != .tie
@@ -42,24 +48,25 @@ extension RaceMode {
 
     /// Returns the simulated time between the end of a heat and the next value.
     private func rest(at speed: Speed) -> TimeSpan {
-        // The next value replaces the curves, which take longer to read than the maps.
-        race.hasChart
-            ? min(speed.clusterTime(of: .seconds(8)), .seconds(60))
-            : min(speed.clusterTime(of: .seconds(4)), .seconds(1))
+        // The next value replaces the picture of this one. A chart of the value's progress takes
+        // longer to read than the maps alone, so it gets a longer rest.
+        let readingWallTime: TimeSpan = race.hasChart ? .seconds(8) : .seconds(4)
+        let maxSimulatedTime: TimeSpan = race.hasChart ? .seconds(60) : .seconds(1)
+        return min(speed.clusterTime(of: readingWallTime), maxSimulatedTime)
     }
 
     func nextStop(in state: DashboardState) -> PlaybackStop? {
         nextStart(in: state).map { PlaybackStop(instant: $0) }
     }
 
-    /// Returns true if a client has been given the next value, and its node has not taken it yet.
-    /// The request may wait behind a message of the protocol; after a second, it no longer counts.
+    /// Returns true if the race has asked a node to broadcast the next value, and the node has not
+    /// accepted it yet. The request may wait there behind a message of the protocol.
     private func awaitsValue(at now: Instant) -> Bool {
-        guard let start = race.latestStart, start <= now else { return false }
-        if start == now { return true }
+        guard let requestTime = race.latestStart, requestTime <= now else { return false }
+        if requestTime == now { return true }
 
-        let hasHeatBegun = race.course.heats.last.map { $0.start >= start } ?? false
-        return !hasHeatBegun && now < start + .seconds(1)
+        if let heat = race.course.heats.last, heat.start >= requestTime { return false }
+        return now < requestTime + Self.acceptanceTimeout
     }
 
     /// Returns the time at which the next value starts. It is nil while the screen shows the past,
@@ -70,33 +77,39 @@ extension RaceMode {
             return nil
         }
 
-        // The automatic speed changes only the playback, and not the run. Each value starts when it
-        // would at the first speed.
+        // The length of a rest depends on the speed. The automatic speed rises during a lap, but
+        // that must not change the run, so the rests are always computed for slow motion.
         let speed = state.preferences.hasAutomaticSpeed ? slowMotion : state.run.clock.speed
+
+        // `commandTime` below only rounds a time up, to a number that is short to write.
         guard let heat = race.course.heats.last else {
+            // The first value starts after a second of wall or simulated time, whichever is less.
             let firstDelay = min(speed.clusterTime(of: .seconds(1)), .seconds(1))
             return speed.commandTime(at: .zero + firstDelay)
         }
 
-        let endOfRest = heat.latest + rest(at: speed)
+        let latestArrival = heat.latest
+        let endOfRest = latestArrival + rest(at: speed)
         if heat.isOver { return speed.commandTime(at: endOfRest) }
 
-        // Some nodes lack the value. The race goes on once it has stopped in all clusters, or after
-        // a timeout if a cluster cannot tell.
+        // Some nodes lack the value, so wait until it is no longer on its way in any cluster. If a
+        // cluster cannot tell whether it is, allow some extra time for it to arrive.
         let valueStates = cluster.snapshots.map { $0.valueStates.state(of: heat.value) }
         guard !valueStates.contains(where: \.isUnderWay) else { return nil }
         let timeout = valueStates.contains(.unknown) ? RaceCourse.timeout : .zero
         return speed.commandTime(at: endOfRest + timeout)
     }
 
-    /// A command ends the pause after a lap, so that its effect can be seen.
+    /// Resumes playback if the user gives a command during the pause after a lap, so that the
+    /// command's effect can be seen.
     func noteCommand(in state: inout DashboardState) {
         let isPausedAfterLap = race.lapPauseTime == state.run.cluster.now
         guard isPausedAfterLap else { return }
 
         var next = self
         next.race.lapPauseTime = nil
-        // The command may be the next value.
+        // The command may be the broadcast of the next value. Treat it as one, or else the race
+        // would start a second value at the same time.
         next.race.latestStart = state.run.cluster.now
         state.run.mode = .race(next)
         state.run.clock.playback = .playing

@@ -4,18 +4,23 @@ import Formats
 import Lessons
 import Text
 
-/// A race: the same values start in several clusters, one at a time. The statistics view shows a
-/// load test of the clusters instead.
+/// A race: the same values start in several clusters, one value at a time. The first cluster is the
+/// user's own, and the others are its *rivals*.
 ///
-/// The spreading of one value is a *heat*, and `race.course` keeps the heats so far. This file has
-/// the race's actions, footer and header; `RaceMode+Pace.swift` decides when each value starts.
+/// The spreading of one value is a *heat*, and `race.course` keeps the heats so far. A race has
+/// three views: the maps, the *spread* (each value's broadcast tree), and the statistics. The
+/// statistics come from a *load test*: separate runs, in which clients send values.
+///
+/// This file has the race's actions, footer and header; `RaceMode+Pace.swift` decides when each
+/// value starts.
 struct RaceMode: ModeBehavior, Hashable {
     @Indirect var race: Race
 
     var traits: ModeTraits {
-        ModeTraits(
-            demonstratesCommands: false, isJudged: false,
-            headerClock: "value \(race.course.heats.last?.value.index ?? 0)")
+        // The header shows the number of the latest value, from 0, in place of the time.
+        let valueNumber = race.course.heats.last?.value.index ?? 0
+        return ModeTraits(
+            demonstratesCommands: false, isJudged: false, headerClock: "value \(valueNumber)")
     }
 
     var clusterNames: [String] { race.names }
@@ -36,15 +41,15 @@ struct RaceMode: ModeBehavior, Hashable {
             let key = state.keys.label(for: .run(.toggleRace))
             return .notice("a race cannot be shrunk; \(key) ends it")
         case .display(.nextLatencyScale) where showsChart(in: state):
+            // Switch the chart between the nodes that have the value and those that lack it.
             var next = self
             next.race.measure = race.measure.other
             state.run.mode = .race(next)
             return .done
-        // The key for a broadcast starts the next heat, unless the user has chosen a node for the
-        // value. So does the key for a step, between heats.
-        case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked,
-            .time(.step(nil)) where isBetweenHeats:
+        // If the user has marked a node, the key for a broadcast starts a value there, as usual.
+        case .cluster(.broadcast(at: nil)) where !state.run.selection.isMarked:
             return startNextValue(in: &state)
+        case .time(.step(nil)) where isBetweenHeats: return startNextValue(in: &state)
         case .quit, .close, .point, .help, .menu, .input, .display, .view, .selection, .message,
             .time, .cluster, .run, .lesson, .puzzle, .pareto, .output:
             return nil
@@ -94,12 +99,13 @@ struct RaceMode: ModeBehavior, Hashable {
         start(state.run.cluster.snapshots.map { $0.scenario.seeded(seed) }, race.names, in: &state)
     }
 
-    /// Starts another race, which keeps the workload of the load test.
+    /// Starts another race. The racing clusters have silent clients (see `forRace`), so the
+    /// workload for the next load test is taken from the present load test.
     private func start(_ scenarios: [Scenario], _ names: [String], in state: inout DashboardState)
         -> ActionResult
     {
-        state.start(
-            race: scenarios, names: names, workload: race.scenarios.first?.workload ?? Workload())
+        let loadTestWorkload = race.scenarios.first?.workload ?? Workload()
+        return state.start(race: scenarios, names: names, workload: loadTestWorkload)
     }
 
     private func startNextValue(in state: inout DashboardState) -> ActionResult {
@@ -116,9 +122,12 @@ struct RaceMode: ModeBehavior, Hashable {
         race.hasChart && state.run.views.current != .statistics && !state.run.views.showsSpread
     }
 
+    /// The narrowest screen whose footer has the long words, and the keys for the speed.
+    private static let minColumnsForFullFooter = 100
+
     func footer(in state: DashboardState) -> FooterKeys {
         let views = state.run.views
-        let isNarrow = state.columns < 100
+        let isNarrow = state.columns < Self.minColumnsForFullFooter
 
         var raceActions: [Action] = [
             .time(.togglePause), .run(.toggleRace), .view(.toggleSpread),
@@ -126,9 +135,10 @@ struct RaceMode: ModeBehavior, Hashable {
         if showsChart(in: state) { raceActions.append(Self.switchAxis) }
         raceActions += [.view(.toggleStatistics), .cluster(.toggleCut)]
 
+        // The most important actions come first. A word names what the key leads to.
+        let allBoundActions = state.keys.watching.map(\.action)
         var footer = FooterKeys(
-            actions: FooterKeys.first + raceActions + FooterKeys.experiments
-                + state.keys.watching.map(\.action),
+            actions: FooterKeys.first + raceActions + FooterKeys.experiments + allBoundActions,
             words: [
                 .cluster(.broadcast(at: nil)): isNarrow ? "next" : "next value",
                 .view(.toggleStatistics): views.current == .statistics ? "the race" : "statistics",
@@ -136,6 +146,8 @@ struct RaceMode: ModeBehavior, Hashable {
                 .run(.toggleRace): isNarrow ? "end" : "end the race",
                 Self.switchAxis: showsChart(in: state) ? race.measure.other.word : "axis",
             ])
+
+        // A key without a word is left out.
         for action in omittedActions(in: state, isNarrow: isNarrow) {
             footer = footer.calling(action, nil)
         }
@@ -153,53 +165,64 @@ struct RaceMode: ModeBehavior, Hashable {
         ]
         let hasAxis = showsChart(in: state) || state.run.views.current == .statistics
         if !hasAxis { omitted.append(Self.switchAxis) }
-        // A narrow screen drops some keys, but keeps the key that ends the race.
+        // On a narrow screen, these keys make room for the key that ends the race.
         if isNarrow { omitted += [.time(.faster), .time(.slower)] }
         if state.run.cluster.timeline.isLive { omitted.append(.time(.goLive)) }
         return omitted
     }
 
-    /// The header has only the phrases that all clusters share.
+    /// Returns "race", and then those phrases of the `first` cluster that hold for all clusters.
+    /// The clients' load is left out, because the race starts the values itself.
     func headerPhrases(_ first: [ScenarioPhrase], isBrief: Bool, in cluster: ClusterState)
         -> [ScenarioPhrase]
     {
-        let others = cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
-        var shared = first.filter { part in
-            part.topic != .load && others.allSatisfy { $0.contains(part) }
+        let phrasesOfRivals = cluster.rivals.map { $0.scenario.phrases(isBrief: isBrief) }
+        var shared = first.filter { phrase in
+            phrase.topic != .load && phrasesOfRivals.allSatisfy { $0.contains(phrase) }
         }
 
-        // If values spread by anti-entropy alone, in common rounds, the phrase gives their length.
-        if let round = cluster.snapshots.commonRound,
-            cluster.snapshot.scenario.broadcastProtocol.rule.sendsNothing,
+        // If values spread by anti-entropy alone, in rounds of the same length in all clusters, the
+        // phrase about dissemination gives that length instead.
+        let spreadsByAntiEntropyAlone = cluster.snapshot.scenario.broadcastProtocol.rule
+            .sendsNothing
+        if spreadsByAntiEntropyAlone, let roundLength = cluster.snapshots.commonRound,
             let index = shared.firstIndex(where: { $0.topic == .dissemination })
         {
-            shared[index].text = "\(round.spaced) rounds"
+            shared[index].text = "\(roundLength.spaced) rounds"
         }
 
-        return ["race", "the same value in \(race.everyone)"].map { ScenarioPhrase(.other, $0) }
-            + shared
+        let title = ["race", "the same value in \(race.everyone)"].map {
+            ScenarioPhrase(.other, $0)
+        }
+        return title + shared
     }
 
     func focus(in run: RunState) -> ValueID? { race.course.heats.last?.value }
 
     /// Returns true while the load test is on the screen and still running.
     func isMeasuring(in run: RunState) -> Bool {
-        guard run.views.current == .statistics, run.cluster.fileStatus.failure == nil else {
-            return false
-        }
-        return race.loadTests.isEmpty || race.loadTests.contains { $0.phase != .finished }
+        let hasProtocolFileFailed = run.cluster.fileStatus.failure != nil
+        guard run.views.current == .statistics, !hasProtocolFileFailed else { return false }
+
+        let isAboutToStart = race.loadTests.isEmpty
+        return isAboutToStart || race.loadTests.contains { $0.phase != .finished }
     }
 }
 
 extension Scenario {
-    /// The scenario for a cluster in a race. The race starts all values, so clients are silent
-    /// until it ends, and then send one value at a time.
+    /// The scenario for a cluster in a race.
+    ///
+    /// The race starts all values itself, so a rate of 0 keeps the clients silent. When the race
+    /// ends, `Clusters.endRace` raises the rate. The clients then send one value at a time, with
+    /// the playground's rest between values.
     var forRace: Scenario {
+        let oneDay = TimeSpan.seconds(86_400)
+
         var scenario = self
         scenario.workload.rate = 0
         scenario.workload.rest = Scenario.playground.workload.rest
         scenario.workload.valueInterval = nil
-        scenario.workload.timeLimit = .seconds(86_400)
+        scenario.workload.timeLimit = oneDay
         return scenario
     }
 }

@@ -1,7 +1,7 @@
 import Engine
 import Formats
 
-/// The cluster at the moment shown, as the model last reported it, and the facts that follow.
+/// The cluster at the moment shown, as the model last reported it, and facts derived from that.
 ///
 /// This is a part of `RunState`, and has only snapshots: `DashboardModel` owns the running
 /// clusters. Usually there is one simulated cluster. A race or a lesson may add `rivals`, and with
@@ -22,7 +22,7 @@ struct ClusterState: Hashable {
     /// The comparison that shows the effect of the user's latest change; nil if nothing has
     /// changed, or if the comparison has ended or the user has closed it.
     @Indirect var comparison: Comparison?
-    /// The value that the map follows after a change; nil if there is none.
+    /// The broadcast that shows the effect of the user's latest command on the map; nil for none.
     @Indirect var demonstration: Demonstration?
     /// The run as a whole, not just the moment on the screen.
     var timeline = Timeline()
@@ -73,11 +73,15 @@ struct ClusterState: Hashable {
     /// True if the run cannot continue.
     var isOver: Bool { phase == .finished || isFull || fileStatus.failure != nil }
 
-    /// The value that the user has asked for while its node has not accepted it yet; nil otherwise.
+    /// A stand-in for the value of the `demonstration`, from the request until its origin accepts
+    /// it or the request times out; nil at other times.
     var awaitedValue: ValueSpread? {
-        guard let demonstration, demonstration.value == nil, let origin = demonstration.origin,
-            snapshot.now < demonstration.start + Demonstration.timeout
-        else { return nil }
+        guard let demonstration, let origin = demonstration.origin else { return nil }
+
+        let isAccepted = demonstration.value != nil
+        guard !isAccepted, snapshot.now < demonstration.start + Demonstration.timeout else {
+            return nil
+        }
 
         // The value does not exist yet. It will get the next number, and no node has it.
         return ValueSpread(
@@ -87,44 +91,57 @@ struct ClusterState: Hashable {
 
     // MARK: The kind of cluster
 
+    private var isSimulated: Bool { realNodes == nil }
+
     /// True if the screen has one cluster, whose nodes are simulated.
-    var isSingleSimulation: Bool { realNodes == nil && rivals.isEmpty }
+    var isSingleSimulation: Bool { isSimulated && rivals.isEmpty }
 
-    /// True if clients read values back, from which stable latencies are measured.
-    var hasReads: Bool { realNodes != nil || snapshot.scenario.workload.isConcurrent }
+    /// True if clients read values back. The reads yield *stable latencies*, the times until a
+    /// value appears in all later reads.
+    var hasReads: Bool { !isSimulated || snapshot.scenario.workload.isConcurrent }
 
-    /// True if the nodes keep member lists and detect failures.
-    var hasMembership: Bool { realNodes == nil && snapshot.scenario.keepsMemberLists }
+    /// True if simulated nodes keep member lists and detect failures.
+    var hasMembership: Bool { isSimulated && snapshot.scenario.keepsMemberLists }
 
-    /// True if the messages of simulated nodes wait for a bandwidth limit.
-    var hasUplinks: Bool { realNodes == nil && snapshot.scenario.network.hasBandwidthLimit }
+    /// True if the messages of simulated nodes queue in *uplinks*, because of a bandwidth limit.
+    var hasUplinks: Bool { isSimulated && snapshot.scenario.network.hasBandwidthLimit }
 
-    /// True if the screen splits the hops of a path into their parts.
+    /// True if the screen splits each hop of a value's path into parts, such as queue and flight.
+    /// It does so if simulated senders need time to upload or to validate a value.
     var showsHopTimes: Bool {
         let scenario = snapshot.scenario
-        return scenario.hasSlowSenders && realNodes == nil
-            && scenario.broadcastProtocol.traits.goal == nil
+        guard isSimulated, scenario.hasSlowSenders else { return false }
+
+        // A protocol with a goal, such as computing an average, spreads no values.
+        let spreadsValues = scenario.broadcastProtocol.traits.goal == nil
+        return spreadsValues
     }
 
-    /// True if the statistics count per delivery and per value, as studies of large values do, and
-    /// not per client operation, as Maelstrom does.
+    /// True if the statistics count per value and per delivery to a node, as studies of large
+    /// values do. Otherwise they count per client operation, as the test harness Maelstrom does.
     var measuresDeliveries: Bool {
         let scenario = snapshot.scenario
-        // A Maelstrom challenge limits the messages per client operation.
-        guard realNodes == nil, !ChallengeLimits.areMeant(for: scenario) else { return false }
+        // A Maelstrom challenge limits the messages per client operation, so it needs that count.
+        guard isSimulated, !ChallengeLimits.areMeant(for: scenario) else { return false }
+        if showsHopTimes || scenario.workload.hasSeparateValues { return true }
 
-        return showsHopTimes || scenario.workload.hasSeparateValues
-            || scenario.broadcastProtocol.partialRepair?.scope == .recentValues
+        let protocolRepairsRecentValues =
+            scenario.broadcastProtocol.partialRepair?.scope == .recentValues
+        return protocolRepairsRecentValues
     }
 
-    /// The words that may follow `:set`, each with its present value: `fanout=3`.
+    /// The settings of the clusters' protocol files with their present values, such as `fanout=3`.
+    /// The command line offers them after `:set`.
     var fileAssignments: [String] {
         let settings = snapshots.compactMap(\.scenario.protocolFile).flatMap { file in
-            file.settings + (file.declarations?.settings ?? [])
+            let chosen = file.settings
+            let declaredDefaults = file.declarations?.settings ?? []
+            return chosen + declaredDefaults
         }
 
         // The first setting of each name counts, so a chosen value hides the declared default.
-        var names = Set<String>()
-        return settings.filter { names.insert($0.name).inserted }.map { "\($0.name)=\($0.value)" }
+        var seenNames = Set<String>()
+        let firstOfEachName = settings.filter { seenNames.insert($0.name).inserted }
+        return firstOfEachName.map { "\($0.name)=\($0.value)" }
     }
 }

@@ -3,38 +3,48 @@ import Formats
 
 /// The user's choices that last through variations of a cluster, such as a new seed or topology.
 ///
-/// This is a part of `RunState`. The dashboard changes two settings by itself until the user makes
-/// a choice about them: it switches on anti-entropy, the periodic exchange with random peers that
-/// repairs losses, and it changes the *pace* at which clients send values. The `words` of a typed
-/// command, such as `["gossip-mode", "push"]`, show whether the user has made such a choice.
+/// This is a part of `RunState`. The dashboard changes two settings by itself, until the user makes
+/// a choice about them:
+///
+/// * *Anti-entropy*, the periodic exchange with random peers that repairs losses, is *deferred*: it
+///   starts off, and is switched on by the first fault that loses values. If it were on from the
+///   start, its short cuts between random nodes would hide how the topologies differ.
+/// * The *pace* at which clients send values becomes a `SteadyLoad` when nodes send batches.
+///
+/// The `words` of a typed command, such as `["gossip-mode", "push"]`, show whether the user has
+/// made such a choice.
 struct Exploration: Hashable {
     /// The topologies that the user has tried.
     @Indirect var topologies = TopologyTable()
-    /// True if the first fault that loses values switches anti-entropy on; false once the user has
-    /// made a choice about it. Until then, its random short cuts would blur the topologies.
+    /// True if anti-entropy is deferred. It becomes false once the user has made a choice about it.
     var defersAntiEntropy = false
-    /// True if empty batches were on when the user last switched batches off.
+    /// True if nodes should send a batch even when it is empty. The scenario has no such option
+    /// while batches are off, so it is kept here for when they are switched on again.
     var sendsEmptyBatches = false
-    /// True if the user has chosen the clients' pace, which the `SteadyLoad` must then not replace
-    /// even if it is the usual pace.
+    /// True if the user has chosen the clients' pace. The dashboard then leaves the pace alone,
+    /// even if the user has chosen the default.
     var hasChosenPace = false
 
-    /// Returns the exploration for a run of an unrelated cluster. That may still have the user's
-    /// load and batches, so the choices about those stay.
+    /// Returns the exploration for a new run that is no variation of this one. Such a run may still
+    /// inherit the user's pace and batches, so the choices about those stay.
     func next() -> Exploration {
         Exploration(sendsEmptyBatches: sendsEmptyBatches, hasChosenPace: hasChosenPace)
     }
 
     /// Returns true if the next fault that loses values switches anti-entropy on.
     func awaitsAntiEntropy(in context: ActionContext) -> Bool {
+        guard defersAntiEntropy else { return false }
+
         let scenario = context.cluster.snapshot.scenario
-        return defersAntiEntropy && context.refusal(of: .clusterSettings) == nil
-            && !scenario.broadcastProtocol.repairsLosses && scenario.acceptsDeferredAntiEntropy
+        let canChangeProtocol = context.refusal(of: .clusterSettings) == nil
+        return canChangeProtocol && !scenario.broadcastProtocol.repairsLosses
+            && scenario.acceptsDeferredAntiEntropy
     }
 
-    /// Returns the anti-entropy that the `words` of a command switch on by setting its interval or
-    /// its fan-out; nil if they do not.
+    /// Returns the deferred anti-entropy if the `words` of a command tune it, as `gossip-interval
+    /// 200ms` does; otherwise nil. Such a command also switches it on, or it would have no effect.
     func antiEntropy(tunedBy words: [String], in context: ActionContext) -> DeferredAntiEntropy? {
+        // With these words, the command itself decides whether there is anti-entropy.
         let choosesMode = words.contains(where: ["gossip-mode", "preset", "race"].contains)
         let isTuning = Setting.isChoiceOfAntiEntropy(words) && !choosesMode
         guard isTuning, awaitsAntiEntropy(in: context) else { return nil }
@@ -50,43 +60,55 @@ struct Exploration: Hashable {
 
 /// The anti-entropy that the dashboard switches on by itself, with the words that announce it.
 struct DeferredAntiEntropy {
-    /// The `clause` without its reason.
+    /// The short announcement, for a notice that has no room or no need for the longer `clause`.
     static let fact = "anti-entropy is now on"
 
     /// The scenario with anti-entropy.
     @Indirect private(set) var scenario: Scenario
 
     /// Adds anti-entropy to `plain`; nil if that repairs losses already, or has no use for it.
-    /// `isNeeded` is true if a command needs anti-entropy, whatever the settings.
+    ///
+    /// Pass true for `isNeeded` if a command calls for anti-entropy, such as a cut. Otherwise the
+    /// settings of `plain` must call for it, for example by a loss of messages.
     init?(for plain: Scenario, isNeeded: Bool = false) {
-        guard isNeeded || plain.needsAntiEntropy, plain.acceptsDeferredAntiEntropy,
-            !plain.broadcastProtocol.repairsLosses
-        else { return nil }
+        guard isNeeded || plain.needsAntiEntropy else { return nil }
+        guard plain.acceptsDeferredAntiEntropy, !plain.broadcastProtocol.repairsLosses else {
+            return nil
+        }
         scenario = plain.withAntiEntropy
     }
 
-    /// The clause for the notice.
+    /// The announcement with its reason: "anti-entropy is now on, to repair losses".
     var clause: String {
-        let reason =
-            scenario.broadcastProtocol.rule.sendsNothing ? "spread values" : "repair losses"
+        let isOnlyWayToSpread = scenario.broadcastProtocol.rule.sendsNothing
+        let reason = isOnlyWayToSpread ? "spread values" : "repair losses"
         return "\(Self.fact), to \(reason)"
     }
 }
 
 extension Scenario {
-    /// False if the protocol may repair losses in its own way, which anti-entropy would hide.
+    /// True if the dashboard may switch anti-entropy on by itself. A user's protocol file and some
+    /// built-in protocols may repair losses in their own way, which anti-entropy would hide.
     var acceptsDeferredAntiEntropy: Bool {
-        protocolFile == nil && broadcastProtocol.traits.recovery.partialRepair == nil
+        let usesProtocolFile = protocolFile != nil
+        return !usesProtocolFile && !mayRepairSomeValues
+    }
+
+    /// True if the built-in protocol has a repair of its own for some values, with some settings.
+    private var mayRepairSomeValues: Bool {
+        broadcastProtocol.traits.recovery.partialRepair != nil
     }
 }
 
 extension Setting {
-    /// The settings that make a choice about anti-entropy. A preset has its own.
+    /// The settings that make a choice about anti-entropy: those of the group `repair` other than
+    /// `gossip-peers`, and `preset`, because a preset includes its own choice.
     static let antiEntropyNames =
         ["preset"] + all.filter { $0.group == .repair && $0.name != "gossip-peers" }.map(\.name)
 
     /// Returns true if the `words` of a typed command make a choice about anti-entropy.
     static func isChoiceOfAntiEntropy(_ words: [String]) -> Bool {
+        // A flag is switched off by its name with the prefix `no-`.
         words.contains { antiEntropyNames.contains(String($0.trimmingPrefix("no-"))) }
     }
 }

@@ -15,12 +15,14 @@ struct InputState: Hashable {
     /// Opens the command line with `text` or, if that is empty, with the rejected command.
     /// `assignments` are the words that may follow `:set`, such as `fanout=3`.
     mutating func openCommandLine(with text: String, assignments: [String] = []) {
-        let offer = text.isEmpty ? rejected : nil
+        let commandToCorrect = text.isEmpty ? rejected : nil
         rejected = nil
-        popup = .commandLine(
-            CommandLine(
-                offer ?? text, isSelected: offer != nil, history: history, assignments: assignments)
-        )
+
+        // The rejected command is selected, so that typing replaces it.
+        let line = CommandLine(
+            commandToCorrect ?? text, isSelected: commandToCorrect != nil, history: history,
+            assignments: assignments)
+        popup = .commandLine(line)
     }
 
     mutating func editCommand(with key: Key) {
@@ -39,14 +41,20 @@ struct InputState: Hashable {
         return text
     }
 
-    /// Keeps a mistyped `command` for correction. The menu's commands are not in the history, and
-    /// are not kept.
-    mutating func reject(_ command: String) { if history.last == command { rejected = command } }
+    /// Keeps a mistyped `command` for correction, if the user has just typed it. The menu of
+    /// settings runs commands too, but those do not join the history.
+    mutating func reject(_ command: String) {
+        let wasTyped = history.last == command
+        if wasTyped { rejected = command }
+    }
 
-    /// Applies `action` to the help, of which `overflow` lines do not fit on the screen.
+    /// Applies `action` to the help. `overflow` returns the number of the help's lines that do not
+    /// fit on the screen, which is how far it can scroll.
     mutating func apply(_ action: HelpAction, overflow: () -> Int) {
         switch action {
-        case .toggle: popup = popup.helpBrowser == nil ? .help(HelpBrowser()) : .closed
+        case .toggle:
+            let isHelpOpen = popup.helpBrowser != nil
+            popup = isHelpOpen ? .closed : .help(HelpBrowser())
         case .scroll(let lines):
             guard var browser = popup.helpBrowser else { return }
             browser.offset = min(max(0, browser.offset + lines), overflow())

@@ -4,26 +4,31 @@ import Engine
 ///
 /// This part of `RunState` applies the keys for time. It does not hold the time itself: the model
 /// advances the clusters as `playback` and `speed` say, and performs the seeks and steps that the
-/// methods return as effects.
+/// methods return as effects. *Real nodes* are the user's own programs, which may run in place of a
+/// simulated cluster.
 struct PlaybackClock: Hashable {
     enum Playback: Hashable {
         case playing
         case paused
-        /// Running as fast as possible to the waypoint of a step or a seek.
+        /// Simulating as fast as possible, up to the time or the event at which a step or a seek
+        /// ends. Such a *jump* may take several frames.
         case heading(Waypoint)
     }
 
     var playback = Playback.playing
+    /// The speed that the user or the mode has chosen.
     var speed: Speed
-    /// The speed at which time last advanced. The picture is drawn for this speed.
+    /// The speed for which moving messages are drawn. It follows `speed`, except that a paused
+    /// picture keeps its own, so that choosing another speed does not move anything.
     var pictureSpeed: Speed
-    /// The actual speed, if the machine cannot keep up with `speed`; nil if it can.
+    /// The simulated seconds per second that the machine achieves; nil if it keeps up with `speed`.
     var actualSpeed: Double?
-    /// The exception to `speed` that is in force, if playback has paused or sped up by itself.
+    /// The header's note that playback has paused or sped up by itself; `usual` if it has not.
     var pacing = Pacing.Status.usual
-    /// The end of a replayed session, where playback pauses once; nil for none.
+    /// The time at which the saved session that is being replayed ended. Playback pauses there
+    /// once. Nil if no session is being replayed.
     var sessionEnd: Instant?
-    /// True if real nodes stop at their first mistake.
+    /// True if real nodes stop at their next mistake.
     var stopsAtMistake = false
 
     /// Returns the clock for a new run, which plays at the same speed.
@@ -31,7 +36,7 @@ struct PlaybackClock: Hashable {
         var next = PlaybackClock(
             speed: speed, pictureSpeed: pictureSpeed, actualSpeed: actualSpeed,
             stopsAtMistake: stopsAtMistake)
-        next.keepPace(with: realNodes)
+        next.keepUp(with: realNodes)
         return next
     }
 
@@ -50,11 +55,13 @@ struct PlaybackClock: Hashable {
             self.speed = speed
             preferences.hasAutomaticSpeed = false
             return .notice("speed \(speed.label)")
-        case .stopAtMistake: return toggleStop(of: cluster.realNodes)
+        case .stopAtMistake: return toggleStopAtMistake(of: cluster.realNodes)
         case .nextStepUnit:
             let unit = StepUnit.all.element(1, after: preferences.stepUnit)
             preferences.stepUnit = unit
-            return .notice("a step is \(unit.eventName.map { "one \($0)" } ?? unit.name)")
+            if let event = unit.eventName { return .notice("a step is one \(event)") }
+            return .notice("a step is \(unit.name)")
+        // A unit that the user names also becomes the unit of later steps.
         case .step(let unit):
             preferences.stepUnit = unit ?? preferences.stepUnit
             return step(by: preferences.stepUnit(in: cluster), in: context)
@@ -66,14 +73,15 @@ struct PlaybackClock: Hashable {
         case .seek(let instant): return seek(to: instant, in: context)
         case .goLive:
             playback = .playing
-            keepPace(with: cluster.realNodes)
+            keepUp(with: cluster.realNodes)
             return .perform(.seek(cluster.timeline.end))
         }
         return .done
     }
 
     private mutating func step(by unit: StepUnit, in context: ActionContext) -> ActionResult {
-        // During a jump, a step of a fixed length counts from the jump's target.
+        // During a jump, a step of a fixed length counts from the jump's target. Three quick
+        // presses then go three whole steps, even if the simulation lags behind.
         if let jumpTarget, case .time(let span) = unit {
             return seek(to: jumpTarget + span, in: context)
         }
@@ -84,16 +92,17 @@ struct PlaybackClock: Hashable {
     /// Shows `instant`, which may still lie in the future, and pauses there.
     mutating func seek(to instant: Instant, in context: ActionContext) -> ActionResult {
         playback = .paused
-        let isSimulated = instant <= context.cluster.timeline.end
-        if isSimulated { return .perform(.seek(max(.zero, instant))) }
+        let isAlreadySimulated = instant <= context.cluster.timeline.end
+        if isAlreadySimulated { return .perform(.seek(max(.zero, instant))) }
         return context.whileRunning(.advance(Waypoint(limit: instant)))
     }
 
     /// The instant at which an unfinished jump will pause; nil if there is no such jump.
     private var jumpTarget: Instant? {
-        guard case .heading(let goal) = playback, goal.milestone == nil, !goal.resumesPlayback
-        else { return nil }
-        return goal.limit
+        guard case .heading(let waypoint) = playback else { return nil }
+
+        let endsAtEvent = waypoint.milestone != nil
+        return endsAtEvent || waypoint.resumesPlayback ? nil : waypoint.limit
     }
 
     // MARK: Steps through an uplink
@@ -108,20 +117,23 @@ struct PlaybackClock: Hashable {
     /// Steps to the end of the present copy or, from an idle uplink, to the next upload.
     mutating func stepInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
         let cluster = context.cluster
-        let next = cluster.details.uplink?.copies.map(\.end).filter { $0 > cluster.now }.min()
-        if let next { return seek(to: next, in: context) }
+        let copies = cluster.details.uplink?.copies ?? []
+        let nextEnd = copies.map(\.end).filter { $0 > cluster.now }.min()
+        if let nextEnd { return seek(to: nextEnd, in: context) }
 
         playback = .paused
         return context.whileRunning(.step(.upload(node)))
     }
 
-    /// Steps to the start of the previous copy or, from an idle uplink, of its latest busy period.
+    /// Steps back to the nearest start of a copy or, from an idle uplink, to the start of its
+    /// latest busy period.
     mutating func stepBackInUplink(of node: NodeID, in context: ActionContext) -> ActionResult {
         let cluster = context.cluster
         guard let uplink = cluster.details.uplink, !uplink.copies.isEmpty else {
             return .notice("\(cluster.snapshot.names[node]) has sent no value yet")
         }
-        guard cluster.now < uplink.end else { return seek(to: uplink.start, in: context) }
+        let isIdle = cluster.now >= uplink.end
+        if isIdle { return seek(to: uplink.start, in: context) }
 
         // From the very start of the busy period, step to the instant before it.
         let boundaries = [uplink.start] + uplink.copies.map(\.end)
@@ -133,12 +145,15 @@ struct PlaybackClock: Hashable {
 
     /// Raises the playback speed to real time for nodes that cannot be slowed down, so that the
     /// screen does not fall behind.
-    private mutating func keepPace(with realNodes: RealNodes?) {
-        guard let realNodes, !realNodes.isRecording, !realNodes.isPaced else { return }
-        if !speed.isReal { speed = .real }
+    private mutating func keepUp(with realNodes: RealNodes?) {
+        guard let realNodes else { return }
+
+        let canSlowDown = realNodes.isRecording || realNodes.isPaced
+        let isSlowerThanRealTime = !speed.isReal
+        if !canSlowDown && isSlowerThanRealTime { speed = .real }
     }
 
-    private mutating func toggleStop(of realNodes: RealNodes?) -> ActionResult {
+    private mutating func toggleStopAtMistake(of realNodes: RealNodes?) -> ActionResult {
         if let reason = realNodes?.realTimeReason {
             return .notice("the nodes cannot stop: they run in real time, because \(reason)")
         }
