@@ -5,8 +5,9 @@ import Synchronization
 
 /// Lets the user leave, or save the file again, while a lesson or a replay keeps the model busy.
 ///
-/// The runs have a thread of their own, so the model need not wait until they notice that they are
-/// cancelled. The model's thread waits in `run`, and the main loop calls `request`.
+/// Three threads take part. The model's thread calls `run`, which starts the long work on a worker
+/// thread and waits for it. The main loop calls `request`, which ends that wait. The work is then
+/// cancelled, but the model goes on without waiting for the work to notice.
 final class Interruption: Sendable {
     /// The error of work that was abandoned.
     struct Abandoned: Error, CustomStringConvertible {
@@ -18,7 +19,11 @@ final class Interruption: Sendable {
         let result = Mutex<Result<Value, any Error>?>(nil)
     }
 
-    /// The time for which work is never abandoned, so that a move right before `q` counts.
+    /// The time between two checks whether the work is still wanted.
+    private static let pollInterval = DispatchTimeInterval.milliseconds(50)
+
+    /// The time from its start in which work is not abandoned. If the user makes a move in a puzzle
+    /// and quits at once, a short run for that move can still finish, so that the move counts.
     private let grace: DispatchTimeInterval
     private let isRequested = Atomic(false)
 
@@ -27,25 +32,25 @@ final class Interruption: Sendable {
     /// Asks for long work to be abandoned, or withdraws the request.
     func request(_ isWanted: Bool = true) { isRequested.store(isWanted, ordering: .relaxed) }
 
-    /// Returns the result of `work`. Throws `Abandoned` if that is requested, or if `isObsolete`
-    /// returns true.
+    /// Returns the result of `work`. Throws `Abandoned` if `request` has asked for that, or if
+    /// `isObsolete` returns true. The work learns of this from its budget, which is cancelled.
     func run<Value: Sendable>(
         unless isObsolete: () -> Bool, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
         let budget = WorkBudget()
         let handover = Handover<Value>()
-        let end = DispatchSemaphore(value: 0)
+        let workIsDone = DispatchSemaphore(value: 0)
         DispatchQueue(label: "lesson", qos: .userInitiated).submit {
             let result = Result<Value, any Error> { try work(budget) }
             handover.result.withLock { $0 = result }
-            end.signal()
+            workIsDone.signal()
         }
 
-        // Wait out the grace period, and then check every 50 ms whether the work is still wanted.
+        // Wait out the grace period, and then check regularly whether the work is still wanted.
         var limit = grace
-        while end.wait(timeout: .now() + limit) == .timedOut {
+        while workIsDone.wait(timeout: .now() + limit) == .timedOut {
             if isRequested.load(ordering: .relaxed) || isObsolete() { break }
-            limit = .milliseconds(50)
+            limit = Self.pollInterval
         }
 
         // A result that has arrived in the meantime is used, even after a request.

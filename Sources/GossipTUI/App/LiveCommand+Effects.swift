@@ -1,7 +1,9 @@
 import Engine
 
-/// The effects of commands, from which the model decides whether values in flight must arrive
-/// first, whether a new run begins, and which value shows the effect.
+/// Questions about what a command does to a running cluster.
+///
+/// `DashboardModel` asks them to prepare for a command. For example, it may switch anti-entropy on
+/// before a command that `losesValues`. A `strike` is a command that injects a fault.
 extension LiveCommand {
     /// The change of the scenario; nil if the command does something else.
     var change: LiveChange? { if case .change(let change) = self { change } else { nil } }
@@ -11,6 +13,7 @@ extension LiveCommand {
 
     var isBroadcast: Bool { if case .broadcast = self { true } else { false } }
 
+    /// True if the command blocks links between nodes.
     var cutsLinks: Bool {
         switch self {
         case .partition, .strike(.cut), .strike(.partition): true
@@ -18,7 +21,7 @@ extension LiveCommand {
         }
     }
 
-    /// True if the command makes nodes miss or forget values.
+    /// True if the command can make nodes miss or forget values.
     var losesValues: Bool {
         switch self {
         case .partition, .strike(.cut), .strike(.partition), .strike(.loss), .strike(.kill): true

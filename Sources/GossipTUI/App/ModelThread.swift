@@ -9,10 +9,11 @@ import Synchronization
 final class ModelThread: Sendable {
     private let model: Mutex<DashboardModel>
     /// The report of a finished turn, until the main loop takes it.
-    private let report = Mutex<DashboardModel.Report?>(nil)
+    private let pendingReport = Mutex<DashboardModel.Report?>(nil)
     private let queue = DispatchQueue(label: "clusters", qos: .userInteractive)
     /// Signalled once for each report.
     private let reportIsReady = DispatchSemaphore(value: 0)
+    /// Shared with the model, which uses it to run long work that can be abandoned.
     private let interruption = Interruption()
 
     init(_ model: DashboardModel) {
@@ -26,10 +27,11 @@ final class ModelThread: Sendable {
 
     /// Begins a turn. The report on the previous turn must have been taken.
     func begin(_ input: DashboardInput) {
+        // Withdraw any request to interrupt the previous turn.
         interruption.request(false)
         queue.submit { [self] in
             let latest = model.withLock { $0.update(input) }
-            report.withLock { $0 = latest }
+            pendingReport.withLock { $0 = latest }
             reportIsReady.signal()
         }
     }
@@ -40,18 +42,21 @@ final class ModelThread: Sendable {
         guard reportIsReady.wait(timeout: .now() + .microseconds(microseconds)) == .success else {
             return nil
         }
-        return report.withLock { $0.take() }
+        return pendingReport.withLock { $0.take() }
     }
 
     /// Interrupts the turn, and returns true if it ends within `limit`.
     func ends(within limit: DispatchTimeInterval) -> Bool {
         interrupt()
+
+        // The queue is serial, so the signal comes after the turn.
         let end = DispatchSemaphore(value: 0)
         queue.submit { end.signal() }
         return end.wait(timeout: .now() + limit) == .success
     }
 
-    /// Returns the result of `body` when the turn is over.
+    /// Interrupts the turn, waits for its end, and then calls `body` with the model. Returns the
+    /// lines that `body` returns.
     func finish(_ body: (inout DashboardModel) throws -> [String]) throws -> [String] {
         interrupt()
         return try queue.sync { try model.withLock { try body(&$0) } }

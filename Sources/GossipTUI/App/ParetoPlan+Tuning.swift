@@ -8,21 +8,27 @@ import Search
 /// and the others come from the `SearchSpace`, such as the topology or the fan-out. The plan has
 /// the user's own settings, followed by every valid combination of one value from each axis.
 extension ParetoPlan {
+    /// A setting and one of its values, as on a command line: `batch-interval` and `100ms`.
+    private typealias SettingText = (name: String, value: String)
+
     /// The batch or gossip intervals to try, ascending.
     private static let intervals = ["20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"]
-    /// The limit for the number of combinations.
+    /// The number of combinations above which the axes are thinned out.
     private static let maxCombinations = 120
-    /// The largest cluster for which the full mesh is tried.
+    /// The largest cluster for which the full mesh, `Overlay.total`, is tried.
     private static let maxFullMeshSize = 50
 
-    /// Creates the plan for the cluster of `scenario`, without its faults.
+    /// Creates the plan for the cluster of `scenario`, without its faults. The cluster of the
+    /// broadcast challenges has a ready-made plan.
     init(for scenario: Scenario) {
-        self =
-            Self.isChallenge(scenario)
-            ? .challenge : ParetoPlan(subject: Self.subject(of: scenario))
+        if Self.isChallenge(scenario) {
+            self = .challenge
+        } else {
+            self = ParetoPlan(subject: Self.subject(of: scenario))
+        }
     }
 
-    /// Creates the plan that varies the settings of `subject`.
+    /// Creates the plan that varies the settings of `subject`, the scenario to be tuned.
     private init(subject: Scenario) {
         let axes = Self.axes(for: subject)
         let own = Self.withShortRun(subject)
@@ -42,29 +48,27 @@ extension ParetoPlan {
         let space = SearchSpace(for: subject, given: [])
 
         // Also try no batches at all, if the protocol can do without them.
+        let intervalName = space.period.name
+        let canSendAtOnce = !subject.broadcastProtocol.traits.sending.alwaysBatches
         var intervals = Self.intervals
-        if space.period.name == "batch-interval",
-            !subject.broadcastProtocol.traits.sending.alwaysBatches
-        {
-            intervals.insert("0ms", at: 0)
-        }
-        let intervalAxis = SearchSpace.Axis(name: space.period.name, values: intervals)
+        if intervalName == "batch-interval", canSendAtOnce { intervals.insert("0ms", at: 0) }
+        let intervalAxis = SearchSpace.Axis(name: intervalName, values: intervals)
 
         // A setting with only one value stays as it is, and needs no axis.
-        let isFullMeshTooSlow = subject.nodeCount > maxFullMeshSize
-        let others = space.others.filter { $0.values.count > 1 }.map { axis in
-            let values = axis.values.filter { !(isFullMeshTooSlow && $0 == Overlay.total.name) }
-            return SearchSpace.Axis(name: axis.name, values: values)
+        let varying = space.others.filter { $0.values.count > 1 }
+        let others = varying.map { axis in
+            guard subject.nodeCount > maxFullMeshSize else { return axis }
+            let withoutFullMesh = axis.values.filter { $0 != Overlay.total.name }
+            return SearchSpace.Axis(name: axis.name, values: withoutFullMesh)
         }
-        return [intervalAxis]
-            + downsampled(others, toCombinations: maxCombinations / intervals.count)
+
+        let combinationsPerInterval = maxCombinations / intervals.count
+        return [intervalAxis] + downsampled(others, toCombinations: combinationsPerInterval)
     }
 
     /// Returns every choice of one value from each axis. The last axis varies fastest.
-    private static func combinations(of axes: [SearchSpace.Axis]) -> [[(
-        name: String, value: String
-    )]] {
-        var combinations: [[(name: String, value: String)]] = [[]]
+    private static func combinations(of axes: [SearchSpace.Axis]) -> [[SettingText]] {
+        var combinations: [[SettingText]] = [[]]
         for axis in axes {
             combinations = combinations.flatMap { settings in
                 axis.values.map { settings + [(axis.name, $0)] }
@@ -75,11 +79,16 @@ extension ParetoPlan {
 
     /// Returns `base` with `settings` applied; nil if they are invalid, such as too large a
     /// fan-out.
-    private static func scenario(
-        _ settings: [(name: String, value: String)], base: Scenario
-    ) -> Scenario? {
-        try? GivenSettings(settings.map { try Setting.reader(of: $0.name)($0.value) })
-            .scenario(base: base)
+    private static func scenario(_ settings: [SettingText], base: Scenario) -> Scenario? {
+        do {
+            let parsed = try settings.map { setting in
+                let parse = Setting.reader(of: setting.name)
+                return try parse(setting.value)
+            }
+            return try GivenSettings(parsed).scenario(base: base)
+        } catch {
+            return nil
+        }
     }
 
     /// Returns the axes with so few values that they make at most `limit` combinations, but cuts no
@@ -101,7 +110,8 @@ extension ParetoPlan {
 
             let lastIndex = axis.values.count - 1
             let gapCount = valuesPerAxis - 1
-            // This is position * lastIndex / gapCount, rounded to the nearest index.
+            // This is position * lastIndex / gapCount, rounded to the nearest index. For example,
+            // 4 of 6 values are those at 0, 2, 3 and 5.
             let indices = (0..<valuesPerAxis).map { position in
                 (position * lastIndex + gapCount / 2) / gapCount
             }
@@ -109,30 +119,52 @@ extension ParetoPlan {
         }
     }
 
-    /// Returns `scenario` with a short time limit, which still allows some values and several
-    /// batches. Slow settings send few messages, so their runs can be longer.
+    /// Returns `scenario` with a short run, since the search has many combinations to simulate.
     private static func withShortRun(_ scenario: Scenario) -> Scenario {
-        // Values travel in batches or, if the rule sends nothing, by anti-entropy.
-        let spreading = scenario.broadcastProtocol
-        let gossipInterval = spreading.rule.sendsNothing ? spreading.antiEntropy?.interval : nil
-        let interval = gossipInterval ?? spreading.batching.interval ?? .zero
+        let interval = sendingInterval(of: scenario.broadcastProtocol)
+        var shortened = scenario
+        shortened.workload.timeLimit = timeLimit(for: scenario, sendingEvery: interval)
 
-        // Aim at 10,000 deliveries, but with 40 to 200 values.
-        let valueCount = Double(min(200, max(40, 10_000 / scenario.nodeCount)))
-        // Half of the operations are broadcasts.
-        let secondsForValues = 2 * valueCount / scenario.workload.rate
-        let secondsForBatches = 5 * interval.inSeconds
-        let seconds = min(20, max(secondsForValues, secondsForBatches))
-
-        var scenario = scenario
-        scenario.workload.timeLimit = .milliseconds(Int64(1_000 * seconds))
-        scenario.recovery = Scenario().recovery
-        if spreading.traits.sending.missesNodes {
-            // These nodes never go quiet, and a value spreads within a few rounds or not at all.
+        // `recovery` is the quiet time in which values can still spread before the final reads.
+        shortened.recovery = Scenario().recovery
+        if scenario.broadcastProtocol.traits.sending.missesNodes {
+            // Such a protocol spreads a value within a few rounds or not at all, so a longer wait
+            // would only cost time.
             let fifteenRounds = TimeSpan.milliseconds(Int64(15_000 * interval.inSeconds))
-            scenario.recovery = min(scenario.recovery, .seconds(3) + fifteenRounds)
+            shortened.recovery = min(shortened.recovery, .seconds(3) + fifteenRounds)
         }
-        return scenario
+        return shortened
+    }
+
+    /// Returns the interval at which a node passes values on; zero if it does so at once. Values
+    /// travel in batches or, if the dissemination rule sends nothing, by anti-entropy.
+    private static func sendingInterval(of spreading: BroadcastProtocol) -> TimeSpan {
+        if spreading.rule.sendsNothing, let antiEntropy = spreading.antiEntropy {
+            return antiEntropy.interval
+        }
+        return spreading.batching.interval ?? .zero
+    }
+
+    /// Returns the time for which the clients send requests: enough for a sample of values and for
+    /// several sending intervals. Larger numbers here give steadier results, and a slower search.
+    private static func timeLimit(for scenario: Scenario, sendingEvery interval: TimeSpan)
+        -> TimeSpan
+    {
+        let wantedDeliveryCount = 10_000
+        let minValueCount = 40
+        let maxValueCount = 200
+        let wantedIntervalCount = 5.0
+        let maxSeconds = 20.0
+
+        // Each value is delivered to every node, and every second request broadcasts a value.
+        let valueCount = min(
+            maxValueCount, max(minValueCount, wantedDeliveryCount / scenario.nodeCount))
+        let requestCount = 2 * Double(valueCount)
+
+        let secondsForValues = requestCount / scenario.workload.rate
+        let secondsForIntervals = wantedIntervalCount * interval.inSeconds
+        let seconds = min(maxSeconds, max(secondsForValues, secondsForIntervals))
+        return .milliseconds(Int64(1_000 * seconds))
     }
 }
 

@@ -3,27 +3,28 @@ import Engine
 /// A load test of all clusters of a race. It runs as fast as possible, to collect statistics over
 /// thousands of values.
 ///
-/// The race itself shows one value at a time, which says nothing about the cost under load. Its
-/// statistics therefore come from these separate runs. They have the scenario's load or, if it has
-/// no time limit, 100 requests per second for 20 s.
+/// In a race, several clusters spread the same values side by side. It shows one value at a time,
+/// which says nothing about the cost under load. Its statistics therefore come from these separate
+/// runs, whose load is set by the scenarios that the race passes in.
 struct RaceTrial: Sendable {
     private var runs: [WatchedRun]
 
-    /// The simulated time between checks of the wall clock.
+    /// The simulated time between two calls of `shouldContinue`.
     private static let slice = TimeSpan.milliseconds(20)
 
     init(_ scenarios: [Scenario]) { runs = scenarios.map(WatchedRun.init) }
 
+    /// The state of each cluster, with its statistics but without a list of recent values.
     var snapshots: [ClusterSnapshot] { runs.map { $0.snapshot(newest: 0) } }
 
-    /// The mistake in a protocol file that has ended one of the runs.
+    /// The mistake in a protocol file that has ended one of the runs; nil if there is none.
     var failure: ProtocolFailure? { runs.lazy.compactMap(\.failure).first }
 
     /// Advances all clusters in lockstep while `shouldContinue` returns true.
     mutating func advance(while shouldContinue: () -> Bool) {
         while failure == nil, runs.contains(where: { $0.phase != .finished }), shouldContinue() {
             let next = (runs.map(\.now).max() ?? .zero) + Self.slice
-            for side in runs.indices { runs[side].run(until: next) }
+            for index in runs.indices { runs[index].run(until: next) }
         }
     }
 }

@@ -7,14 +7,17 @@ import Engine
 struct SpeedMeter {
     /// The wall time of one measurement.
     private static let window = Duration.milliseconds(500)
-    /// The share of the speed that counts as keeping up; frames end at any moment.
+    /// The share of the wanted progress that still counts as keeping up. A higher share would
+    /// report smaller lags.
     private static let tolerance = 0.9
 
-    // The sums over the present window.
+    // The sums over the present window: the wanted and the actual progress of the simulated time,
+    // and the wall time that they took.
     private var wanted = TimeSpan.zero
     private var got = TimeSpan.zero
     private var elapsed = Duration.zero
-    /// The actual speed as a multiple of the wall clock's; nil if it is high enough.
+
+    /// The actual speed as a multiple of the wall clock's; nil if the simulation keeps up.
     private(set) var actualSpeed: Double?
 
     /// Adds a frame: the wanted and the actual progress of the cluster's time.
@@ -25,7 +28,8 @@ struct SpeedMeter {
         guard self.elapsed >= Self.window else { return }
 
         let keepsUp = self.got.inSeconds >= Self.tolerance * self.wanted.inSeconds
-        actualSpeed = keepsUp ? nil : self.got.inSeconds / (self.elapsed / .seconds(1))
+        let wallSeconds = self.elapsed / .seconds(1)
+        actualSpeed = keepsUp ? nil : self.got.inSeconds / wallSeconds
 
         self.wanted = .zero
         self.got = .zero

@@ -5,15 +5,19 @@ import Engine
 extension StepUnit {
     /// Returns true if `event` ends a step of real nodes.
     ///
-    /// A wave step ends when a node learns a value. If the workload has no broadcast values,
-    /// `hasValues` is false, and every delivered message or completed operation ends it too.
+    /// `hasValues` is false for a workload that broadcasts no values, such as a counter.
     func isReached(by event: RunEvent, hasValues: Bool) -> Bool {
         switch (self, event) {
-        case (.single(.event), _), (.single(.delivery), .delivered): true
+        case (.single(.event), _): true
+        case (.single(.delivery), .delivered): true
         case (.single(.batch), .sent(let message)):
             if case .batch = message.content.payload { true } else { false }
+
+        // A wave step ends when a node learns a value. If there are no values to learn, it ends
+        // with the next delivered message or completed operation instead.
         case (.wave, .learned): true
         case (.wave, .delivered), (.wave, .completed): !hasValues
+
         default: false
         }
     }

@@ -8,10 +8,12 @@ import Platform
 enum UnoptimizedBuild {
     /// The largest cluster that starts without optimization.
     private static let maxNodeCount = 2_000
+    /// The time that the start may take before the user gets the `advice`.
+    private static let slowStart = DispatchTimeInterval.seconds(3)
     /// Signalled when the screen opens.
-    private static let start = DispatchSemaphore(value: 0)
+    private static let screenHasOpened = DispatchSemaphore(value: 0)
 
-    /// The script that started the program, and that can build it again.
+    /// The script that started the program, and that can build it again; nil if there is none.
     private static var script: String? { Environment.value(of: "GOSSIP_TUI_COMMAND") }
 
     #if DEBUG
@@ -26,30 +28,32 @@ enum UnoptimizedBuild {
         return isOptimized ? nil : "this build is not optimized: '\(command)' is much faster"
     }
 
-    /// Prints the advice in a terminal, unless the screen opens or the program ends within 3 s.
+    /// Prints the advice in a terminal after the time `slowStart`, unless the screen has opened or
+    /// the program has ended by then. Returns at once.
     static func adviseIfSlowToStart() {
         guard let advice, isatty(STDERR_FILENO) == 1 else { return }
         DispatchQueue(label: "advice").submit {
-            guard start.wait(timeout: .now() + .seconds(3)) == .timedOut else { return }
+            guard screenHasOpened.wait(timeout: .now() + slowStart) == .timedOut else { return }
             StandardError.writeLine("gossip-tui: \(advice)")
         }
     }
 
     /// Notes that the screen has opened, so that `adviseIfSlowToStart` prints nothing.
-    static func noteStart() { start.signal() }
+    static func noteStart() { screenHasOpened.signal() }
 
     /// Replaces the process with the script, which builds and starts an optimized program, if one
-    /// of `scenarios` is large. Returns if the program was started in another way.
+    /// of `scenarios` is large. Otherwise, or if no script has started the program, it returns.
     static func handOver(ifLarge scenarios: [Scenario]) {
-        // Only an unoptimized build has advice.
-        guard advice != nil, let script else { return }
+        guard !isOptimized, let script else { return }
         guard let count = scenarios.map(\.nodeCount).max(), count > maxNodeCount else { return }
 
-        // An argument may name a pipe, which has been read by now and would be empty for the next
-        // program.
+        // Stay if an argument names a pipe: this program has already read it, so the next program
+        // would find it empty. A path may be only a part of an argument, as in `--scenario=path`.
         let arguments = Swift.CommandLine.arguments.dropFirst()
-        let paths = arguments.flatMap { $0.split { " =".contains($0) }.map(String.init) }
-        guard !paths.contains(where: { TextFile.mayBlock(path: $0) }) else { return }
+        let possiblePaths = arguments.flatMap { argument in
+            argument.split { $0 == " " || $0 == "=" }.map(String.init)
+        }
+        guard !possiblePaths.contains(where: { TextFile.mayBlock(path: $0) }) else { return }
 
         StandardError.writeLine("a cluster of \(count) nodes needs an optimized build")
         let words: [String] = [script, "--optimized"] + arguments

@@ -4,10 +4,11 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
     case delivery
     /// The time until the last node has a value.
     case lastNode = "last-node"
-    /// Maelstrom's stable latency, an estimate from reads.
+    /// The time after which no read misses a value. Maelstrom, the test harness, estimates the
+    /// latency in this way, since it sees only the clients' requests.
     case stable
 
-    /// Descriptions for a title, longest first.
+    /// Descriptions for a title, longest first, so that the title can take the first that fits.
     var descriptions: [String] {
         switch self {
         case .delivery: ["time until a node has the value", "time to each node", "each node"]
@@ -16,13 +17,22 @@ enum LatencyMeasure: String, CaseIterable, Hashable {
         }
     }
 
-    /// Returns the headings of the maximum, longest first. `origin` is the name of the node at
-    /// which all values began; nil if there are several.
+    /// Returns the headings for the largest latency, longest first. `origin` is the name of the
+    /// node at which all values began; nil if there are several.
     func maximumHeadings(from origin: String?) -> [String] {
-        let heading =
-            self == .stable ? "max stable latency (Maelstrom)" : "max time to the last node"
-        guard let origin else { return [heading] }
-        let short = self == .stable ? "stable latency" : "time to the last node"
-        return [heading, short].map { "\($0), from \(origin)" } + ["max time from \(origin)"]
+        let long: String
+        let short: String
+        switch self {
+        case .delivery, .lastNode:
+            // The slowest delivery is the one to the last node, so these have the same maximum.
+            long = "max time to the last node"
+            short = "time to the last node"
+        case .stable:
+            long = "max stable latency (Maelstrom)"
+            short = "stable latency"
+        }
+
+        guard let origin else { return [long] }
+        return ["\(long), from \(origin)", "\(short), from \(origin)", "max time from \(origin)"]
     }
 }

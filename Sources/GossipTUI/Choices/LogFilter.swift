@@ -4,19 +4,25 @@ import Formats
 
 /// The events that the log shows. The user sets it with a command such as `:log faults n3`, or
 /// cycles through `ladder` with a key.
+///
+/// Besides events, the log can show *printed lines*: the output of a protocol file's own code.
 struct LogFilter: Hashable {
-    /// The kinds to show, in the order of `Journal.Kind.allCases`. If it is empty, the log shows
-    /// only the lines that a protocol file prints.
+    /// The kinds of events to show, in the order of `Journal.Kind.allCases`; empty to show only the
+    /// printed lines.
     var kinds = Journal.Kind.allCases
     /// Only events of this node; nil for all nodes.
     var node: NodeID?
 
-    /// The word for the filter without events, which leaves the lines that a protocol file prints.
+    /// The word for the filter that shows only the printed lines.
     private static let printed = "printed"
+    /// The words that the command accepts, apart from a node.
     static let choices = ["all"] + Journal.Kind.allCases.map(\.word) + [printed]
 
-    /// True if the log has the lines that a protocol file prints.
-    var showsPrinted: Bool { kinds.isEmpty || kinds == Journal.Kind.allCases }
+    private var showsEverything: Bool { kinds == Journal.Kind.allCases }
+    private var showsOnlyPrinted: Bool { kinds.isEmpty }
+
+    /// True if the log has the printed lines.
+    var showsPrinted: Bool { showsOnlyPrinted || showsEverything }
 
     /// The filters that a key cycles through: everything, then one kind at a time.
     static let ladder: [LogFilter] =
@@ -24,17 +30,17 @@ struct LogFilter: Hashable {
 
     /// The next filter that a key shows, for the same node.
     var next: LogFilter {
-        // The printed lines are not on the ladder. They come between everything and the first kind.
-        if kinds.isEmpty { return LogFilter(kinds: Self.ladder[1].kinds, node: node) }
-        return LogFilter(kinds: Self.ladder.map(\.kinds).element(1, after: kinds), node: node)
+        // The filter `printed` is not on the ladder. The key treats it like `all`.
+        let current = showsOnlyPrinted ? Journal.Kind.allCases : kinds
+        return LogFilter(kinds: Self.ladder.map(\.kinds).element(1, after: current), node: node)
     }
 
     /// The filter as text: `all`, `faults n3`.
     var words: String {
         var words: [String] =
-            if kinds.isEmpty {
+            if showsOnlyPrinted {
                 [Self.printed]
-            } else if kinds == Journal.Kind.allCases {
+            } else if showsEverything {
                 ["all"]
             } else {
                 kinds.map(\.word)
@@ -46,7 +52,9 @@ struct LogFilter: Hashable {
 
 extension LogFilter {
     /// Creates the filter from kinds of events and at most one node: `faults losses n3`. Without a
-    /// kind, it shows all.
+    /// kind, it shows everything, or only the printed lines if `printed` is among the words.
+    ///
+    /// Any word may be a node's name, so the words arrive as `NodeReference`s.
     init(words: [NodeReference], nodes: NodeResolver) throws {
         self.init()
         var wanted: [Journal.Kind] = []
@@ -63,6 +71,8 @@ extension LogFilter {
                     "the log has no '\(word.text)': use \(names), and one node such as n3")
             }
         }
+
+        // Put the kinds into their standard order.
         if !wanted.isEmpty { kinds = Journal.Kind.allCases.filter(wanted.contains) }
     }
 }

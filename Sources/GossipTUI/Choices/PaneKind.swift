@@ -1,7 +1,9 @@
-/// The name of a pane of the main screen. Each view declares its own panes, and its layout may also
-/// place those of other views.
+/// The identity of a pane, which is one part of the main screen, such as the log.
+///
+/// A *view* is an arrangement of panes. This is not an enum, so that each view can declare its own
+/// panes, such as `.log`, in an extension. A view may also show the panes of other views.
 struct PaneKind: Hashable {
-    /// The name before the pane's summary line.
+    /// The label in front of the line that summarizes the pane.
     let name: String
     /// The view that opens when the user asks for this pane.
     let view: ViewKind
@@ -11,7 +13,7 @@ struct PaneKind: Hashable {
         self.view = view
     }
 
-    /// The panes that the keys 1 to 6 show, with their names after `:tab`.
+    /// The panes that the keys 1 to 6 show, each with its name in the command `:tab NAME`.
     static let shortcuts: [(name: String, pane: PaneKind)] = [
         ("flight", .messages), ("node", .node), ("value", .value), ("load", .load),
         ("trade", .tradeOff), ("log", .log),

@@ -7,47 +7,58 @@ struct Speed: Hashable {
     /// The multiple times 1,000. At 250, a simulated second takes four seconds on the screen.
     let thousandths: Int
 
-    /// All speeds, slowest first.
+    /// The speeds that the keys step through, slowest first.
     static let all = [
         10, 20, 50, 100, 250, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
         200_000, 500_000, 1_000_000,
     ].map(Speed.init(thousandths:))
 
-    /// Slow enough for the eye to follow one hop of 100 ms.
+    /// The speed at the start: slow enough for the eye to follow one hop of 100 ms.
     static let opening = Speed(thousandths: 250)
     /// The wall clock's speed.
     static let real = Speed(thousandths: 1_000)
 
-    /// Returns the highest speed at which something of this length takes at least six seconds.
+    /// Returns the highest speed at which `span` of simulated time lasts at least six seconds on
+    /// the screen, or else the slowest speed.
     static func slowMotion(of span: TimeSpan) -> Speed {
-        all.last { span >= .milliseconds(6 * Int64($0.thousandths)) } ?? all[0]
+        all.last { span >= $0.clusterTime(of: .seconds(6)) } ?? all[0]
     }
 
-    /// True if the speed is at least real time.
-    var isReal: Bool { thousandths >= 1_000 }
+    /// True if the speed is real time or faster, and false in slow motion.
+    var isReal: Bool { thousandths >= Self.real.thousandths }
 
-    /// The times of trails at this speed. A trail marks a message that was too quick to be seen in
-    /// flight, because it took less than a frame.
-    ///
-    /// A frame lasts 40 ms, but in slow motion the frame rate may drop from 25 to 10. A trail
-    /// outlasts the longest time between two full redraws.
+    /// True if the eye can follow a value, which it can up to twice real time.
+    var isWatchable: Bool { thousandths <= 2 * Self.real.thousandths }
+
+    /// The simulated times that govern trails at this speed. A trail marks a message that was too
+    /// quick to be seen in flight, because it took less than a frame.
     var trailTimes: TrailTimes {
-        TrailTimes(
-            frame: clusterTime(of: .milliseconds(isReal ? 40 : 100)),
-            life: clusterTime(of: .milliseconds(250)))
+        // By default there are 25 frames per second, but in slow motion there may be only 10.
+        let frameOnScreen = TimeSpan.milliseconds(isReal ? 40 : 100)
+        // A trail must outlast such a frame, or it could come and go without being drawn.
+        let trailOnScreen = TimeSpan.milliseconds(250)
+        return TrailTimes(
+            frame: clusterTime(of: frameOnScreen), life: clusterTime(of: trailOnScreen))
     }
 
-    /// Returns the time at which a command given at `now` takes effect. It is rounded up to keep
-    /// shared commands short, by too little to notice.
+    /// Returns the time at which a command given at `now` takes effect.
+    ///
+    /// The shell command that repeats a run lists these times, and round times keep it short. So
+    /// `now` is rounded up to 100 ms or to 10 ms if the user cannot notice that, and else to 1 ms.
     func commandTime(at now: Instant) -> Instant {
-        // Round up to 100 ms or 10 ms if that is at most 50 ms of wall time, or else to 1 ms.
-        let maxDelayMicroseconds = 50 * Int64(thousandths)
-        let step: Int64 = [100_000, 10_000].first { $0 <= maxDelayMicroseconds } ?? 1_000
+        let unnoticedDelay = clusterTime(of: .milliseconds(50))
+        let unit: TimeSpan =
+            if unnoticedDelay >= .milliseconds(100) {
+                .milliseconds(100)
+            } else if unnoticedDelay >= .milliseconds(10) {
+                .milliseconds(10)
+            } else {
+                .milliseconds(1)
+            }
+
+        let step = unit.microseconds
         return Instant(microseconds: (now.microseconds + step - 1) / step * step)
     }
-
-    /// True if the eye can follow a value.
-    var isWatchable: Bool { thousandths <= 2_000 }
 
     /// Returns the time that passes in the cluster while `time` passes on the wall clock.
     func clusterTime(of time: TimeSpan) -> TimeSpan {

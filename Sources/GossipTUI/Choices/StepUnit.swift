@@ -4,11 +4,12 @@ import Formats
 
 /// The distance by which the keys `.` and `,` step through a run: a fixed time, or up to an event.
 enum StepUnit: Hashable {
-    /// To the next useful messages, including all that arrive at nearly the same time.
+    /// To the next message from which a node learns a value, and on through all messages that
+    /// arrive at nearly the same time.
     case wave
     /// To the next event of this kind.
     case single(WatchedRun.Milestone)
-    /// To the next value that this node queues in its uplink.
+    /// To the next value that this node queues in its uplink, its queue of outgoing messages.
     case upload(NodeID)
     /// By a fixed span of simulated time.
     case time(TimeSpan)
@@ -17,7 +18,7 @@ enum StepUnit: Hashable {
     static let delivery = single(.delivery)
     static let batch = single(.batch)
 
-    /// The units that a key cycles through.
+    /// The units that a key cycles through. `upload` is not among them.
     static let all: [StepUnit] = [
         .wave, .event, .delivery, .batch, .time(.milliseconds(10)), .time(.milliseconds(100)),
         .time(.seconds(1)),
@@ -50,7 +51,7 @@ enum StepUnit: Hashable {
         }
     }
 
-    /// The event that ends the step in words; nil for a step of fixed time.
+    /// The words for the event that ends the step; nil for a step of fixed time.
     var eventName: String? {
         switch self {
         case .wave: "wave of messages"
@@ -68,11 +69,11 @@ enum StepUnit: Hashable {
 
 /// The end of a step, or of a seek beyond the latest moment; reaching it may take several frames.
 struct Waypoint: Hashable {
-    /// The event that ends it; nil if only the limit does.
+    /// The kind of event that ends the step before its `limit`; nil if only the limit ends it.
     var milestone: StepUnit?
     /// The latest possible end.
     let limit: Instant
-    /// The time at which the step began; nil for other waypoints.
+    /// The time at which a step to a milestone began, for stepping back; nil for other waypoints.
     var start: Instant?
     /// True if the run keeps playing after the waypoint.
     var resumesPlayback = false

@@ -55,8 +55,9 @@ extension Configuration {
     private static let terminalKeys: [Key] = [.control("q"), .control("s"), .control("z")]
 
     /// Returns the path of the user's own file; nil if the environment does not determine it.
-    static func defaultPath(in value: (String) -> String? = Environment.value(of:)) -> String? {
-        UserFolder.configuration.path(in: value).map { "\($0)/config.toml" }
+    /// `variable` returns the value of an environment variable.
+    static func defaultPath(in variable: (String) -> String? = Environment.value(of:)) -> String? {
+        UserFolder.configuration.path(in: variable).map { "\($0)/config.toml" }
     }
 
     /// Reads the file at `path`. If `mayBeMissing` is true, a missing file counts as empty.
@@ -78,11 +79,12 @@ extension Configuration {
         self.init()
         for line in lines { try read(line) }
 
-        // Conflicts are checked last, because a later line may move one of the actions to another
-        // key. At least one of the two actions is in the file, as the default keys do not conflict.
-        guard let (key, actions) = keys.conflict,
-            let line = lines.last(where: { actions.contains($0.actionName) })
-        else { return }
+        // A key must not have two actions. This is checked last, because a later line may move one
+        // of the actions to another key.
+        guard let (key, actions) = keys.conflict else { return }
+
+        // The default keys do not conflict, so the file has a line for at least one of the actions.
+        guard let line = lines.last(where: { actions.contains($0.actionName) }) else { return }
         throw line.error(
             "the key \(key.name) has two actions, '\(actions[0])' and '\(actions[1])': "
                 + "give one of them another key")
@@ -158,6 +160,7 @@ extension Configuration {
             throw line.error("there is no key \"\(text.brief)\" for '\(name)': \(advice)")
         }
 
+        // Ctrl-C and Escape keep their actions, so that there is always a way out.
         if let fixed = KeyMap.fixed.first(where: { $0.key == key }), fixed.action != action {
             let use = fixed.action == .quit ? "quits" : "closes what is open"
             throw line.error("\(key.name) always \(use): give '\(name)' another key")

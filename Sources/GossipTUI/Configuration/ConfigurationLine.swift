@@ -18,7 +18,7 @@ struct ConfigurationLine: Hashable {
     /// True if the value is a list.
     let isList: Bool
 
-    /// The name without the `keys.` prefix.
+    /// The action that a line of the table `[keys]` binds: its name without the `keys.` prefix.
     var actionName: String { String(name.trimmingPrefix("keys.")) }
 
     /// Returns the lines that have a name and a value in `text`, the contents of `file`.
@@ -37,7 +37,8 @@ struct ConfigurationLine: Hashable {
 
             case .sign("["):
                 try readKeysHeader(from: &reader)
-                guard prefix.isEmpty else { throw reader.error("[keys] is there already") }
+                let isInKeysTable = !prefix.isEmpty
+                if isInKeysTable { throw reader.error("[keys] is there already") }
                 prefix = "keys."
 
             case .word(let name):

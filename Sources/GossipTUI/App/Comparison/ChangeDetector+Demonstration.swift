@@ -5,18 +5,24 @@ import Formats
 /// Finding the value that the map follows after a change: its `Demonstration`.
 ///
 /// Usually that is the first value that began after the change. A later broadcast by the user takes
-/// its place. If the demonstration has a `readingTime`, playback pauses for that long once its
-/// picture is finished.
+/// its place. If the demonstration has a `readingTime`, playback pauses for that long once the
+/// value has spread, so that the user can read the map.
 extension ChangeDetector {
     /// Returns the value that shows the `change` of the latest command, or that the user has
     /// broadcast since; nil if there is none.
     func demonstration(of change: LatestChange?) -> Demonstration? {
         guard state.mode.traits.demonstratesCommands else { return nil }
-        var shown = if let change { value(showing: change) } else { latestBroadcast ?? opening }
 
-        // A protocol with its own result works on after a value has stopped, so playback must
-        // neither pause nor fast-forward for the value.
-        if hasOwnResult {
+        var shown: Demonstration?
+        if let change {
+            shown = demonstration(showing: change)
+        } else {
+            shown = latestBroadcast ?? openingDemonstration
+        }
+
+        // Other work, such as detecting failures, goes on after a value has stopped. So playback
+        // must neither pause for the value, nor fast-forward to its repair.
+        if hasOtherWork {
             shown?.readingTime = nil
             shown?.isBeingRepaired = false
         }
@@ -25,12 +31,14 @@ extension ChangeDetector {
 
     /// Returns the demonstration for each kind of change; nil if a healing has no value to repair,
     /// and the user has broadcast none.
-    private func value(showing change: LatestChange) -> Demonstration? {
+    private func demonstration(showing change: LatestChange) -> Demonstration? {
         let start = change.id.start
 
         switch change.kind {
         case .topology(let topologies):
             var shown = latestBroadcast ?? firstValue(since: start, from: topologies.origin)
+
+            // Playback pauses for a wholly new topology, but not for an edit such as an added link.
             let beganWithChange = shown.start == start
             if beganWithChange, change.difference.replacesTopology {
                 shown.readingTime = Demonstration.floodReadingTime
@@ -40,13 +48,16 @@ extension ChangeDetector {
         case .healing(let healing):
             if let broadcast = latestBroadcast { return broadcast }
             guard let value = healing.value else { return nil }
-            return demonstration(of: healing, with: value, at: start)
+            return repairDemonstration(of: healing, with: value, at: start)
 
         case .partition, .batching, .settings:
             var shown = latestBroadcast ?? firstValue(since: start, from: nil)
-            // A client's value has no `origin`, so this is a broadcast that came with the change.
-            let isBroadcastOfChange = shown.start == start && shown.origin != nil
-            if change.isAboutPartition, isBroadcastOfChange {
+
+            // Playback pauses only for a broadcast command that came with a partition, and not for
+            // a value that the clients happened to send. Only the former has an `origin`.
+            let isFromCommand = shown.origin != nil
+            let beganWithChange = shown.start == start
+            if change.isAboutPartition, isFromCommand, beganWithChange {
                 shown.readingTime = Demonstration.partitionReadingTime
                 shown.hasFilledItsSide = shown.value.map(hasStoppedSpreading) ?? false
             }
@@ -63,24 +74,30 @@ extension ChangeDetector {
         run.backlog(of: value.index..<value.index + 1, in: snapshot).spreadingCount == 0
     }
 
-    /// Follows `value` until all nodes agree. If clients send one value at a time, that includes
-    /// the value that is spreading when the repair ends:
+    /// Returns the demonstration of the repair after a healing, which follows `value`.
     ///
-    ///     ────┬─────────────┬────────────────────┬──────────────┬────▶ simulated time
-    ///       start       repairEnd            agreement   agreement + margin
-    ///      (healed)  (old values complete)  (later too)   (`isBeingRepaired` ends)
-    private func demonstration(
+    /// It counts as being repaired until all nodes agree, which means that they have the same
+    /// values. If clients send one value at a time, that includes the later value that is spreading
+    /// when the old values become complete:
+    ///
+    ///     ────┬─────────────┬───────────────────┬─────────────────┬────▶ simulated time
+    ///       start       repairEnd           agreement    agreement + margin
+    ///      (healed)    (old values        (later values   (`isBeingRepaired`
+    ///                   are complete)      are complete)   ends)
+    private func repairDemonstration(
         of healing: LatestChange.Healing, with value: ValueID, at start: Instant
     ) -> Demonstration {
         var shown = Demonstration(
             start: start, value: value, readingTime: Demonstration.partitionReadingTime,
             isBeingRepaired: healing.pending.incomplete.contains(where: \.state.isUnderWay))
 
-        // The rest applies once the values from before the healing are complete, and only if the
-        // clients send one value at a time. `margin` lets a value's redundant copies arrive.
-        guard healing.pending.incomplete.isEmpty, let repairEnd = healing.latestCompletion,
-            let margin = snapshot.settlingTime
-        else { return shown }
+        // The rest applies once the values from before the healing are complete.
+        guard healing.pending.incomplete.isEmpty, let repairEnd = healing.latestCompletion else {
+            return shown
+        }
+        // The margin lets a value's redundant copies arrive. It exists only if the clients send one
+        // value at a time.
+        guard let margin = snapshot.settlingTime else { return shown }
 
         let laterValues = snapshot.recentValues.filter {
             $0.acceptedAt >= start && $0.acceptedAt <= repairEnd + margin
@@ -97,15 +114,21 @@ extension ChangeDetector {
         return shown
     }
 
-    /// The first value of an untouched grid in slow motion. Its picture stays for a while, since
-    /// the next topology is compared with it. The value starts in the grid's corner, so the
-    /// baseline of that comparison is the flood that the user has just watched.
-    private var opening: Demonstration? {
+    /// The demonstration of the run's first value; nil unless that value starts in the corner of a
+    /// grid, plays in slow motion, and no other command has followed.
+    ///
+    /// Playback pauses on the finished flood, because the next topology will be compared with it.
+    private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
-        guard commands.count == 1, !state.clock.speed.isReal,
-            scenario.openingBroadcast != scenario.firstBroadcast,
-            commands.first?.liveCommand == scenario.openingBroadcast
-        else { return nil }
+        let isSlowMotion = !state.clock.speed.isReal
+        guard commands.count == 1, isSlowMotion else { return nil }
+
+        // The `openingBroadcast` differs from the usual `firstBroadcast` only in a grid, where it
+        // is moved to the corner.
+        let opensInCorner = scenario.openingBroadcast != scenario.firstBroadcast
+        guard opensInCorner, commands.first?.liveCommand == scenario.openingBroadcast else {
+            return nil
+        }
         return Demonstration(
             start: .zero, value: ValueID(0), readingTime: Demonstration.floodReadingTime)
     }
@@ -113,24 +136,27 @@ extension ChangeDetector {
     /// The value of the user's latest broadcast; nil if there was none since the change. The
     /// broadcasts that the dashboard adds to a user's command count as the user's.
     private var latestBroadcast: Demonstration? {
-        for entry in commands.dropFirst(survey.latest.commandCount).reversed() {
+        let commandsSinceChange = commands.dropFirst(survey.latest.commandCount)
+        for entry in commandsSinceChange.reversed() {
             guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
                 continue
             }
             let start = entry.moment.instant
             // While the clock is paused, a node can get several values at the same instant. Take
             // the value that belongs to the last of these broadcasts.
-            let count = commands.count {
+            let repeatCount = commands.count {
                 $0.moment.instant == start && $0.liveCommand == entry.liveCommand
             }
-            let value = values(since: start, from: origin).dropFirst(count - 1).first
+            let value = values(since: start, from: origin).dropFirst(repeatCount - 1).first
             return Demonstration(start: start, origin: origin, value: value)
         }
         return nil
     }
 
-    /// Returns the values that began at `origin`, or anywhere, from `start` on. Returns none once
-    /// the first of them may be too old for the map.
+    /// Returns the values that began from `start` on: at `origin`, or at any node if that is nil.
+    ///
+    /// The snapshot has only the most recent values. If they do not reach back to `start`, the
+    /// first wanted value may be missing, and so the result is empty.
     private func values(since start: Instant, from origin: NodeID?) -> [ValueID] {
         guard let oldest = snapshot.recentValues.first else { return [] }
         let reachesBackToStart = oldest.acceptedAt < start || oldest.value.index == 0

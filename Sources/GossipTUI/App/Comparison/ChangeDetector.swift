@@ -2,21 +2,20 @@ import Drawing
 import Engine
 import Formats
 
-/// Derives the `LatestChange` from the history of a run. It is the only place that decides what the
-/// last key did, and it measures nothing.
+/// Finds the user's latest change in the history of a run, such as a new topology or a partition.
+///
+/// The screen shows the effect of that change in two ways. A *comparison* has the latencies with
+/// and without the change, and `ComparisonRunner` measures it. A `Demonstration` is a value that
+/// the map follows. The detector only chooses the change and the value, and returns them as its
+/// `findings`. It is created anew for each update of the state, and keeps nothing.
 ///
 /// A comparison opens with its change, and stays until the next change or fault, or until the user
-/// closes it. The comparison of a setting also ends with a new load. A setting that was changed
-/// during a fault is compared after the repair.
-///
-/// A detector is created anew for each update of the state, and keeps nothing:
-///
-///     commands -> survey -> latestChange -> findings: the change for `ComparisonRunner`, and the
-///                                           `Demonstration`, the value that the map follows
+/// closes it. The comparison of a setting also ends with a new load. If a setting is changed during
+/// a fault, its comparison is shown again once the fault has ended and been repaired.
 struct ChangeDetector {
     @Indirect private(set) var cluster: ClusterRun
     @Indirect private(set) var snapshot: ClusterSnapshot
-    /// The mode, the speed and the topologies that the user has tried.
+    /// The state of the screen, for its mode, its speed and the table of topologies tried so far.
     @Indirect private(set) var state: RunState
     /// The commands up to the moment shown.
     let commands: ArraySlice<RunHistory.Entry>
@@ -25,13 +24,15 @@ struct ChangeDetector {
 
     var run: WatchedRun { cluster.history.run }
 
-    /// Reads `cluster`, whose state at the moment shown is `snapshot`. Nil if no change is shown
-    /// for it: in a race, and for real nodes that do not reveal their values.
+    /// Reads `cluster`, whose state at the moment shown is `snapshot`. Nil if changes are not
+    /// compared: in a race, and for real nodes whose values cannot be followed, either because the
+    /// workload has none or because their messages do not reveal them.
     ///
-    /// The topologies of `state` must include those of `cluster`.
+    /// The table of topologies in `state` must already include those of `cluster`.
     init?(of cluster: ClusterRun, at snapshot: ClusterSnapshot, for state: RunState) {
-        guard state.cluster.rivals.isEmpty, snapshot.answers == nil, !snapshot.hasHiddenValues
-        else { return nil }
+        let isRace = !state.cluster.rivals.isEmpty
+        let isBroadcastWorkload = snapshot.answers == nil
+        guard !isRace, isBroadcastWorkload, !snapshot.hasHiddenValues else { return nil }
 
         self.cluster = cluster
         self.snapshot = snapshot
@@ -46,13 +47,17 @@ struct ChangeDetector {
     var findings: (change: LatestChange?, demonstration: Demonstration?) {
         let latest = latestChange
         let demonstration = demonstration(of: latest)
-        let compared = changeToCompare(
-            after: latest, isBeingRepaired: demonstration?.isBeingRepaired == true)
+        let isBeingRepaired = demonstration?.isBeingRepaired ?? false
+        let compared = changeToCompare(after: latest, isBeingRepaired: isBeingRepaired)
 
-        // Closing a partition's comparison also closes that of a setting which would follow it.
-        let closed = cluster.comparisons.facts.closedChange
-        let isClosed = closed != nil && (closed == compared?.id || closed == latest?.id)
-        return (isClosed ? nil : compared, demonstration)
+        // `compared` differs from `latest` if a setting is compared after a partition. Closing the
+        // partition's comparison also closes that of the setting.
+        if let closedID = cluster.comparisons.facts.closedChange,
+            closedID == compared?.id || closedID == latest?.id
+        {
+            return (nil, demonstration)
+        }
+        return (compared, demonstration)
     }
 
     /// The change that the latest commands have made; nil if there is nothing to compare.
@@ -68,58 +73,62 @@ struct ChangeDetector {
     ///
     /// 1. The `latest` change was a setting: that change.
     /// 2. A setting was changed during a fault, whose repair is now over: that setting.
-    /// 3. The nodes only spread values: the partition.
+    /// 3. This is a plain playground: the `latest` change, which is a partition or its healing.
+    /// 4. Otherwise: nil.
     private func changeToCompare(after latest: LatestChange?, isBeingRepaired: Bool)
         -> LatestChange?
     {
         if survey.latest.subject == .settings { return latest }
 
-        let isPostponedSettingDue = !isBeingRepaired && isSettingDue(after: latest)
-        if isPostponedSettingDue, let postponed = changeOfSettings { return postponed }
+        let isSettingDue = !isBeingRepaired && isSettingFromFaultDue(after: latest)
+        if isSettingDue, let setting = changeOfSettings { return setting }
 
-        return isAboutValues ? latest : nil
+        return isPlainPlayground ? latest : nil
     }
 
-    /// Returns true if a setting was changed during the fault that the latest command has ended,
-    /// and if the picture of the `partition`, if there is one, has nothing more to show.
-    private func isSettingDue(after partition: LatestChange?) -> Bool {
+    /// Returns true if a setting was changed during a fault that is now over, so that it is time to
+    /// compare that setting. `partition` is the latest change if that is a cut or its healing.
+    private func isSettingFromFaultDue(after partition: LatestChange?) -> Bool {
         guard let setting = survey.setting else { return false }
-        guard let partition else { return !survey.hasFaultSinceSetting }
-        guard let healing = partition.healing, let recovery = run.recovery else { return false }
 
+        // A command has begun or ended a fault since the setting. If none has begun a fault, then
+        // the setting was changed during the fault that has now ended.
+        let faultBeganBeforeSetting = !survey.hasFaultSinceSetting
+        guard let partition else { return faultBeganBeforeSetting }
+
+        // A partition keeps the screen until it has healed, its old values have stopped moving, and
+        // a new value has begun.
+        guard let healing = partition.healing, let recovery = run.recovery,
+            let valueCountAtHealing = recovery.valueCount
+        else { return false }
         let cutTime = recovery.periods.changed.start
-        let wasDuringCut = !survey.hasFaultSinceSetting || setting.start > cutTime
+        let wasDuringCut = faultBeganBeforeSetting || setting.start > cutTime
         let isRepairOver = healing.pending.incomplete.allSatisfy(\.state.hasStopped)
-        let hasValueSinceHealing = snapshot.valueCount > (recovery.valueCount ?? 0)
+        let hasValueSinceHealing = snapshot.valueCount > valueCountAtHealing
         return wasDuringCut && isRepairOver && hasValueSinceHealing
     }
 
-    /// True if the protocol works towards another result than spread values. Its work goes on after
-    /// a value has stopped, as that of a failure detector does, so playback is neither auto-paused
-    /// nor fast-forwarded for a value.
-    var hasOwnResult: Bool {
+    /// True if the protocol does other work than spreading values, such as detecting failures or
+    /// computing an average.
+    var hasOtherWork: Bool {
         let hasMembership = !run.hasRealNodes && snapshot.scenario.keepsMemberLists
         return hasMembership || !snapshot.protocolState.hasValues
             || snapshot.scenario.broadcastProtocol.traits.goal != nil
     }
 
-    /// True if the user plays with simulated nodes that only spread values. Other clusters have a
-    /// result of their own, which matters more than the effect of a partition or of batches.
-    private var isAboutValues: Bool {
+    /// True in the playground mode, if the nodes are simulated and only spread values. Only there
+    /// is a partition compared, or a new batch interval summarized. Other clusters have a result of
+    /// their own to show, which matters more.
+    private var isPlainPlayground: Bool {
         guard case .playground = state.mode else { return false }
-        return !run.hasRealNodes && !hasOwnResult
+        return !run.hasRealNodes && !hasOtherWork
     }
 
     // MARK: Settings
 
     /// The latest change of settings; nil if there is none, or if it makes no difference.
     private var changeOfSettings: LatestChange? {
-        // A recording of real nodes has their changes, but not always the commands.
-        let setting =
-            run.hasRealNodes
-            ? run.latestSettingsChange.map { SettingChange(from: $0.before.scenario, at: $0.at) }
-            : survey.setting
-        guard let setting else { return nil }
+        guard let setting = latestSetting else { return nil }
 
         let difference = setting.difference(in: snapshot.scenario)
         let isUnusedTopology = difference.changesTopology && !snapshot.followsTopology
@@ -131,20 +140,32 @@ struct ChangeDetector {
             antiEntropyStart: survey.antiEntropyStart)
     }
 
-    /// Returns the part of the `difference` that the summary explains.
+    /// The latest change of a setting, whether or not it makes a difference.
+    private var latestSetting: SettingChange? {
+        guard run.hasRealNodes else { return survey.setting }
+
+        // A recording of real nodes has their changes, but not always the commands that made them.
+        guard let recorded = run.latestSettingsChange else { return nil }
+        return SettingChange(from: recorded.before.scenario, at: recorded.at)
+    }
+
+    /// Returns the kind of a change of settings, which decides what the summary beside the map
+    /// explains. If several settings differ, batching comes first, and then the topology.
     private func kind(of difference: ScenarioDifference) -> LatestChange.Kind {
         let protocols = difference.scenarios.map(\.broadcastProtocol)
         // The batch interval differs under the same rule, which can also do without batches.
         let hasOtherInterval =
             protocols.differs { $0.batching.interval } && !protocols.differs { $0.rule }
             && !protocols.changed.traits.sending.alwaysBatches
-        if hasOtherInterval, isAboutValues { return .batching }
+        if hasOtherInterval, isPlainPlayground { return .batching }
 
-        guard difference.changesTopology,
+        if difference.changesTopology,
             let topologies = state.exploration.topologies.comparison(
                 with: difference.scenarios.baseline.overlay, in: snapshot)
-        else { return .settings }
-        return .topology(topologies)
+        {
+            return .topology(topologies)
+        }
+        return .settings
     }
 
     // MARK: Partitions
@@ -156,41 +177,51 @@ struct ChangeDetector {
         let commandCount = survey.latest.commandCount
         let commandTime = commands[commandCount - 1].moment.instant
 
-        // Without a partition, all nodes are on side 0. `valueCount` is set when a partition ends.
+        // Without a partition, all nodes are on side 0.
         let isPartitioned = snapshot.sides.contains(1)
-        let isHealed = recovery.valueCount != nil && cut.period.end >= commandTime
-        guard isPartitioned || isHealed else { return nil }
 
-        let start = isPartitioned ? cut.period.start : cut.period.end
+        let kind: LatestChange.Kind
+        let start: Instant
+        if isPartitioned {
+            kind = .partition
+            start = cut.period.start
+        } else if let valueCountAtHealing = recovery.valueCount, cut.period.end >= commandTime {
+            kind = .healing(healing(recovery, valueCountAtHealing: valueCountAtHealing))
+            start = cut.period.end
+        } else {
+            return nil
+        }
+
         return LatestChange(
-            id: ChangeID(start: start, commandCount: commandCount),
-            kind: isPartitioned ? .partition : .healing(healing(recovery)),
+            id: ChangeID(start: start, commandCount: commandCount), kind: kind,
             difference: ScenarioDifference(
                 from: recovery.periods.baseline.scenario, to: snapshot.scenario))
     }
 
     /// Returns the state of the repair after a partition has healed.
-    private func healing(_ recovery: PartitionRecovery) -> LatestChange.Healing {
+    private func healing(_ recovery: PartitionRecovery, valueCountAtHealing: Int)
+        -> LatestChange.Healing
+    {
         // The pending values began before the healing, and some node still lacks them.
-        let valueCountAtHealing = recovery.valueCount ?? 0
         let pending = snapshot.valueStates.incomplete.prefix {
             $0.value.index < valueCountAtHealing
         }
 
-        // The map shows the repair with the oldest value that is pending or was the slowest. A
-        // value from before the cut is that example only if the cut has held up no other.
+        // The map shows the repair with one example. The candidates are the pending values and the
+        // slowest value that is already repaired. Take the oldest candidate that began after the
+        // cut, or else the oldest of all.
         let candidates = (pending.map(\.value) + [recovery.slowest?.value]).compactMap(\.self)
         let candidatesSinceCut = candidates.filter {
             recovery.periods.changed.values.contains($0.index)
         }
-        let value = candidatesSinceCut.min() ?? candidates.min()
+        let example = candidatesSinceCut.min() ?? candidates.min()
 
-        let oldest = pending.first.flatMap { entry in
+        let oldestPending = pending.first.flatMap { entry in
             run.spreads(of: entry.value.index..<entry.value.index + 1).first
         }
         return LatestChange.Healing(
             pending: ValueStates(Array(pending)), latestCompletion: recovery.latestCompletion,
-            waitingSince: oldest?.acceptedAt, value: value,
-            crossing: value.flatMap(run.arrivals).flatMap(cluster.crossing))
+            waitingSince: oldestPending?.acceptedAt, value: example,
+            crossing: example.flatMap(run.arrivals).flatMap(cluster.crossing))
     }
 }

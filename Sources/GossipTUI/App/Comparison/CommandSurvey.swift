@@ -1,10 +1,11 @@
 import Engine
 
-/// The latest change among the commands of a run, and the latest change of a setting.
+/// One pass over the commands of a run, which finds two things: the `latest` change of any kind,
+/// and the latest change of a `setting`. `ChangeDetector` uses them to decide what to compare.
 ///
-/// `ChangeDetector` uses it to decide what to compare. The two differ when a fault, or the end of a
-/// fault, has followed the setting. After the commands `topology heap`, `partition` and `heal`, the
-/// `latest` subject is `links`, and `setting` is still the change of topology.
+/// The two differ when a fault, or the end of a fault, has followed the setting. After the commands
+/// `topology heap`, `partition` and `heal`, the `latest` subject is `links`, and `setting` is still
+/// the change of topology.
 struct CommandSurvey {
     /// The thing that a change is about.
     enum Subject {
@@ -15,19 +16,30 @@ struct CommandSurvey {
         case other
     }
 
-    /// The subject of the latest change, and the number of commands up to it.
-    private(set) var latest = (subject: Subject.settings, commandCount: 0)
-    /// The latest change of a setting; nil if no setting has changed under the present load.
+    /// A change, which is made by one command or by a group of simultaneous commands.
+    struct Change {
+        let subject: Subject
+        /// The number of the run's commands up to and including those of this change.
+        let commandCount: Int
+    }
+
+    /// The latest change. Until a command makes one, the start of the run counts as a change of
+    /// settings.
+    private(set) var latest = Change(subject: .settings, commandCount: 0)
+    /// The latest change of a setting; nil if there is none, or if its comparison has ended.
     private(set) var setting: SettingChange?
     /// The latest time at which a command switched anti-entropy on; zero if none has.
     private(set) var antiEntropyStart = Instant.zero
-    /// The number of commands up to the start of the latest fault.
+    /// The number of commands up to and including the latest command that started a fault.
     private var faultCommandCount = 0
 
-    /// True if a command has started a fault since the `setting`.
+    /// True if a command has started a fault since the `setting`, or at all if there is no setting.
     var hasFaultSinceSetting: Bool { faultCommandCount > (setting?.commands.upperBound ?? 0) }
 
-    /// Reads the `commands` of a run of `scenario`, which may have replaced a `predecessor`.
+    /// Reads the `commands` of a run of `scenario`.
+    ///
+    /// Some changes of settings start a new run. `predecessor` is then the scenario of the previous
+    /// run, and the step from it to `scenario` is the first `setting`.
     init(
         _ commands: ArraySlice<RunHistory.Entry>, in scenario: Scenario,
         after predecessor: Scenario?
@@ -43,16 +55,18 @@ struct CommandSurvey {
             switch entry.liveCommand {
             case .broadcast, .message: break
             case .change:
-                // One key or line may change several things.
+                // One key press or typed line may make several changes, all at the same instant.
                 let group = commands[index...].prefix {
                     $0.moment.instant == entry.moment.instant && $0.liveCommand.change != nil
                 }
                 read(group, at: entry.moment.instant, changing: &scenario)
                 end = group.endIndex
-            case .heal, .healLinks: latest = (.links, end)
-            case .restart, .resume: latest = (.other, end)
+            case .heal, .healLinks: latest = Change(subject: .links, commandCount: end)
+            case .restart, .resume: latest = Change(subject: .other, commandCount: end)
             case .partition, .strike:
-                latest = (entry.liveCommand.cutsLinks ? .links : .other, end)
+                // These commands start a fault.
+                let subject: Subject = entry.liveCommand.cutsLinks ? .links : .other
+                latest = Change(subject: subject, commandCount: end)
                 faultCommandCount = end
             }
             index = end
@@ -66,7 +80,8 @@ struct CommandSurvey {
     ) {
         let previous = scenario
 
-        // A change counts as a setting if it restarts the statistics, and is not about the load.
+        // A change counts as a setting if it is not about the clients' load, and if it begins a new
+        // period, which means that the statistics start again.
         var changesSetting = false
         for change in group.compactMap(\.liveCommand.change) {
             if !change.changesLoad, change.beginsPeriod(in: scenario) { changesSetting = true }
@@ -79,15 +94,19 @@ struct CommandSurvey {
         if startsAntiEntropy { antiEntropyStart = instant }
 
         if changesSetting {
-            latest = (.settings, group.endIndex)
+            latest = Change(subject: .settings, commandCount: group.endIndex)
             setting = SettingChange(from: previous, at: instant, commands: group.indices)
             return
         }
 
-        // Other changes may end the comparison of the earlier setting, because its labels would no
-        // longer fit its values: a new load, or anti-entropy that only the changed side gets.
+        // The group has changed no setting, but it may end the comparison of the earlier setting.
+        // That happens if the two sides would now differ in more than their labels say.
         let hasNewLoad = scenario.workload != previous.workload && scenario.workload.rate > 0
-        let isOneSided = startsAntiEntropy && setting?.difference(in: scenario).addsRepair == false
-        if hasNewLoad || isOneSided { setting = nil }
+        if hasNewLoad { setting = nil }
+
+        if startsAntiEntropy, let earlier = setting {
+            let bothSidesGetAntiEntropy = earlier.difference(in: scenario).addsRepair
+            if !bothSidesGetAntiEntropy { setting = nil }
+        }
     }
 }

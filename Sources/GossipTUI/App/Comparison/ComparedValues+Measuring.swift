@@ -5,6 +5,7 @@ import Engine
 ///
 /// A *period* is a part of a run, with the values that were broadcast in it. The *backlog* counts
 /// their deliveries that are still under way, that a fault has held up, or that are lost.
+/// A delivery is *timely*, and a value *undisturbed*, if no fault has held it up.
 extension ComparedValues {
     /// Measures a `selection` of the values of a `period` of `run`, whose state is `snapshot`.
     init(
@@ -12,23 +13,29 @@ extension ComparedValues {
         _ snapshot: ClusterSnapshot
     ) {
         let values = period.values.clamped(to: 0..<snapshot.valueCount)
-        // Nil if all values are selected, including those that have met a fault.
-        let undisturbed = selection == .all ? nil : run.undisturbedValues(of: period, in: snapshot)
+        let selectsAll = selection == .all
+        let undisturbed = selectsAll ? nil : run.undisturbedValues(of: period, in: snapshot)
         let valueCount = undisturbed?.count ?? values.count
 
-        // The origin is reported only for a single value. If the selection has left others out,
-        // that value is known once it is complete, because it is then the slowest timely value.
-        let onlyValue = values.count == 1 ? values.first : period.timely.slowest?.value.index
-        let origin = onlyValue.flatMap { run.spreads(of: $0..<$0 + 1).first?.origin }
+        // The origin is reported only if a single value is selected.
+        var origin: NodeID?
+        if valueCount == 1 {
+            // If the period has more values, the selected one is its only undisturbed value. Once
+            // that is complete, the period records it as its slowest timely value.
+            let index = values.count == 1 ? values.first : period.timely.slowest?.value.index
+            if let index { origin = run.spreads(of: index..<index + 1).first?.origin }
+        }
+
+        // Real nodes and protocol files do not tell what they will send next, so their backlog may
+        // never arrive.
+        let isForeseeable = !run.hasRealNodes && !snapshot.runsProtocolFile
 
         self.init(
             period: period, selection: selection, valueCount: valueCount,
-            omittedCount: values.count - valueCount,
-            origin: valueCount == 1 ? origin : nil,
+            omittedCount: values.count - valueCount, origin: origin,
             deliveries: undisturbed?.deliveries ?? period.timely.deliveries,
             backlog: undisturbed?.backlog ?? run.backlog(of: values, in: snapshot),
-            isForeseeable: !run.hasRealNodes && !snapshot.runsProtocolFile,
-            isBlocked: selection == .all && snapshot.blocksDeliveries)
+            isForeseeable: isForeseeable, isBlocked: selectsAll && snapshot.blocksDeliveries)
     }
 
     /// Measures the values since a cut, and what the cut has held up of earlier values.
@@ -37,16 +44,20 @@ extension ComparedValues {
         self.init(.all, of: period, in: run, snapshot)
 
         // The caught values began before the cut, but may still have been spreading at its start.
+        // Add those of their deliveries that the cut delays.
         let ownBacklog = backlog
         backlog = run.backlog(of: period.values, andDelaysOf: recovery.caughtValues, in: snapshot)
-        includesEarlierValues = recovery.hasLateCaughtValue || backlog != ownBacklog
+        let isCaughtValueWaiting = backlog != ownBacklog
+        includesEarlierValues = recovery.hasLateCaughtValue || isCaughtValueWaiting
     }
 
-    /// Takes one `side` of the `result` of a controlled experiment.
+    /// Takes one `side` of the `result` of a controlled experiment, which has spread the same
+    /// values with and without a change.
     init(_ side: ControlledResult.Figures, of result: ControlledResult) {
+        let hasStalledValue = side.backlog.heldUp.values != 0
         self.init(
             period: side.period, selection: .paired, valueCount: result.values.count,
             omittedCount: 0, origin: result.origin, deliveries: side.period.deliveries,
-            backlog: side.backlog, isForeseeable: side.backlog.heldUp.values == 0, isBlocked: false)
+            backlog: side.backlog, isForeseeable: !hasStalledValue, isBlocked: false)
     }
 }

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Formats
 
-/// Measures a `LatestChange`, which gives a `Comparison`. Its baseline has one of three sources:
+/// Measures the effect of a `LatestChange`. The resulting `Comparison` has two sides: the latencies
+/// with the change, and a *baseline* without it. The baseline has one of three sources:
 ///
 /// * for a setting, a control run, which repeats the same values without the change;
 /// * for a setting of a cluster that cannot be simulated twice, the values before the change;
@@ -11,9 +12,11 @@ import Formats
 /// Each `ClusterRun` has a runner. Whenever the state is updated, it calls `measure` for the first
 /// cluster.
 struct ComparisonRunner: Sendable {
-    /// The run that this run replaced, and the comparison that has been closed.
+    /// The facts that the commands do not tell, and that a session therefore saves: the scenario
+    /// of the run that this run has replaced, and the comparison that has been closed.
     var facts = ComparisonFacts()
-    /// The experiment of the latest change; nil if there is none. It lasts from frame to frame.
+    /// The experiment with the control run for the latest change; nil if there is none. It is kept
+    /// from frame to frame, so that each frame only continues the simulation.
     @Indirect private(set) var experiment: ControlledExperiment?
 
     /// Returns the comparison of `change` at the moment that `history` shows, whose state is
@@ -25,6 +28,7 @@ struct ComparisonRunner: Sendable {
         _ change: LatestChange?, in history: RunHistory, at snapshot: ClusterSnapshot,
         while shouldContinue: () -> Bool
     ) -> Comparison? {
+        // This clears `experiment`. It is put back below only if it is still needed.
         let previous = experiment.take()
         guard let change else { return nil }
 
@@ -37,8 +41,8 @@ struct ComparisonRunner: Sendable {
             return Comparison(change: change, sides: sides)
         }
 
-        // Continue the previous experiment if it is about the same setting. It is moved, not
-        // copied, or its clusters would be copied when they change.
+        // Continue the previous experiment if it is about the same setting. `consume` leaves no
+        // second reference to it, which would make Swift copy its clusters when they change.
         var running =
             (consume previous).flatMap { $0.change == setting ? $0 : nil }
             ?? ControlledExperiment(of: setting, in: history)
@@ -46,13 +50,14 @@ struct ComparisonRunner: Sendable {
             for: history, countsMessages: change.kind == .batching, while: shouldContinue)
         experiment = running
 
+        // The comparison ends if a value that the experiment has given up on moves on after all.
         guard !result.isOutdated(by: snapshot) else { return nil }
         return Comparison(
             change: change, sides: Self.sides(of: result, at: snapshot), result: result)
     }
 
-    /// Gives both sides another version of their protocol file, and discards what the earlier
-    /// version has led to.
+    /// Switches to another version of the protocol file. The experiment ran the old version, so it
+    /// is discarded. The scenario of the replaced run gets the new version if it uses that file.
     mutating func adopt(_ file: ProtocolFile) {
         experiment = nil
         guard facts.predecessor?.protocolFile?.path == file.path else { return }
@@ -63,11 +68,14 @@ struct ComparisonRunner: Sendable {
     private static func sides(of result: ControlledResult, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
-        // Two empty histograms are better than one that is replaced a moment later.
-        let awaitsValue =
-            (result.isBehind || snapshot.hasActiveClients) && !result.hasOmissions && !result.isFull
-            && !snapshot.blocksDeliveries
-        guard !result.values.isEmpty || awaitsValue else { return nil }
+        if result.values.isEmpty {
+            // If a value is about to be compared, show two empty histograms. Otherwise the screen
+            // would have a single histogram, and replace it a moment later.
+            let isValueComing = result.isBehind || snapshot.hasActiveClients
+            let isHinderedByFault = result.hasOmissions || snapshot.blocksDeliveries
+            let acceptsMoreValues = !result.isFull
+            guard isValueComing, !isHinderedByFault, acceptsMoreValues else { return nil }
+        }
         return result.sides.map { ComparedValues($0, of: result) }
     }
 }
@@ -85,9 +93,9 @@ extension WatchedRun {
     /// Returns the values before and since a `change` of settings, which real nodes and very large
     /// clusters have in place of a control run.
     ///
-    /// Nil unless both periods have the same steady load, or one value each from the same origin.
-    /// They must also have the same gossip and the same dead nodes. Otherwise the screen has one
-    /// histogram, and names no winner.
+    /// A *period* is a part of the run with the same settings and load. The periods before and
+    /// since the change are comparable if both have the same steady load, or one value each from
+    /// the same origin. Otherwise the result is nil: the screen has one histogram, and no winner.
     fileprivate func sidesWithoutControl(of change: LatestChange, at snapshot: ClusterSnapshot)
         -> Pair<ComparedValues>?
     {
@@ -107,14 +115,18 @@ extension WatchedRun {
             ComparedValues(isAboutLoss ? .all : .undisturbed, of: $0, in: self, snapshot)
         }
 
-        // Clients take turns, so with fewer values than nodes, some origins are missing.
+        // Clients send to the nodes in turn. So a side counts as steady only if it has finished as
+        // many values as there are nodes; with fewer, some origins would be missing.
         let load = scenario.workload
         let isSteady = sides.both.allSatisfy { side in
             let finishedCount = side.valueCount - side.backlog.spreadingCount
             return load.isConcurrent && side.scenario.workload == load
                 && finishedCount >= side.scenario.nodeCount
         }
+
+        // A side has an `origin` only if it consists of a single value.
         let hasSameOrigin = sides.baseline.origin != nil && !sides.differs { $0.origin }
-        return isSteady || hasSameOrigin ? sides : nil
+        guard isSteady || hasSameOrigin else { return nil }
+        return sides
     }
 }

@@ -1,7 +1,9 @@
 import Engine
 
-/// The parts of a run that are kept when its history is rewritten, by a command in the past or by
-/// another version of its protocol file.
+/// The parts of a run that `ClusterRun` keeps when its history is rewritten.
+///
+/// There are two kinds of rewrites. A command that the user gives after a rewind replaces the rest
+/// of the run. A *replay* repeats all commands with another version of the run's protocol file.
 struct Branches: Sendable {
     /// A run as it was before a rewrite. The charts show it beside the present run.
     struct ReplacedRun: Sendable {
@@ -13,16 +15,19 @@ struct Branches: Sendable {
 
     /// The run before the latest rewrite; nil if there is none.
     @Indirect var replaced: ReplacedRun?
-    /// The commands that a mistake in a protocol file has kept from running to their end; nil if
-    /// there are none. The next version of the file gets them all.
+    /// All commands of a run that a mistake in its protocol file has cut short; nil if there was no
+    /// such mistake. The history ends at the mistake, so the next replay takes its commands from
+    /// here.
     var unfinished: PortableCommands?
 
     /// Prepares for a command at the moment that `history` shows. In the past, that command will
     /// replace the rest of the run.
     mutating func prepareForCommand(in history: RunHistory) {
         unfinished = nil
-        guard !history.isLive else { return }
+        let isRewound = !history.isLive
+        guard isRewound else { return }
 
+        // `history.live` is the run at its recorded end, and `history.run` at the moment shown.
         let previous = history.live
         replaced = ReplacedRun(
             run: previous, statistics: previous.snapshot(newest: 0).statistics,
@@ -30,12 +35,14 @@ struct Branches: Sendable {
     }
 
     /// Repeats the whole `history` with another version of its protocol `file`, until `isCancelled`
-    /// returns true. The run at the moment shown becomes the `replaced` run, unless it has failed.
+    /// returns true. The run at the moment shown becomes the `replaced` run if it has results.
     mutating func replay(
         _ history: inout RunHistory, with file: ProtocolFile, unless isCancelled: () -> Bool
     ) {
         let commands = unfinished ?? PortableCommands(history)
         let previous = history.run
+
+        // A run that has failed leaves `replaced` as it is. A run without deliveries clears it.
         if previous.failure == nil {
             let statistics = previous.snapshot(newest: 0).statistics
             let hasDeliveries = statistics.deliveries.count > 0
@@ -46,6 +53,7 @@ struct Branches: Sendable {
 
         history = commands.history(
             of: previous.scenario.replacingProtocolFile(with: file), unless: isCancelled)
-        unfinished = history.run.failure == nil ? nil : commands
+        let hasFailed = history.run.failure != nil
+        unfinished = hasFailed ? commands : nil
     }
 }

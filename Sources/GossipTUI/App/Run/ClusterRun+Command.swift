@@ -3,13 +3,13 @@ import Files
 import Formats
 import JSON
 
-/// A command that repeats a run.
+/// A shell command that repeats a run.
 struct SharedCommand {
     let text: String
     /// A shell comment on what must be sent along with the command; nil if nothing was stored.
     let remark: String?
 
-    /// Creates the command. `stored` is the word for the file or folder that has the run.
+    /// Creates the command. If it reads the run from disk, `stored` is "file" or "folder".
     init(_ text: String, needing stored: String? = nil) {
         self.text = text
         remark = stored.map { "# To share this run, send that \($0) along." }
@@ -21,10 +21,11 @@ struct SharedCommand {
 /// If possible, the command's options describe the whole run. Otherwise, the session (the scenario
 /// and its timed commands) is saved to a file, and the command opens that file.
 extension ClusterRun {
-    /// The length of the longest command that still fits into a chat message. The README's four
-    /// keys need over 300 characters.
+    /// The length of the longest command that still fits into a chat message. The command for the
+    /// example in the README needs over 300 characters.
     private static let maxCommandLength = 350
-    /// The same limit for a command with an inline graph, which saves sending a file.
+    /// The limit for a command that spells out the links of a graph. It is higher, because the
+    /// alternative is to send a file along.
     private static let maxLengthWithGraph = 3_000
 
     /// Returns the session with the `challenge` in which the dashboard judges it.
@@ -38,31 +39,36 @@ extension ClusterRun {
     /// for a message, or if options cannot describe the whole run.
     func shortCommand(in challenge: BroadcastChallenge? = nil) -> String? {
         guard let command = commandOfAnyLength(in: challenge) else { return nil }
-        let limit = command.contains("graph:") ? Self.maxLengthWithGraph : Self.maxCommandLength
+        let hasInlineGraph = command.contains("graph:")
+        let limit = hasInlineGraph ? Self.maxLengthWithGraph : Self.maxCommandLength
         return command.count <= limit ? command : nil
     }
 
     /// Returns the command whose options describe the whole run; nil if options cannot do that.
     private func commandOfAnyLength(in challenge: BroadcastChallenge?) -> String? {
-        var whole = history
-        whole.seek(to: .distantFuture)
-        whole.advance(to: whole.end.instant)
-
         // After single steps, a run may end while events of the same instant are still pending.
-        // Options give only times, so they cannot describe such an end.
-        guard whole.end == history.end else { return nil }
+        // Options give only times, so they cannot describe such an end. To detect it, go to the end
+        // in a copy, and see whether finishing that instant processes any more events.
+        var copy = history
+        copy.seek(to: .distantFuture)
+        copy.advance(to: copy.end.instant)
+        let endsWithinInstant = copy.end != history.end
+        guard !endsWithinInstant else { return nil }
+
         return session(in: challenge).arguments.map(Self.command)
     }
 
     /// Returns the command that reproduces the run. If there is no short command, writes the
     /// session to a file and returns a command that opens it.
     func command(in challenge: BroadcastChallenge? = nil) throws(SystemFailure) -> SharedCommand {
+        // Real nodes have already stored their run in a folder.
         if let store { return SharedCommand(Self.command(["--replay", store]), needing: "folder") }
         if let command = shortCommand(in: challenge) { return SharedCommand(command) }
 
         do {
-            let file = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
-            let arguments = ["--scenario", try save(session(in: challenge))] + file
+            let protocolOption = scenario.protocolFile.map { ["--protocol", $0.path] } ?? []
+            let sessionPath = try save(session(in: challenge))
+            let arguments = ["--scenario", sessionPath] + protocolOption
             return SharedCommand(Self.command(arguments), needing: "file")
         } catch {
             // The file cannot be written, and a long command is better than none.
@@ -76,6 +82,8 @@ extension ClusterRun {
         guard let folder = UserFolder.state.path() else {
             throw SystemFailure("there is no folder for the session: HOME is not set")
         }
+
+        // The file is named after the digest, a hash of the run, in digits and letters.
         let digest = String(session.digest ?? 0, radix: 36)
         let path = "\(folder)/\(digest).json"
         do {

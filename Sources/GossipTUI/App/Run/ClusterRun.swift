@@ -5,11 +5,18 @@ import Lessons
 /// A simulated or real cluster, with its history.
 ///
 /// The `history` is the run itself: everything recorded so far, and the *moment shown*, which is
-/// earlier than the end after a rewind. Each of the other parts has one job, and is given the
-/// history when it needs it. `Clusters` holds one `ClusterRun`, or several in a race.
+/// earlier than the end after a rewind. `history.run` is the cluster at the moment shown, and
+/// `history.live` is the cluster at the end.
+///
+/// Each of the other parts has one job, and is given the history when it needs it. `Clusters` holds
+/// one `ClusterRun`, or several in a race.
 struct ClusterRun: Sendable {
+    /// The number of recent values that a snapshot lists, however narrow the screen is.
+    private static let minRecentValueCount = 64
+
     private(set) var history: RunHistory
-    /// The real nodes; nil for a simulated cluster.
+    /// The real nodes, which are programs under test; nil for a simulated cluster. `nodes` is short
+    /// for `realCluster?.nodes`.
     @Indirect var realCluster: RealCluster?
     /// The commands of a lesson or a race.
     private var script = ScriptedCommands()
@@ -20,9 +27,14 @@ struct ClusterRun: Sendable {
     /// The effect of the latest change.
     var comparisons = ComparisonRunner()
 
+    private var isSimulated: Bool { realCluster == nil }
+
+    /// True if a lesson gives the run commands at set times.
+    private var isScene: Bool { !script.cues.isEmpty }
+
     // MARK: Starting
 
-    /// Starts a scene of the lesson.
+    /// Starts a scene of a lesson: a scenario with *cues*, which are commands at set times.
     init(_ scene: Chapter.Scene) {
         history = RunHistory(scene.scenario)
         script.cues = scene.cues
@@ -38,10 +50,12 @@ struct ClusterRun: Sendable {
     init(_ session: Session) {
         history = session.history
         comparisons.facts = session.comparisonFacts
+
+        // If the protocol file fails on the way, keep all commands for its next version.
         if failure != nil { branches.unfinished = PortableCommands(session, failedIn: history) }
     }
 
-    /// Shows real nodes; a recorded run from its start.
+    /// Shows a run of real nodes from its start. They may be live, or a recording.
     init(_ nodes: any RealRun) {
         history = RunHistory(nodes.recording)
         realCluster = RealCluster(nodes)
@@ -51,13 +65,13 @@ struct ClusterRun: Sendable {
     ///
     /// If only the seed differs, the commands of a scene are kept. If the topology, the batches or
     /// the use of TCP differ, the new run keeps this run's scenario as its `predecessor`, to be
-    /// compared with it. TCP counts because it acts as another latency.
+    /// compared with it. TCP counts because opening its connections adds to the latency.
     func restarted(as scenario: Scenario) -> ClusterRun {
         if let nodes { return ClusterRun(nodes.restarted(as: scenario)) }
 
         // The seed is not a difference to compare.
         let previous = self.scenario.seeded(scenario.seed)
-        if !script.cues.isEmpty, previous == scenario {
+        if isScene, previous == scenario {
             return ClusterRun(Chapter.Scene(name: "", scenario: scenario, cues: script.cues))
         }
 
@@ -74,9 +88,9 @@ struct ClusterRun: Sendable {
     /// does not begin with such a value.
     mutating func moveFirstValue(to origin: NodeID) -> Bool {
         let scenario = history.run.scenario
-        guard nodes == nil, script.cues.isEmpty, scenario.firstBroadcast != nil else {
-            return false
-        }
+        let beginsWithValue = scenario.firstBroadcast != nil
+        guard isSimulated, !isScene, beginsWithValue else { return false }
+
         history = RunHistory(scenario)
         history.apply(.broadcast(at: origin))
         return true
@@ -94,22 +108,27 @@ struct ClusterRun: Sendable {
     /// The file that defines the protocol at the start; nil for a built-in protocol.
     var protocolFile: ProtocolFile? { history.run.scenario.protocolFile }
 
-    /// The mistake in that file that has stopped the run at the moment shown.
+    /// The mistake in that file that has stopped the run at the moment shown; nil if none has.
     var failure: ProtocolFailure? { history.run.failure }
 
-    /// Returns a snapshot with as many of the newest values as `columns` can show, and `value`.
+    /// Returns the state at the moment shown. It lists enough recent values for one in each of the
+    /// screen's `columns`, and also has `value` if that is older than those.
     func snapshot(columns: Int, including value: ValueID? = nil) -> ClusterSnapshot {
-        var snapshot = history.run.snapshot(newest: max(64, columns))
-        let oldestIndex = snapshot.recentValues.first?.value.index ?? 0
-        if let value, value.index < oldestIndex {
+        var snapshot = history.run.snapshot(newest: max(Self.minRecentValueCount, columns))
+        if let value, let oldestRecent = snapshot.recentValues.first,
+            value.index < oldestRecent.value.index
+        {
             snapshot.olderValue = history.run.spreads(of: value.index..<value.index + 1).first
         }
 
-        // The figures of a run that has failed are not final.
+        // A mistake in a protocol file puts the run into the phase `finished`. Hide that, or the
+        // screen would present the statistics as final results.
         if failure != nil { snapshot.phase = .operating }
 
-        // For real nodes, stable latency can be computed only from the replies to clients.
-        if isOver, snapshot.statistics.since == .zero, let latencies = nodes?.stableLatencies {
+        // For real nodes, stable latency can be computed only from the replies to clients. The
+        // tester does that for the whole run, so its result fits only statistics of the whole run.
+        let coversWholeRun = isOver && snapshot.statistics.since == .zero
+        if coversWholeRun, let latencies = nodes?.stableLatencies {
             snapshot.statistics.stable = latencies
         }
         return snapshot
@@ -136,7 +155,7 @@ struct ClusterRun: Sendable {
     /// The report on everything seen so far.
     var report: RunReport { history.live.finalReport }
 
-    /// The statistics of everything seen so far, oldest first.
+    /// The statistics of the run, divided at each change of settings or load, oldest first.
     var stretches: [WatchedRun.Stretch] { history.live.stretches }
 
     // MARK: Time
@@ -144,36 +163,46 @@ struct ClusterRun: Sendable {
     /// Runs to `instant`, or to the end if that comes first.
     mutating func advance(to instant: Instant) { script.advance(&history, to: instant) }
 
-    /// Runs towards `waypoint` in slices, while `shouldContinue` returns true. Returns nil if the
-    /// waypoint is not reached yet; otherwise true if its event occurred or it has no event.
+    /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
+    /// may have a *milestone*: an event that ends the step earlier. The result is:
+    ///
+    /// * nil if the step is still under way, so that the caller must call again;
+    /// * true if the milestone has occurred, or if a step without a milestone has ended;
+    /// * false if the step has ended without its milestone.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: (_ now: Instant) -> Bool)
         -> Bool?
     {
         let outcome = stepper.advance(
             &history, to: waypoint, following: script, while: shouldContinue)
 
-        // If the recording ends before the waypoint, real nodes run the remaining time themselves.
-        let hasFoundEvent = waypoint.milestone != nil && outcome == true
-        return isPaced && now < waypoint.limit && !hasFoundEvent ? nil : outcome
+        let hasFoundMilestone = waypoint.milestone != nil && outcome == true
+        if hasFoundMilestone { return true }
+
+        // The stepper stops at the end of what real nodes have recorded. If they run at the speed
+        // of the screen, they can run the remaining time themselves, so the step is not over.
+        if isPaced, now < waypoint.limit { return nil }
+        return outcome
     }
 
-    /// Runs real nodes to `waypoint`. Returns nil until they get there; then true, or false if the
-    /// awaited event did not occur.
+    /// Makes real nodes run to `waypoint`. The result is that of `advance(to:while:)`.
     mutating func runNodes(to waypoint: Waypoint) -> Bool? {
+        // After the milestone, the nodes run on for the time in which one wave of messages arrives.
         let rest = history.waveSpan
-        guard let isReached = realCluster?.run(to: waypoint, rest: rest) else { return nil }
-        if isReached { stepper.noteArrival(at: waypoint, now: now) }
-        return isReached || waypoint.milestone == nil
+        guard let hasFoundMilestone = realCluster?.run(to: waypoint, rest: rest) else { return nil }
+
+        if hasFoundMilestone { stepper.noteArrival(at: waypoint, now: now) }
+        return hasFoundMilestone || waypoint.milestone == nil
     }
 
-    /// Fetches the new events of real nodes, as `RealCluster.refresh` does.
+    /// Adds the new events of real nodes to the history, and returns descriptions of their new
+    /// mistakes. If `isFollowing` is true, a screen at the latest moment moves on with the events.
     mutating func refresh(isFollowing: Bool) -> [String] {
         guard var real = realCluster.take() else { return [] }
         defer { realCluster = real }
         return real.refresh(&history, isFollowing: isFollowing)
     }
 
-    /// Goes back by a step, as `Stepper.stepBack` does.
+    /// Goes back by a step. Returns false if there was no event to step back to.
     mutating func stepBack(_ unit: StepUnit) -> Bool { stepper.stepBack(&history, by: unit) }
 
     /// Shows another moment of the part seen so far.
@@ -183,13 +212,15 @@ struct ClusterRun: Sendable {
 
     /// The commands up to the moment shown.
     var pastCommands: ArraySlice<RunHistory.Entry> {
-        realCluster?.sentCommands.prefix { $0.moment.instant <= now } ?? history.appliedEntries
+        guard let realCluster else { return history.appliedEntries }
+        return realCluster.sentCommands.prefix { $0.moment.instant <= now }
     }
 
     /// True if the user has given a command.
     var hasUserCommands: Bool { history.entries.contains(where: isByUser) }
 
-    /// Returns false for the first broadcast, and for the commands of a race or a scene.
+    /// Returns true if the user has given the command in `entry`. That is every command except the
+    /// broadcast with which the run opens, and the commands of a race or a scene.
     func isByUser(_ entry: RunHistory.Entry) -> Bool {
         let isFirstBroadcast =
             entry.liveCommand.isBroadcast && entry.moment.instant == .zero
@@ -197,10 +228,11 @@ struct ClusterRun: Sendable {
         return !isFirstBroadcast && !script.contains(entry)
     }
 
-    /// Applies a command. At a past moment, this replaces the rest of the run, and returns true.
+    /// Applies a command. Returns true if it has replaced the rest of the run, which happens in a
+    /// simulation that shows a past moment.
     @discardableResult
     mutating func apply(_ command: LiveCommand) -> Bool {
-        if realCluster != nil {
+        guard isSimulated else {
             let moment = history.run.moment
             realCluster?.apply(command, at: moment)
             return false
@@ -215,10 +247,9 @@ struct ClusterRun: Sendable {
         // Process the events that are due now, so that the message's fate is up to date.
         advance(to: now)
 
-        if let record = command.number.flatMap(history.run.message(number:)),
-            record.fate != .inFlight || history.run.phase == .finished
-        {
-            return alterInPast(record, with: command)
+        if let number = command.number, let record = history.run.message(number: number) {
+            let canStillArrive = record.fate == .inFlight && history.run.phase != .finished
+            if !canStillArrive { return alterInPast(record, with: command) }
         }
         apply(.message(command))
         return true
@@ -228,18 +259,25 @@ struct ClusterRun: Sendable {
     /// false if the message was sent and arrived at time zero.
     private mutating func alterInPast(_ record: MessageRecord, with command: MessageCommand) -> Bool
     {
+        var branchTime = record.sentAt
+        var commandsToRepeat: [RunHistory.Entry] = []
+
         // A message without latency is never seen in flight, so the command must come a microsecond
-        // before it.
-        let isInstant = record.endedAt == record.sentAt
-        guard !isInstant || record.sentAt > .zero else { return false }
+        // before it is sent. Branching there loses the commands at the time of the sending. They
+        // may have caused the message, so they are repeated.
+        let hadNoLatency = record.endedAt == record.sentAt
+        if hadNoLatency {
+            guard record.sentAt > .zero else { return false }
+            branchTime = record.sentAt - .microseconds(1)
+            commandsToRepeat = history.entries.filter { $0.moment.instant == record.sentAt }
+        }
 
-        // Branching there loses the commands that may have caused the message. They are repeated.
-        let causes = history.entries.filter { isInstant && $0.moment.instant == record.sentAt }
-
-        seek(to: record.sentAt - .microseconds(isInstant ? 1 : 0))
+        seek(to: branchTime)
         apply(.message(command))
         history.advance(to: record.sentAt)
-        for entry in causes { history.apply(entry.liveCommand) }
+
+        // Repeat the commands, and process the events that they cause at the same instant.
+        for entry in commandsToRepeat { history.apply(entry.liveCommand) }
         history.advance(to: record.sentAt)
         return true
     }
@@ -257,6 +295,6 @@ struct ClusterRun: Sendable {
         comparisons.adopt(file)
     }
 
-    /// Hides the run before the latest change in the past.
+    /// Discards the run that a change in the past has replaced, so that the charts stop showing it.
     mutating func hideEarlierRun() { branches.replaced = nil }
 }

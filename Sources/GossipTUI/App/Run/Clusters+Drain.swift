@@ -3,16 +3,21 @@ import Engine
 
 /// A copy of the clusters in which no value is spreading any more.
 ///
-/// A flood whose links change midway misses nodes. Under any protocol, a value that meets two
-/// topologies or two batch intervals is typical of neither. So the cluster is drained first: the
-/// clients wait until the values in flight have arrived. Clients that would not wait by themselves
-/// get an ordinary recorded command, `rate 0`, so neither the engine nor `--do` needs a special
-/// case.
+/// If the topology changes while a value is being flooded, the value can miss nodes. And a value
+/// that meets two topologies, or two batch intervals, measures neither of them. So before such a
+/// change, the cluster is *drained*: it runs on without new values until those in flight arrive.
+///
+///     ────┬──────────────────────────┬────▶ simulated time
+///       rate 0                  the change, and the commands
+///     (clients stop)            that restart the clients
+///
+/// Clients that leave gaps between their values need not be stopped. The others get an ordinary
+/// recorded command, `rate 0`, so that repeating the run needs no special case for a drain.
 struct DrainedClusters {
     @Indirect private(set) var clusters: Clusters
     /// True if the clients were stopped, and need commands to continue.
     private let hasStoppedClients: Bool
-    /// True if stopping the clients has replaced the rest of the run.
+    /// True if the clients were stopped at a past moment, which has replaced the rest of the run.
     let isFork: Bool
 
     /// Nil if `original` cannot be drained.
@@ -24,13 +29,16 @@ struct DrainedClusters {
         isFork = result.isFork
     }
 
-    /// Returns `commands`, followed by those that let the clients continue with `workload`.
+    /// Returns `commands`, followed by those that restart stopped clients with `workload`. These
+    /// take the place of any of the `commands` that change the load.
     func resuming(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
         guard hasStoppedClients else { return commands }
-        let others = commands.filter { !$0.changesLoad }
-        // Stopping the clients has also ended their pace.
-        let changes: [LiveChange?] = [workload.pace.map(LiveChange.pace), .rate(workload.rate)]
-        return others + changes.compactMap { $0.map(LiveCommand.change) }
+
+        var result = commands.filter { !$0.changesLoad }
+        // `rate 0` has also removed the clients' pace, their schedule for single values.
+        if let pace = workload.pace { result.append(.change(.pace(pace))) }
+        result.append(.change(.rate(workload.rate)))
+        return result
     }
 }
 
@@ -43,56 +51,72 @@ extension Clusters {
         var isFork = false
     }
 
-    /// The most steps for draining a cluster, and the largest cluster that is drained. More would
-    /// take too long for a key press.
-    private static let drainLimit = (stepCount: 400, nodeCount: 2_000)
+    /// The most steps for draining a cluster. More would take too long for a key press.
+    private static let maxDrainSteps = 400
+    /// The largest cluster that is drained, for the same reason.
+    private static let maxDrainedNodeCount = 2_000
     /// The most steps to wait for a gap in a light load, before the clients are stopped.
     private static let maxStepsUntilGap = 40
+    /// The most values per second that count as a light load.
+    private static let maxLightValueRate = 1.0
+    /// The limits for the simulated time of one step.
+    private static let shortestDrainStep = TimeSpan.milliseconds(1)
+    private static let longestDrainStep = TimeSpan.milliseconds(50)
 
     /// Runs until no value is spreading under the present settings.
     ///
-    /// Returns nil if the cluster cannot be drained: if values are spreading in a cluster above the
-    /// `drainLimit`, if they have not arrived within its steps, or if they wait for a paused node.
+    /// Returns nil if the cluster cannot be drained: if values are spreading in too large a
+    /// cluster, if they have not arrived within `maxDrainSteps`, or if they wait for a paused node.
     mutating func drain() -> DrainResult? {
         settle()
         let snapshot = first.snapshot(columns: 0)
         let workload = snapshot.scenario.workload
-        let withoutCommands = DrainResult()
+        let successWithoutCommands = DrainResult()
 
-        // A protocol with a goal of its own is not drained, and an idle cluster needs no draining.
-        guard snapshot.scenario.broadcastProtocol.traits.goal == nil,
-            !snapshot.valueStates.incomplete.isEmpty || awaitsRequest(in: snapshot)
-        else { return withoutCommands }
+        // A protocol that works towards another goal than spreading values is not drained.
+        let hasOtherGoal = snapshot.scenario.broadcastProtocol.traits.goal != nil
+        if hasOtherGoal { return successWithoutCommands }
 
-        guard snapshot.scenario.nodeCount <= Self.drainLimit.nodeCount else {
-            return snapshot.isSpreading ? nil : withoutCommands
+        let isIdle = snapshot.valueStates.incomplete.isEmpty && !awaitsRequest(in: snapshot)
+        if isIdle { return successWithoutCommands }
+
+        guard snapshot.scenario.nodeCount <= Self.maxDrainedNodeCount else {
+            return snapshot.isSpreading ? nil : successWithoutCommands
         }
 
-        // Clients that are silent, or that send one value at a time, need not be stopped.
-        let needsStopping = workload.rest == nil && workload.rate > 0
+        // Clients that are silent, or that rest after each value, need not be stopped.
+        let restsAfterEachValue = workload.rest != nil
+        let needsStopping = workload.rate > 0 && !restsAfterEachValue
         guard needsStopping else {
-            return waitForValues(stepLimit: Self.drainLimit.stepCount) ? withoutCommands : nil
+            return waitForValues(stepLimit: Self.maxDrainSteps) ? successWithoutCommands : nil
         }
 
-        // A light load soon has a gap by itself, which saves two commands in a shared line. Wait
-        // for the gap in a copy, so that nothing changes if there is none.
-        var copy = self
-        let isLightLoad = workload.valueRate <= 1
-        if isLightLoad, first.history.isLive, copy.waitForValues(stepLimit: Self.maxStepsUntilGap) {
-            self = copy
-            return withoutCommands
+        // A light load soon has a gap by itself. Using that gap saves the commands that stop and
+        // restart the clients, which would lengthen the shell command that repeats the run. Wait
+        // in a copy, so that nothing changes if no gap comes.
+        let isLightLoad = workload.valueRate <= Self.maxLightValueRate
+        let isRewound = !first.history.isLive
+        if isLightLoad, !isRewound {
+            var copy = self
+            if copy.waitForValues(stepLimit: Self.maxStepsUntilGap) {
+                self = copy
+                return successWithoutCommands
+            }
         }
 
         let isFork = apply(.change(.rate(0)))
-        guard waitForValues(stepLimit: Self.drainLimit.stepCount) else { return nil }
+        guard waitForValues(stepLimit: Self.maxDrainSteps) else { return nil }
         return DrainResult(hasStoppedClients: true, isFork: isFork)
     }
 
-    /// Runs in steps of up to 50 ms until no value is spreading. Returns false if that fails.
+    /// Runs in short steps until no value is spreading. Returns false if that takes more than
+    /// `stepLimit` steps, if the run ends, or if a value waits for a paused node.
     private mutating func waitForValues(stepLimit: Int) -> Bool {
-        // A step must not be longer than the clients' rest, or it could miss the gap.
-        let step = max(
-            .milliseconds(1), min(.milliseconds(50), first.scenario.workload.rest ?? .seconds(1)))
+        // A step that is longer than the clients' rest between two values could miss that gap.
+        var step = Self.longestDrainStep
+        if let rest = first.scenario.workload.rest {
+            step = max(Self.shortestDrainStep, min(step, rest))
+        }
 
         for _ in 0..<stepLimit {
             if isOver { break }
@@ -104,23 +128,24 @@ extension Clusters {
         return false
     }
 
-    /// Returns true if a request is about to reach its node. A stopped node may never take it.
+    /// Returns true if a client's request is open, and so may be about to start a value. Requests
+    /// are not awaited while any node is paused or down, since that node may never take them.
     private func awaitsRequest(in snapshot: ClusterSnapshot) -> Bool {
         first.history.run.hasOpenRequests && snapshot.nodeStates.allSatisfy { $0 == .running }
     }
 }
 
 extension RunHistory {
-    /// The commands that would end the drain in which the moment shown lies; empty outside a drain.
-    /// A branch from there must repeat them, or the clients would stay silent.
-    ///
-    /// A drain begins with `rate 0`, and ends with a setting and a load at the same instant.
+    /// The recorded commands that restart the clients, if the user has rewound into a drain;
+    /// otherwise empty. A new command there replaces the rest of the run, so these commands must be
+    /// repeated, or the clients would stay silent.
     var pendingResumption: [LiveCommand] {
         let later = entries.dropFirst(appliedEntries.count)
         let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
         guard hasStoppedClients, let end = later.first?.moment else { return [] }
 
-        // It is a drain only if the commands at its end begin with something other than a load.
+        // A drain ends with its change, followed by the load at the same instant. If the load comes
+        // first, the clients were simply stopped and started again, and this is no drain.
         let commands = later.prefix { $0.moment.instant == end.instant }.map(\.liveCommand)
         guard let firstCommand = commands.first, !firstCommand.changesLoad else { return [] }
         return commands.filter(\.changesLoad)

@@ -5,17 +5,21 @@ import Engine
 /// A *heat* is one value, which starts at the same node and time in all clusters. In a *lap*, each
 /// running node is the origin of one heat. `RaceCourse` keeps the results.
 extension Clusters {
-    /// Starts the next value of a race if it is time. After a lap, it pauses with a notice instead.
+    /// Starts the next heat if one is due. If a lap has just been completed, pauses playback on its
+    /// result instead, and returns a notice about that. In all other cases, returns nil.
     mutating func beginHeat(in state: inout DashboardState) -> Notice? {
-        guard case .race(var racing) = state.run.mode, let next = racing.nextStart(in: state),
-            failure == nil, now >= next
-        else { return nil }
+        guard case .race(var racing) = state.run.mode else { return nil }
+        guard let dueTime = racing.nextStart(in: state), failure == nil, now >= dueTime else {
+            return nil
+        }
+        // `racing` is a copy of the mode's state, so it is written back.
         defer { state.run.mode = .race(racing) }
 
-        // A change in the past may have replaced the end of a lap.
+        // After a rewind and a new command, laps that had ended later no longer count.
         racing.race.course.lapEnds.removeAll { $0 > now }
 
-        // If another lap is complete, pause on its result.
+        // If another lap is complete, pause on its result. The new count is stored, so the next
+        // call starts a heat.
         let previousCount = racing.race.lapCount
         racing.race.lapCount = racing.race.course.lapCount(in: state.run.cluster.snapshot)
         if racing.race.lapCount > previousCount {
@@ -23,6 +27,7 @@ extension Clusters {
             racing.race.lapPauseTime = now
             state.run.clock.playback = .paused
             let key = state.keys.label(for: .time(.togglePause))
+            // Without a duration, the notice stays until the next key.
             return Notice("every origin has raced; \(key) starts another lap", for: nil)
         }
 

@@ -9,13 +9,14 @@ import Lessons
 /// them together. If one cluster ends early, the others continue. If a protocol file fails in one
 /// cluster, they all stop.
 struct Clusters: Sendable {
+    /// The only cluster, or the first cluster of a race.
     var first: ClusterRun
     /// The other clusters of a race; empty if there is none.
     private(set) var rivals: [ClusterRun]
     /// The load test of the clusters of a race; nil until its statistics are shown.
     var trial: RaceTrial?
-    /// The moment that a failure has kept the latest replay from reaching; nil if there is none.
-    /// The next replay tries to reach it again.
+    /// The moment to which the latest `replay` would have returned, had the protocol file not
+    /// failed earlier; otherwise nil. The next replay tries to reach that moment again.
     private var unreachedMoment: Instant?
 
     init(_ first: ClusterRun, against rivals: [ClusterRun] = []) {
@@ -39,13 +40,16 @@ struct Clusters: Sendable {
     /// The mistake in a protocol file that has stopped a cluster, and so all others.
     var failure: ProtocolFailure? { first.failure ?? rivals.lazy.compactMap(\.failure).first }
 
-    /// Repeats the run of each cluster that gets another protocol file in `files`, and returns to
-    /// the same moment, or to an earlier failure. Ends early if `isCancelled` returns true.
+    /// Repeats runs with new versions of their protocol files, and returns to the same moment, or
+    /// to an earlier failure. Ends early if `isCancelled` returns true.
+    ///
+    /// `files` has an entry for each cluster, in the order of `all`. A cluster is not repeated if
+    /// its entry is nil, or is the version that it already runs.
     mutating func replay(with files: [ProtocolFile?], unless isCancelled: () -> Bool) {
-        let wanted = failure == nil ? now : max(now, unreachedMoment ?? now)
+        var wanted = now
+        if failure != nil, let unreachedMoment { wanted = max(wanted, unreachedMoment) }
         var reachable = wanted
 
-        // `changeAll` visits the clusters in the order of `files`.
         var remainingFiles = files[...]
         changeAll { run in
             guard let entry = remainingFiles.popFirst(), let file = entry, file != run.protocolFile
@@ -58,6 +62,12 @@ struct Clusters: Sendable {
         seek(to: reachable)
         trial = nil
         unreachedMoment = reachable < wanted ? wanted : nil
+        hideEarlierRunsInRace()
+    }
+
+    /// Discards the runs that a rewrite of the past has replaced, if this is a race. Its charts
+    /// show the rivals instead of an earlier run.
+    private mutating func hideEarlierRunsInRace() {
         if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
     }
 
@@ -73,32 +83,30 @@ struct Clusters: Sendable {
 
     // MARK: Time
 
-    /// Runs towards `waypoint` while `shouldContinue` returns true. Returns nil if the waypoint is
-    /// not reached yet, and false if its event did not occur. A failure counts as reaching it.
+    /// Runs towards `waypoint` while `shouldContinue` returns true. A waypoint is a time limit, and
+    /// may also wait for an event. The result is:
+    ///
+    /// * nil if the step is still under way, so that the caller must call again;
+    /// * false if the step has ended without the awaited event;
+    /// * true if it has ended in any other way, including a failure of a protocol file.
     ///
     /// The first cluster that is still running is the *leader*, whose events end a step. The other
     /// clusters follow it to the same time.
     mutating func advance(to waypoint: Waypoint, while shouldContinue: () -> Bool) -> Bool? {
-        // The rivals are moved out, so that their runs are not copied when they change.
-        var others: [ClusterRun] = []
-        swap(&others, &rivals)
-        defer { rivals = others }
+        var outcome = Self.advance(&first, with: &rivals, to: waypoint, while: shouldContinue)
 
-        var isReached = Self.advance(&first, with: &others, to: waypoint, while: shouldContinue)
-
-        // Whenever the leader's run has ended, the next running rival takes the lead.
+        // Whenever the leader's run has ended, the next running rival takes the lead. It is taken
+        // out of `rivals` for that time, so that the remaining rivals are its followers.
         var isLeaderOver = first.isOver
-        while isLeaderOver, let index = others.firstIndex(where: { !$0.isOver }) {
-            if first.failure != nil || others.contains(where: { $0.failure != nil }) { break }
-
-            var leader = others.remove(at: index)
-            isReached = Self.advance(&leader, with: &others, to: waypoint, while: shouldContinue)
+        while isLeaderOver, failure == nil, let index = rivals.firstIndex(where: { !$0.isOver }) {
+            var leader = rivals.remove(at: index)
+            outcome = Self.advance(&leader, with: &rivals, to: waypoint, while: shouldContinue)
             isLeaderOver = leader.isOver
-            others.insert(leader, at: index)
+            rivals.insert(leader, at: index)
         }
 
-        let hasFailed = first.failure != nil || others.contains { $0.failure != nil }
-        return hasFailed ? true : isReached
+        if failure != nil { return true }
+        return outcome
     }
 
     /// Advances `leader` towards `waypoint`, and the `others` to the same time.
@@ -106,14 +114,16 @@ struct Clusters: Sendable {
         _ leader: inout ClusterRun, with others: inout [ClusterRun], to waypoint: Waypoint,
         while shouldContinue: () -> Bool
     ) -> Bool? {
-        let isReached = leader.advance(to: waypoint) { now in
+        // The closure is called after each short slice of time, and lets the others catch up.
+        let outcome = leader.advance(to: waypoint) { now in
             for index in others.indices { others[index].advance(to: now) }
             return others.allSatisfy { $0.failure == nil } && shouldContinue()
         }
         for index in others.indices { others[index].advance(to: leader.now) }
-        return isReached
+        return outcome
     }
 
+    /// Calls `change` for each cluster, in the order of `all`.
     private mutating func changeAll(_ change: (inout ClusterRun) -> Void) {
         change(&first)
         for index in rivals.indices { change(&rivals[index]) }
@@ -147,19 +157,18 @@ struct Clusters: Sendable {
 
     // MARK: Commands
 
-    /// Applies a command to all clusters. In the rivals, it changes only the settings that it
-    /// changes in the first. Returns true if it was applied in the past, which replaces the rest
-    /// of the run.
+    /// Applies a command to all clusters, translated for each rival by `forRival`. Returns true if
+    /// it was applied in the past, which replaces the rest of the run.
     mutating func apply(_ command: LiveCommand) -> Bool {
-        let own = first.scenario
+        let scenarioBefore = first.scenario
         unreachedMoment = nil
         let isFork = first.apply(command)
         for index in rivals.indices {
-            rivals[index].apply(command.forRival(with: rivals[index].scenario, beside: own))
+            let translated = command.forRival(with: rivals[index].scenario, beside: scenarioBefore)
+            rivals[index].apply(translated)
         }
 
-        // In a race, charts show the rivals instead of the earlier run.
-        if !rivals.isEmpty { changeAll { $0.hideEarlierRun() } }
+        hideEarlierRunsInRace()
         return isFork
     }
 
@@ -174,13 +183,19 @@ struct Clusters: Sendable {
         rivals = []
         trial = nil
         first.seek(to: .distantFuture)
+
+        // The clients of a race are silent, but already have the schedule of one value at a time.
+        // Any rate above zero starts them.
         first.apply(.change(.rate(Scenario.opening.workload.rate)))
     }
 }
 
 extension LiveCommand {
-    /// Translates the command for a rival in a race, whose scenario is `other`; the
-    /// first cluster's is `own`. Settings that the command does not change keep their values.
+    /// Translates a command for the first cluster, whose scenario is `own`, for a rival whose
+    /// scenario is `other`.
+    ///
+    /// A command may carry a whole group of settings, such as the network, although the user has
+    /// changed only one of them. The rival gets only the changed settings, and keeps its others.
     func forRival(with other: Scenario, beside own: Scenario) -> LiveCommand {
         guard case .change(let change) = self else { return self }
         return .change(change.rebased(from: own, to: other))

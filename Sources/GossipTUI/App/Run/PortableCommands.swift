@@ -3,18 +3,23 @@ import Formats
 
 /// The commands of a run in a form that suits another version of its protocol file.
 ///
-/// That version has other events and messages. So commands have only times, and a command on a
-/// message knows the message's link and content. `Branches.replay` takes the commands from the old
-/// history, and calls `history(of:unless:)` for the new one.
+/// A recorded command may name a message by its number. Another version of the file sends other
+/// messages, so that number would mean something else there. This type therefore remembers the
+/// message's link and content, and looks for a similar message in the new run.
+///
+/// `Branches.replay` takes the commands from the old history, and calls `history(of:unless:)` for
+/// the new one.
 struct PortableCommands: Sendable {
+    /// A command with its time.
     private struct Step: Sendable {
         let instant: Instant
         let command: LiveCommand
-        /// The message that the command names by its number; nil if it is unknown.
+        /// The message that the command names by its number; nil if there is no such message.
         let message: MessageRecord?
     }
 
     private let steps: [Step]
+    /// The time up to which the new run is simulated.
     private let end: Instant
 
     /// The simulated time between checks for cancellation.
@@ -23,7 +28,8 @@ struct PortableCommands: Sendable {
     /// Takes the commands from everything that `history` has recorded.
     init(_ history: RunHistory) { self.init(history.entries, to: history.end.instant, in: history) }
 
-    /// Takes the commands of a session whose `history` has ended early.
+    /// Takes all commands of a saved session, although a mistake in the protocol file has ended
+    /// its `history` early.
     init(_ session: Session, failedIn history: RunHistory) {
         let last = session.end ?? session.entries.last?.moment ?? .start
         self.init(session.entries, to: max(last.instant, history.end.instant), in: history)
@@ -43,11 +49,12 @@ struct PortableCommands: Sendable {
         self.end = end
     }
 
-    /// Runs the commands in `scenario`: to its end, to a failure, or until it is cancelled.
+    /// Returns a new run of `scenario` with these commands, simulated up to `end`. It stops earlier
+    /// if it finishes or fails, or if `isCancelled` returns true.
     func history(of scenario: Scenario, unless isCancelled: () -> Bool) -> RunHistory {
         var history = RunHistory(scenario)
 
-        // Returns false if the run has finished or was cancelled.
+        // Runs to `instant`. Returns false if the run has finished or was cancelled.
         func reach(_ instant: Instant) -> Bool {
             repeat {
                 history.advance(to: min(instant, history.run.now + Self.slice))
@@ -66,7 +73,8 @@ struct PortableCommands: Sendable {
 
     /// Returns the command of `step`, translated for the new `run`.
     private static func command(of step: Step, in run: WatchedRun) -> LiveCommand {
-        // A change of the protocol must not bring the old version of the file back.
+        // A command that changes the protocol's settings carries the whole protocol, including the
+        // old version of the file. Put the new version in its place.
         if case .change(.broadcastProtocol(let spreading)) = step.command {
             let file = run.scenario.protocolFile
             return .change(.broadcastProtocol(spreading.replacingFile(with: file)))

@@ -9,26 +9,30 @@ struct RealCluster: Sendable {
     private static let maxHistoryBytes = 24_000_000
 
     private(set) var nodes: any RealRun
-    /// The commands that the nodes were given. Their history has only the effects.
+    /// The commands that the nodes were given. They are kept here because the history of real nodes
+    /// records only the events that the commands cause.
     private(set) var sentCommands: [RunHistory.Entry] = []
-    /// The target of their step in progress; nil if there is no step.
-    private var goal: Waypoint?
+    /// The end of the latest step that the nodes were asked to take; nil once a speed is set.
+    private var stepTarget: Waypoint?
 
     init(_ nodes: any RealRun) { self.nodes = nodes }
 
     /// Sets the speed of the nodes, in thousandths of real time. 0 pauses them.
     mutating func run(atThousandths speed: Int, stopAtMistake: Bool) {
-        goal = nil
+        stepTarget = nil
         nodes.run(atThousandths: speed, stopAtMistake: stopAtMistake)
     }
 
-    /// Runs the nodes to `waypoint`, and for `rest` after its event. Returns nil until they get
-    /// there; then true if the event occurred. The first call begins the step, and later calls with
-    /// the same waypoint poll it.
+    /// Makes the nodes take a step to `waypoint`: to its time limit or, if its milestone event
+    /// comes first, until `rest` after that event.
+    ///
+    /// The first call begins the step, and later calls with the same waypoint poll it. Returns nil
+    /// while the step is under way; then true if the event occurred, and false if it did not.
     mutating func run(to waypoint: Waypoint, rest: TimeSpan) -> Bool? {
-        if waypoint == goal { return nodes.hasReachedStep }
+        let hasBegun = waypoint == stepTarget
+        if hasBegun { return nodes.hasReachedStep }
 
-        goal = waypoint
+        stepTarget = waypoint
         let hasValues = nodes.recording.hasValues
         nodes.beginStep(until: waypoint.limit, rest: rest) {
             waypoint.milestone?.isReached(by: $0, hasValues: hasValues) ?? false
@@ -36,8 +40,9 @@ struct RealCluster: Sendable {
         return nil
     }
 
-    /// Adds the new events of the nodes to `history`, and returns new mistakes. If `isFollowing` is
-    /// true and the screen showed the latest moment, advances to the new latest moment.
+    /// Adds the new events of the nodes to `history`, and returns descriptions of the new mistakes
+    /// that the tester has found in their behaviour. If `isFollowing` is true and the screen showed
+    /// the latest moment, advances to the new latest moment.
     mutating func refresh(_ history: inout RunHistory, isFollowing: Bool) -> [String] {
         guard let mistakes = nodes.takeUpdates() else { return [] }
 
@@ -65,10 +70,14 @@ extension ClusterRun {
     /// True if real nodes are running, and so may produce events while the screen is paused.
     var hasRunningNodes: Bool { nodes?.isRunning ?? false }
 
-    /// True if real nodes run at the speed of the screen.
-    var isPaced: Bool { nodes.map { $0.isRunning && $0.isPaced } ?? false }
+    /// True if real nodes are running and follow the playback speed, so that they also pause and
+    /// step with the screen. Nodes that are not paced run in real time.
+    var isPaced: Bool {
+        guard let nodes else { return false }
+        return nodes.isRunning && nodes.isPaced
+    }
 
-    /// True if the screen shows the present of nodes that run at its speed.
+    /// True if the screen shows the latest moment of paced nodes.
     var isFollowingNodes: Bool { isPaced && history.isLive }
 
     /// True if the nodes are a program that the user can rebuild and restart.
@@ -77,11 +86,15 @@ extension ClusterRun {
     /// The folder of a run of real nodes; nil for a simulated cluster.
     var store: String? { nodes?.store }
 
-    /// Returns the facts about real nodes; nil for a simulated cluster.
+    /// Returns the facts about real nodes for the screen; nil for a simulated cluster.
     func realNodes(for state: DashboardState) -> RealNodes? {
-        nodes?.facts(
-            at: now, isLatest: history.isLive,
-            node: ScreenLayout(state).includes(.node) ? state.run.selection.node : nil,
-            errorRows: state.run.views.isZoomed ? state.rows : nil)
+        guard let nodes else { return nil }
+
+        // The node pane shows the selected node. When it is zoomed, it also has room for what that
+        // node has written to standard error.
+        let inspectedNode = ScreenLayout(state).includes(.node) ? state.run.selection.node : nil
+        let errorRows = state.run.views.isZoomed ? state.rows : nil
+        return nodes.facts(
+            at: now, isLatest: history.isLive, node: inspectedNode, errorRows: errorRows)
     }
 }

@@ -6,22 +6,26 @@ package import Search
 /// Real nodes are programs under test. The dashboard polls them with `takeUpdates()`, and shows
 /// their `recording`. The tester implements this protocol, so that the dashboard can be built
 /// without the tester.
+///
+/// A *mistake* is wrong behaviour that the tester has found in a node. *Paced* nodes follow the
+/// playback speed, and so can be paused and stepped; other nodes run in real time.
 package protocol RealRun: Sendable {
     /// Everything that has happened so far.
     var recording: Recording { get }
     /// The folder of the run; nil before there is one.
     var store: String? { get }
-    /// True while the nodes run.
+    /// True while the programs are alive, even if they are paused.
     var isRunning: Bool { get }
-    /// True if the nodes run at the speed of the screen, or would if they ran.
+    /// True if the nodes are paced. Unlike `isRunning`, it stays true after the run has ended.
     var isPaced: Bool { get }
     /// True if the nodes can be started again, with a program that may have changed.
     var canBeRebuilt: Bool { get }
-    /// True if the nodes stopped at a mistake between the last two updates.
+    /// True if the latest `takeUpdates()` found that the nodes had just paused at a mistake.
     var hasStopped: Bool { get }
-    /// True if the latest step reached its event, and false if it reached its limit; nil during it.
+    /// The outcome of the latest `beginStep`: true if its event occurred, false if it reached its
+    /// time limit, and nil while it is under way.
     var hasReachedStep: Bool? { get }
-    /// The times of all mistakes, and of the first anomaly in the history.
+    /// The times of all mistakes, and of the first anomaly in the clients' operations.
     var mistakeTimes: [Instant] { get }
     /// The stable latencies that Maelstrom would report; nil before the end.
     var stableLatencies: LatencyHistogram? { get }
@@ -38,9 +42,11 @@ package protocol RealRun: Sendable {
 
     /// Applies a command, such as a partition, to the nodes.
     func apply(_ command: LiveCommand)
-    /// Sets the nodes' speed, in thousandths of real time. 0 pauses them.
+    /// Sets the nodes' speed, in thousandths of real time. 0 pauses them. If `stopAtMistake` is
+    /// true, they also pause when one of them makes a mistake.
     func run(atThousandths speed: Int, stopAtMistake: Bool)
-    /// Runs the nodes as fast as possible to `limit`, or to `rest` after an event that `isEnd`.
+    /// Lets the nodes run as fast as possible until `limit`. If `isEnd` returns true for an event
+    /// before then, they run on only for the time `rest`. Returns at once; see `hasReachedStep`.
     mutating func beginStep(
         until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool)
     /// Ends the nodes if they still run, and waits for their results.
@@ -48,13 +54,14 @@ package protocol RealRun: Sendable {
 
     // MARK: Further runs
 
-    /// Returns a new run of `scenario`, with the program as it is now. A recording begins again.
+    /// Returns a new run of `scenario`, with the program as it is now. A recorded run has no
+    /// program to start, and returns itself.
     func restarted(as scenario: Scenario) -> any RealRun
-    /// Starts the nodes again without tracing, if that may be to blame for their failure. Returns
-    /// the new run, with a notice about it.
+    /// Starts the nodes again without tracing, which is how the tester controls their clocks, if
+    /// tracing may have made them fail. Returns the new run, with a notice about it; otherwise nil.
     func repeated() -> (run: any RealRun, notice: String)?
-    /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true
-    /// for the number of runs so far, which is nil before the first.
+    /// Searches for a minimal run that fails in the same way, while `shouldContinue` returns true.
+    /// That closure gets the number of runs tried so far, or nil before the first.
     func shrunk(while shouldContinue: @escaping @Sendable (_ runCount: Int?) -> Bool)
         throws(NoMinimalRun) -> (nodes: any RealRun, run: MinimalRun)
 

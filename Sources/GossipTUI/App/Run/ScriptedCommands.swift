@@ -4,7 +4,7 @@ import Lessons
 /// The commands that a run gets from a lesson or a race, and not from the user.
 ///
 /// `ClusterRun` advances its history through this type, so that each *cue*, a lesson's command at
-/// a set time, is applied on the way. It also asks it which recorded commands are not the user's.
+/// a set time, is applied on the way. `contains` tells these commands from the user's.
 struct ScriptedCommands: Sendable {
     /// The commands that a chapter of the lesson runs at set times, in order.
     var cues: [Chapter.Cue] = []
@@ -25,7 +25,8 @@ struct ScriptedCommands: Sendable {
     func nextCue(in history: RunHistory) -> Chapter.Cue? {
         guard !cues.isEmpty, !history.isOver else { return nil }
 
-        // The cues are applied in order, so those in the history are the first few.
+        // The cues are applied in order, but the user's commands may lie between them. Walk through
+        // the history, and tick off each cue when it appears.
         var appliedCount = 0
         for entry in history.entries where appliedCount < cues.count {
             if cues[appliedCount].isApplied(by: entry) { appliedCount += 1 }
@@ -40,12 +41,13 @@ struct ScriptedCommands: Sendable {
 }
 
 extension Chapter.Cue {
+    /// Returns true if `entry` is the record of this cue in the history.
     fileprivate func isApplied(by entry: RunHistory.Entry) -> Bool {
         entry.moment.instant == instant && entry.liveCommand == command
     }
 }
 
 extension RunHistory {
-    /// True if nothing more will happen.
+    /// True if the run has finished, and its last moment is shown.
     var isOver: Bool { isLive && run.phase == .finished }
 }

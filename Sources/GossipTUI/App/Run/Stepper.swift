@@ -4,26 +4,30 @@ import Lessons
 /// Moves a run forward to a `Waypoint`, and back by steps, for `ClusterRun`.
 ///
 /// A waypoint is a time limit, and may have a *milestone*: a kind of event that ends the step
-/// earlier. One such kind is the *wave*: the next useful messages, with all that arrive at nearly
-/// the same time. The run advances in short slices, so that the caller can stop it in time for the
-/// next frame.
+/// earlier. One such kind is the *wave*: the next message from which a node learns a value, with
+/// all messages that arrive at nearly the same time.
+///
+/// The run advances in short *slices* of simulated time, so that the caller can stop it in time for
+/// the next frame.
 struct Stepper: Sendable {
-    /// The shortest and the longest `slice`.
-    private static let slices = TimeSpan.microseconds(50)...TimeSpan.milliseconds(20)
+    private static let shortestSlice = TimeSpan.microseconds(50)
+    private static let longestSlice = TimeSpan.milliseconds(20)
     /// The number of wave steps that are remembered.
     private static let maxStepCount = 1_000
 
-    /// The simulated time between calls of `shouldContinue`. It doubles after each slice, and drops
-    /// to a quarter whenever `shouldContinue` returns false.
-    private var slice = Self.slices.lowerBound
+    /// The simulated time between calls of `shouldContinue`. It adapts to the cost of the cluster:
+    /// it doubles while there is time left, and drops to a quarter when time has run out.
+    private var slice = Self.shortestSlice
     /// The start and end times of the latest wave steps, for stepping back.
     private var steps: [(start: Instant, end: Instant)] = []
 
     // MARK: Forward
 
-    /// Runs `history` towards `waypoint`, while `shouldContinue` returns true. Returns nil if it
-    /// has to stop on the way. Otherwise returns true if the waypoint's event occurred or it has no
-    /// event.
+    /// Runs `history` towards `waypoint`, while `shouldContinue` returns true. The result is:
+    ///
+    /// * nil if the step is still under way, so that the caller must call again;
+    /// * true if the milestone has occurred, or if a step without a milestone has ended;
+    /// * false if the step has ended without its milestone.
     mutating func advance(
         _ history: inout RunHistory, to waypoint: Waypoint, following script: ScriptedCommands,
         while shouldContinue: (_ now: Instant) -> Bool
@@ -44,15 +48,18 @@ struct Stepper: Sendable {
             }
 
             guard shouldContinue(history.run.now) else {
-                slice = max(Self.slices.lowerBound, .microseconds(slice.microseconds / 4))
+                slice = max(Self.shortestSlice, .microseconds(slice.microseconds / 4))
                 return nil
             }
-            slice = min(Self.slices.upperBound, slice * 2)
+            slice = min(Self.longestSlice, slice * 2)
         }
-        return waypoint.milestone == nil
+
+        let hasMissedMilestone = waypoint.milestone != nil
+        return !hasMissedMilestone
     }
 
-    /// Records that a step has reached `waypoint`, so that a step back returns to its start.
+    /// Records that a wave step has reached `waypoint`, so that a step back returns to its start.
+    /// Does nothing for other steps.
     mutating func noteArrival(at waypoint: Waypoint, now: Instant) {
         guard waypoint.milestone == .wave, let start = waypoint.start, start < now else { return }
         steps = steps.suffix(Self.maxStepCount - 1) + [(start, now)]
@@ -61,13 +68,14 @@ struct Stepper: Sendable {
     /// Forgets the steps. Call this after a replay, whose events have other times.
     mutating func forgetSteps() { steps = [] }
 
-    /// Runs to the next event of this kind, to `limit` or to the next cue. Returns true if the
-    /// event occurred.
+    /// Runs to the next `milestone` event, to `limit` or to the next cue, whichever comes first. A
+    /// *cue* is a lesson's command at a set time. Returns true if the event has occurred, or if a
+    /// cue takes its place.
     private static func step(
         _ history: inout RunHistory, to milestone: StepUnit, until limit: Instant,
         following script: ScriptedCommands
     ) -> Bool {
-        // A cue, which is a lesson's command at a set time, must not be stepped over.
+        // Stop at a cue, or its command would not be applied at its time.
         let cue = script.nextCue(in: history).flatMap { $0.instant <= limit ? $0 : nil }
         let end = cue?.instant ?? limit
 
@@ -82,21 +90,28 @@ struct Stepper: Sendable {
             if history.step(to: event, until: end) { return true }
         case .upload(let node):
             if history.stepToUpload(by: node, until: end) { return true }
-            script.advance(&history, to: end)
-            return false
         case .time: break
         }
 
-        // No event has occurred. The cue's command ends the step too, unless the step waits for a
-        // delivery or a batch.
+        // No event has occurred. Run to `end`, which applies the cue if there is one.
         script.advance(&history, to: end)
-        return cue != nil && milestone != .delivery && milestone != .batch
+        let hasAppliedCue = cue != nil
+        return hasAppliedCue && doesCueEndStep(to: milestone)
+    }
+
+    /// Returns true if a cue's command counts as the `milestone`. It does not if the step waits for
+    /// a delivery, a batch or an upload.
+    private static func doesCueEndStep(to milestone: StepUnit) -> Bool {
+        switch milestone {
+        case .wave, .single(.event), .time: true
+        case .single(.delivery), .single(.batch), .upload: false
+        }
     }
 
     // MARK: Back
 
     /// Goes back by a step, at most to the start. Returns false and stays if there was no such
-    /// event in the 30 s before.
+    /// event within `StepUnit.maxSearchSpan`.
     mutating func stepBack(_ history: inout RunHistory, by unit: StepUnit) -> Bool {
         switch unit {
         case .wave, .upload: return stepBackOneWave(&history)
@@ -111,6 +126,8 @@ struct Stepper: Sendable {
     /// Goes back to the start of the latest step, or else to the previous wave.
     private mutating func stepBackOneWave(_ history: inout RunHistory) -> Bool {
         let here = history.run.now
+
+        // If a step forward has ended exactly here, undo it.
         if let last = steps.last, last.end == here {
             steps.removeLast()
             history.seek(to: last.start)
@@ -121,8 +138,10 @@ struct Stepper: Sendable {
         let limit = here - StepUnit.maxSearchSpan
         guard history.stepBackToNews(since: limit) else { return false }
 
-        // That delivery may belong to the wave on the screen, so look before it.
-        if here - history.run.now <= history.waveSpan {
+        // If that moment is part of the wave that was on the screen, skip that wave and search
+        // again. Without an earlier wave, go to the start of the run.
+        let isSameWave = here - history.run.now <= history.waveSpan
+        if isSameWave {
             history.seek(to: max(.zero, history.run.now - history.waveSpan))
             if !history.stepBackToNews(since: limit) { history.seek(to: .zero) }
         }
@@ -134,7 +153,8 @@ struct Stepper: Sendable {
 }
 
 extension RunHistory {
-    /// The time in which the messages of one wave arrive: less than a hop.
+    /// The time in which the messages of one wave arrive: a quarter of the shortest mean latency,
+    /// so that the next hop is not included, but at least 1 ms.
     var waveSpan: TimeSpan {
         let hop = run.currentScenario.network.meanLatencies.lowerBound
         return max(.milliseconds(1), .microseconds(hop.microseconds / 4))
