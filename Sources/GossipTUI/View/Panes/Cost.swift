@@ -8,29 +8,33 @@ struct Cost {
     /// The messages per operation.
     let total: Double
 
-    /// The sample size that suffices: this many values that have spread as far as they can, or else
-    /// this many operations.
-    private static let enough = (values: 3, operations: 50)
+    /// The cost is shown once either of these counts is reached, or the run has finished.
+    private static let minSettledValues = 3
+    private static let minOperations = 50
 
     /// Creates the cost of a run; nil at the start, when most messages for the first values have
     /// not been sent yet.
     init?(_ run: ClusterSnapshot) {
         let traffic = run.statistics.traffic
         let completeCount = run.statistics.propagation.count
+        // A value has *settled* once it has reached every node, or is known to be missing
+        // somewhere. The statistics may cover only the time since the latest change of a setting,
+        // so no more values count as missing than the statistics have as incomplete.
         let missingCount = run.missingValues.reduce(0) { $0 + $1.count }
-        // A value has settled once it has reached every node, or is known to be missing somewhere.
         let settledCount = completeCount + min(run.statistics.incompleteCount, missingCount)
         let hasEnoughSamples =
-            settledCount >= Self.enough.values || traffic.operationCount >= Self.enough.operations
+            settledCount >= Self.minSettledValues || traffic.operationCount >= Self.minOperations
 
         guard let total = traffic.messagesPerOperation, run.phase == .finished || hasEnoughSamples
         else { return nil }
         self.total = total
     }
 
-    /// Creates the cost since the start of a run, despite any changes, as lessons measure it.
+    /// Creates the cost of the whole run, as lessons measure it. Unlike `init(_:)`, it includes the
+    /// time before the latest change of a setting. It is nil whenever `init(_:)` is.
     init?(ofWhole run: ClusterSnapshot) {
-        guard Cost(run) != nil else { return nil }
+        let hasEnoughSamples = Cost(run) != nil
+        guard hasEnoughSamples else { return nil }
         let totals = run.statistics.totals
         total = Double(totals.messageCount) / Double(totals.operationCount)
     }
@@ -41,12 +45,13 @@ struct Cost {
 
 /// The parts of the cost of a value, for the panes that explain it.
 extension ClusterSnapshot {
-    /// Returns the messages per value by their outcomes, times `scale`; nil before a value has
-    /// spread. A flood in the grid of 25 nodes has 24 useful and 32 redundant messages.
+    /// Returns the messages per value by their outcomes; nil before a value has spread. A flood in
+    /// the grid of 25 nodes has 24 useful and 32 redundant messages. The counts are multiplied by
+    /// `scale`, so a scale of 10 gives tenths of a message.
     ///
-    /// The total and the useful messages are measured per value. The rest is divided in the
-    /// proportions of the messages that have arrived or were lost, so that the parts do not move
-    /// with the messages in flight.
+    /// The total and the useful messages are measured per value. The rest is divided among the
+    /// other outcomes, in the proportions of the messages that have arrived or were lost. Messages
+    /// in flight are left out of these proportions, or the parts would change from frame to frame.
     func outcomesPerValue(scale: Int = 1) -> OutcomeCounts? {
         guard let cost = statistics.valueCost else { return nil }
         let total = Int((cost.messageCount * Double(scale)).rounded())
@@ -54,18 +59,21 @@ extension ClusterSnapshot {
         var counts = OutcomeCounts()
         counts.add(min(total, usefulCount), to: .useful)
 
-        // Undelivered messages are lost or in flight. Only the lost ones have a weight.
+        // The outcome `undelivered` counts both lost messages and messages in flight. Only the
+        // lost ones add to its weight.
         let traffic = statistics.traffic
         let weight = { (outcome: MessageOutcome) -> Int in
-            min(traffic.outcomes[outcome], outcome == .undelivered ? traffic.droppedCount : .max)
+            let count = traffic.outcomes[outcome]
+            return outcome == .undelivered ? min(count, traffic.droppedCount) : count
         }
         let others = MessageOutcome.allCases.filter { $0 != .useful && weight($0) > 0 }
         let shares = others.map(weight).apportioning(total - counts.total)
         for (outcome, count) in zip(others, shares) { counts.add(count, to: outcome) }
 
-        // If no other outcome has a weight yet, the rest is in flight.
-        counts.add(
-            min(total - counts.total, traffic.outcomes[.undelivered] * scale), to: .undelivered)
+        // Something is left over only if no other outcome has a weight yet. It counts as being in
+        // flight, as far as there are such messages.
+        let leftOver = total - counts.total
+        counts.add(min(leftOver, traffic.outcomes[.undelivered] * scale), to: .undelivered)
         return counts
     }
 

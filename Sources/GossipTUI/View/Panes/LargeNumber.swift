@@ -3,7 +3,8 @@ import Text
 
 /// A result in large digits, with its unit beside the last digit.
 ///
-/// The digits have five by seven pixels. In a coarser font, 505 would read as SOS.
+/// A digit is five pixels wide and seven high, with two pixels in each cell. In a coarser font, 505
+/// would read as SOS.
 ///
 /// ```
 /// █▀▀▀▀ ▄▀▀▀▄ █▀▀▀▀
@@ -49,8 +50,8 @@ struct LargeNumber {
 
     func lines(style: Style) -> [StyledText] {
         (0..<Self.rows).map { row in
-            let isLast = row == Self.rows - 1 && !unit.isEmpty
-            return StyledText(digits(inRow: row), style) + (isLast ? .label(" \(unit)") : .empty)
+            let hasUnit = row == Self.rows - 1 && !unit.isEmpty
+            return StyledText(digits(inRow: row), style) + (hasUnit ? .label(" \(unit)") : .empty)
         }
     }
 }

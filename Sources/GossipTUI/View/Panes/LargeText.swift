@@ -4,7 +4,7 @@ import Drawing
 /// outcomes and scores on a projector.
 ///
 /// A character is five pixels high. A cell holds two pixels, one above the other, so the text takes
-/// three rows:
+/// three rows. These are the pixels of `HA`, and the cells that show them:
 ///
 /// ```
 /// # #  ###      █ █ █▀█
@@ -16,7 +16,7 @@ import Drawing
 struct LargeText {
     static let rows = 3
     private static let pixelRows = 5
-    /// The smallest window that can spare the room.
+    /// The smallest terminal window in which the dashboard uses large text.
     static let minWindow = (columns: 110, rows: 36)
 
     /// The text to draw. The font has capitals, digits, `a` to `e` and some punctuation; other
@@ -57,23 +57,30 @@ struct LargeText {
     ]
 
     /// The width, with a gap after each character but the last.
-    var columns: Int { text.compactMap { Self.font[$0] }.reduce(-1) { $0 + $1[0].count + 1 } }
+    var columns: Int {
+        let widths = text.compactMap { Self.font[$0]?.first?.count }
+        let gapCount = widths.count - 1
+        return widths.reduce(0, +) + gapCount
+    }
 
     /// Returns `text` in capitals, wrapped to `columns`. Returns nil if it needs more than
-    /// `lineCount` lines, or a character that the font lacks.
+    /// `lineCount` lines, has a word wider than `columns`, or has a character that the font lacks.
     static func lines(of text: String, columns: Int, atMost lineCount: Int) -> [LargeText]? {
         var lines: [LargeText] = []
         for word in text.uppercased().split(whereSeparator: \.isWhitespace) {
             guard word.allSatisfy({ font[$0] != nil }) else { return nil }
 
-            let longer = lines.last.map { LargeText("\($0.text) \(word)") }
-            if let longer, longer.columns <= columns {
-                lines[lines.count - 1] = longer
+            // Add the word to the last line if it fits there, and otherwise start a new line.
+            let extended = lines.last.map { LargeText("\($0.text) \(word)") }
+            if let extended, extended.columns <= columns {
+                lines[lines.count - 1] = extended
             } else {
                 lines.append(LargeText(String(word)))
             }
         }
-        return lines.count <= lineCount && lines.allSatisfy { $0.columns <= columns } ? lines : nil
+        let hasOverlongWord = lines.contains { $0.columns > columns }
+        guard lines.count <= lineCount, !hasOverlongWord else { return nil }
+        return lines
     }
 
     /// Draws the text in the middle of the top rows of `area`.
@@ -84,6 +91,7 @@ struct LargeText {
 
     /// Draws the text from the top left cell of `area`.
     func draw(on canvas: inout Canvas, in area: Rect, style: Style) {
+        // `pixels[row][column]` is true if that pixel of the whole text is filled.
         let bitmaps = text.compactMap { Self.font[$0] }
         let pixels: [[Bool]] = (0..<Self.pixelRows).map { row in
             bitmaps.map { $0[row] }.joined(separator: " ").map { $0 == "#" }

@@ -3,7 +3,7 @@ import Engine
 import Text
 
 /// A chart that the protocol supplies about its own state, with a line of notes below it. `Screen`
-/// shows it in the place of a pane about values.
+/// shows it in the place of one of the usual panes, such as the value sets.
 struct ProtocolChartPane: Pane {
     let chart: ProtocolChart
 
@@ -13,15 +13,26 @@ struct ProtocolChartPane: Pane {
         // usual panes.
         if state.charts.count == 1, view != .map { return nil }
 
-        // Entry i has the panes that chart i replaces. Without values, the first chart gets the
-        // largest pane, and the statistics view has room for three charts.
-        let replacedPanes: [[PaneKind]] =
-            state.hasValues
-            ? [[.values], [.latency]] : [[.latency], [.values, .value], [.tradeOff]]
-        guard let index = replacedPanes.firstIndex(where: { $0.contains(kind) }),
+        guard let index = Self.indexOfChart(replacing: kind, hasValues: state.hasValues),
             index < state.charts.count
         else { return nil }
         chart = state.charts[index]
+    }
+
+    /// Returns the index of the protocol's chart that may replace a pane; nil if the pane stays.
+    private static func indexOfChart(replacing kind: PaneKind, hasValues: Bool) -> Int? {
+        if hasValues {
+            if kind == .values { return 0 }
+            if kind == .latency { return 1 }
+            return nil
+        }
+
+        // A run without values has more panes to spare: the latency histogram, the value sets
+        // (`.values`), the path of one value (`.value`), and the trade-off chart.
+        if kind == .latency { return 0 }
+        if kind == .values || kind == .value { return 1 }
+        if kind == .tradeOff { return 2 }
+        return nil
     }
 
     var name: String { chart.name }

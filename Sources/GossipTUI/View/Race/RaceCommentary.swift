@@ -10,13 +10,15 @@ import Text
 /// each. A *side* is the index of a cluster.
 struct RaceCommentary {
     private let names: [String]
-    /// `both` or `all`.
+    /// The word for all clusters together: `both` or `all`.
     private let everyone: String
     private let clusters: [ClusterSnapshot]
     private let course: RaceCourse
     private let now: Instant
 
     static let repairAdvice = "Try --gossip-mode push."
+    /// The smallest cluster for which the commentary says that an origin is in its middle.
+    private static let minNodesWithMiddle = 5
 
     init(race: Race, in cluster: ClusterState) {
         clusters = cluster.snapshots
@@ -31,7 +33,7 @@ struct RaceCommentary {
     // MARK: One cluster
 
     /// Returns the state of a cluster in one or two words: `first!`, `300 ms later` or, if
-    /// `isBrief`, `+300 ms`. It is empty while the value spreads.
+    /// `isBrief`, `+300 ms`. It is empty until the cluster has finished and the winner is known.
     func status(of side: Int, isBrief: Bool = false) -> String {
         guard let heat = heats.last else { return "" }
         let leaders = heat.leaders(at: now)
@@ -40,8 +42,8 @@ struct RaceCommentary {
         return isBrief ? "+\(lag)" : "\(lag) later"
     }
 
-    /// Returns the distance behind the best cluster, in rounds if it took more rounds, and
-    /// otherwise in time; nil if the value has not reached all its nodes.
+    /// Returns how far a cluster finished behind the fastest: in rounds if it took more rounds, and
+    /// otherwise in time. Returns nil if the value has not reached all nodes of the cluster.
     private func lag(of side: Int, in heat: RaceCourse.Heat) -> String? {
         let run = heat.runs[side]
         guard let time = run.time, let best = heat.runs.compactMap(\.time).min() else { return nil }
@@ -62,6 +64,7 @@ struct RaceCommentary {
             return ["it is about to start in \(everyone).", "Which will finish first?"].abridgments
         }
 
+        // The origin is the node at which the value starts. It is the same in all clusters.
         let origin = clusters[0].names[heat.origin]
         if heat.isInterrupted {
             let again = "\(origin) will run again."
@@ -72,7 +75,7 @@ struct RaceCommentary {
         }
         if let texts = textsIfStranded(heat) { return texts }
 
-        // The origin with its role, if it has one, and without.
+        // The ways to name the origin, longest first: `n12, in the middle of the grid`, and `n12`.
         var places = [origin]
         if let role = role(of: heat.origin) { places.insert("\(origin), \(role)", at: 0) }
 
@@ -95,20 +98,27 @@ struct RaceCommentary {
         return "\(names[leaders[0]]) is first."
     }
 
-    /// Returns the significance of an origin in some cluster; nil if it has none.
+    /// Returns the words for an origin that is especially bad or good for some cluster; nil for
+    /// any other origin.
     private func role(of node: NodeID) -> String? {
         if let worst = course.worstCase, worst.origin == node {
             return "the worst origin for \(names[worst.side])"
         }
-        let cluster = clusters.first {
-            $0.neighbors.count > 4 && !$0.ignoresLinks
-                && $0.overlay.middle(nodeCount: $0.neighbors.count).contains(node)
+        let centredCluster = clusters.first { cluster in
+            let nodeCount = cluster.neighbors.count
+            guard nodeCount >= Self.minNodesWithMiddle, !cluster.ignoresLinks else { return false }
+            return cluster.overlay.middle(nodeCount: nodeCount).contains(node)
         }
-        return cluster.map { "in the middle of the \($0.overlay.title)" }
+        return centredCluster.map { "in the middle of the \($0.overlay.title)" }
     }
 
-    /// Compares the leader of a finished heat with the next cluster: by its hops, by the time of a
-    /// hop or, if gossip makes paths meaningless, by its result.
+    /// Compares the leader of a finished heat with the next cluster, by the figure that explains
+    /// the lead best:
+    ///
+    /// 1. If one of them spreads values in rounds of gossip, hops explain little. The figure is the
+    ///    *result*: the rounds or the time to the last node.
+    /// 2. Otherwise it is the number of hops or the time per hop, whichever differs more.
+    /// 3. If the times per hop differ more, but read the same once rounded, it is the result.
     private func comparison(in heat: RaceCourse.Heat, leaders: [Int]) -> String {
         let others = heat.runs.indices.filter { !leaders.contains($0) }
         let runnerUp = others.min { heat.runs[$0].elapsed < heat.runs[$1].elapsed }
@@ -120,15 +130,14 @@ struct RaceCommentary {
         }
 
         let results = runs.compactMap(\.result)
-        let hasGossip = sides.contains { clusters[$0].scenario.gossipTime > .zero }
-        guard !hasGossip else { return listing(results) }
+        let gossipsInRounds = sides.contains { clusters[$0].scenario.gossipTime > .zero }
+        guard !gossipsInRounds else { return listing(results) }
 
         let hops = runs.map { $0.hopCount.grouped("hop") }
         guard let runnerUp else { return listing(hops) }
 
-        // A time is the number of hops times the time of a hop. The reason for the lead is the
-        // factor in which the two clusters differ more. The two ratios are compared by
-        // cross-multiplying.
+        // This tests `second.count / first.count >= second.milliseconds / first.milliseconds`,
+        // multiplied out, so that nothing is divided by zero.
         let first = HopFactors(heat.runs[leaders[0]])
         let second = HopFactors(heat.runs[runnerUp])
         let hopsDifferMore = second.count * first.milliseconds >= second.milliseconds * first.count
@@ -155,16 +164,20 @@ struct RaceCommentary {
     /// cluster that it has not finished: it has stopped, is blocked, or waits for a repair.
     /// Otherwise returns nil.
     private func textsIfStranded(_ heat: RaceCourse.Heat) -> [String]? {
-        let stopped = clusters.indices.filter { heat.runs[$0].time == nil }
-        let states = stopped.map { clusters[$0].valueStates.state(of: heat.value) }
-        guard let state = states.first, states.allSatisfy(\.isStranded) else { return nil }
+        // A run has a `time` only once the value has reached all its nodes.
+        let unfinished = clusters.indices.filter { heat.runs[$0].time == nil }
+        let states = unfinished.map { clusters[$0].valueStates.state(of: heat.value) }
+        guard let firstState = states.first, states.allSatisfy(\.isStranded) else { return nil }
 
-        // If the clusters have different reasons, none is named.
-        let predicate = (states.allSatisfy { $0 == state } ? state : .unknown).predicate()
+        // The state gives the sentence its verb. If the clusters have different states, the words
+        // for an unknown state are used, which name no reason.
+        let commonState = states.allSatisfy { $0 == firstState } ? firstState : .unknown
         let place =
-            stopped.count == names.count ? everyone : stopped.map { names[$0] }.conjoined
-        let fate = "it \(predicate) in \(place)."
-        guard stopped.contains(where: { clusters[$0].repairAdvice != nil }) else { return [fate] }
+            unfinished.count == names.count ? everyone : unfinished.map { names[$0] }.conjoined
+        let fate = "it \(commonState.predicate()) in \(place)."
+
+        let isRepairable = unfinished.contains { clusters[$0].repairAdvice != nil }
+        guard isRepairable else { return [fate] }
         return [
             "\(fate) A race with --gossip-mode push sends lost values again.",
             "\(fate) \(Self.repairAdvice)", fate,

@@ -9,36 +9,39 @@ import Text
 struct RaceCurves {
     let names: [String]
     let clusters: [ClusterSnapshot]
-    /// The arrivals of the value in each cluster; nil before it starts.
+    /// Entry i has the value's arrivals at the nodes of cluster i; nil before the value starts.
     let paths: [ValueArrivals?]
+    /// The vertical axis: the nodes reached, or the nodes still missing on a logarithmic scale.
     var measure = CurveChart.Measure.reached
+
+    /// The columns of the frame's upper edge that are not available for the title.
+    private static let titleMargin = 6
 
     /// The curve of each cluster.
     var curves: [CurveChart.Curve] {
-        let round = clusters.commonRound
-        return zip(names, zip(clusters, paths)).map { name, side in
-            let (cluster, path) = side
-            let points = path.map { Self.points(of: $0, in: cluster, round) } ?? []
+        let roundLength = clusters.commonRound
+        return zip(names, zip(clusters, paths)).map { name, clusterAndPath in
+            let (cluster, path) = clusterAndPath
+            let points =
+                path.map { Self.points(of: $0, in: cluster, roundLength: roundLength) } ?? []
             return CurveChart.Curve(name: name, points: points, nodeCount: cluster.liveCount)
         }
     }
 
     func draw(on canvas: inout Canvas, in frame: Rect, glyphs: GlyphSet) {
-        let title = title(within: frame.columns - 6)
+        let title = title(within: frame.columns - Self.titleMargin)
         canvas.drawFrame(frame, title: title)
 
-        let round = clusters.commonRound
-        let expected = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
         let chart = CurveChart(
-            curves: curves, measure: measure,
-            reaching: (expected / (round?.inMilliseconds ?? 1), round == nil ? "ms" : "rounds"),
-            glyphs: glyphs)
+            curves: curves, measure: measure, reaching: leastAxis, glyphs: glyphs)
         var area = PaneFrame.inside(of: frame)
         // A single curve needs no legend.
         guard names.count > 1 else { return chart.draw(on: &canvas, in: area) }
 
         // The legend follows the title in the upper edge if it fits, and otherwise takes a row.
-        let edge = frame.leftmost(frame.columns - 2).droppingColumns(title.columns + 4)
+        // It has a blank on each side, and stays clear of the corner.
+        let titleEnd = "╭ ".columns + title.columns + " ─".columns
+        let edge = frame.leftmost(frame.columns - "─╮".columns).droppingColumns(titleEnd)
         let legends = [chart.legend(gap: "  "), chart.legend(gap: " ")]
         if let legend = legends.first(where: { $0.columns + 2 <= edge.columns }) {
             canvas.writeLine(.label(" ") + legend + .label(" "), in: edge)
@@ -48,6 +51,14 @@ struct RaceCurves {
         chart.draw(on: &canvas, in: area)
     }
 
+    /// The least extent of the horizontal axis, and its unit. The axis covers the time that the
+    /// slowest gossiping cluster is expected to need, and `CurveChart` extends it if necessary.
+    private var leastAxis: (end: Double, unit: String) {
+        let milliseconds = clusters.map(\.scenario.gossipTime).reduce(.zero, max).inMilliseconds
+        guard let roundLength = clusters.commonRound else { return (milliseconds, "ms") }
+        return (milliseconds / roundLength.inMilliseconds, "rounds")
+    }
+
     private func title(within columns: Int) -> String {
         if measure == .reached { return "nodes reached" }
         let long = "nodes still missing, logarithmic"
@@ -55,16 +66,20 @@ struct RaceCurves {
     }
 
     /// Returns the share of live nodes after each round or, without rounds, after each arrival.
-    /// `round` is the length of a round; nil if the axis counts milliseconds.
+    /// `roundLength` is nil if the axis counts milliseconds.
     private static func points(
-        of path: ValueArrivals, in cluster: ClusterSnapshot, _ round: TimeSpan?
+        of path: ValueArrivals, in cluster: ClusterSnapshot, roundLength: TimeSpan?
     ) -> [CurveChart.Point] {
         let position = { (instant: Instant) -> Double in
-            guard let round else {
+            guard let roundLength else {
+                // The nominal time is the time without the network's jitter.
                 return cluster.scenario.nominalTime(instant - path.acceptedAt).inMilliseconds
             }
-            return Double(path.round(at: instant, length: round))
+            return Double(path.round(at: instant, length: roundLength))
         }
+        // The distance before an arrival at which the curve starts to rise. In milliseconds, the
+        // curve rises in vertical steps. In rounds, it slopes up from the previous round.
+        let riseWidth: Double = roundLength == nil ? 0 : 1
 
         // Nodes that are down never count, and the others count only with their first arrival.
         var isSkipped = cluster.nodeStates.map { $0 == .down }
@@ -81,18 +96,18 @@ struct RaceCurves {
                     // Arrivals at the same position share one point.
                     points.removeLast()
                 } else {
-                    // The share was constant until this arrival, or until the round before it.
-                    points.append(CurveChart.Point(x: round == nil ? x : x - 1, share: last.share))
+                    // The curve is level until it starts to rise.
+                    points.append(CurveChart.Point(x: x - riseWidth, share: last.share))
                 }
             }
             reachedCount += 1
             points.append(CurveChart.Point(x: x, share: reachedCount / liveCount))
         }
 
-        // An unfinished curve continues level until now, or until the previous round.
-        let present = position(cluster.now) - (round == nil ? 0 : 1)
-        if let last = points.last, last.share < 1, present > last.x {
-            points.append(CurveChart.Point(x: present, share: last.share))
+        // An unfinished curve continues level, up to where an arrival now would make it rise.
+        let levelEnd = position(cluster.now) - riseWidth
+        if let last = points.last, last.share < 1, levelEnd > last.x {
+            points.append(CurveChart.Point(x: levelEnd, share: last.share))
         }
         return points
     }

@@ -2,11 +2,15 @@ import Drawing
 import Engine
 import Text
 
-/// The times of all values of a race, in a histogram below each cluster.
+/// A histogram below each cluster of a race, of the times that values took to reach the last node.
+/// All histograms share one axis.
 ///
-/// A value is counted once it has finished or stopped in every cluster; `RaceCourse` then calls it
-/// a *scored heat*. A histogram has no maximum while one of its values is incomplete. All
-/// histograms share one axis. In a very low frame, the line with the title is left out.
+/// A *heat* is one value's spread through all clusters, and has a *run* for each. It is *scored*,
+/// and counts here, once the value has finished or stopped in every cluster, unless a fault has
+/// interrupted it. A *side* is the index of a cluster, and a *lane* is its frame.
+///
+/// The title is in the lane's *divider*, the line above the bars. A very low lane has no divider,
+/// and only the word `all` to the left of the bars.
 ///
 /// ```
 /// ├ all 9 values ── time to the last node ── max 500 ms ┤
@@ -17,7 +21,7 @@ import Text
 struct RaceHistograms {
     let race: Race
     /// The length of the rounds that the axis counts; nil for milliseconds.
-    let round: TimeSpan?
+    let roundLength: TimeSpan?
 
     /// The start of a histogram that has no title.
     private static let prefix = StyledText("all ", .title)
@@ -25,32 +29,36 @@ struct RaceHistograms {
     /// Returns the place of a run on the axis; nil if some nodes lack its value. The chart takes
     /// only times, so each round is passed as one millisecond.
     private func sample(of run: RaceCourse.Run) -> TimeSpan? {
-        guard round != nil else { return run.time }
+        let countsRounds = roundLength != nil
+        guard countsRounds else { return run.time }
         return run.roundCount.map { .milliseconds(Int64($0)) }
     }
 
-    /// The axis. Its step is one round, or else the shortest hop; zero if gossip or varying
-    /// latencies allow any time.
+    /// The axis. Its `step` is a time of which the samples are multiples: one round, or else the
+    /// shortest hop. The step is zero if gossip or varying latencies allow any time.
     private var scale: TallyChart.Scale {
-        guard let round else {
+        guard let roundLength else {
             let hop = race.scenarios.map(\.constantHop).min() ?? .zero
             return TallyChart.Scale(
                 expected: race.expectedTime, step: race.hasGossip ? .zero : hop, unit: "ms")
         }
         return TallyChart.Scale(
-            expected: .milliseconds(race.expectedTime.microseconds / round.microseconds),
+            expected: .milliseconds(race.expectedTime.microseconds / roundLength.microseconds),
             step: .milliseconds(1), unit: "rounds")
     }
 
     func draw(on canvas: inout Canvas, in lanes: [RaceLayout.Lane]) {
         let heats = race.course.scoredHeats
-        let indent = lanes[0].divider == nil ? Self.prefix.columns : 0
+        // All lanes have a divider, or none has. The histograms are as wide as the narrowest.
+        let hasDividers = lanes[0].divider != nil
+        let indent = hasDividers ? 0 : Self.prefix.columns
         let columns = lanes.map(\.histogram.columns).reduce(.max, min) - indent
         let chart = TallyChart(
             samples: lanes.indices.map { side in heats.compactMap { sample(of: $0.runs[side]) } },
             scale: scale, columns: columns)
-        var newest = race.course.heats.last
-        if newest?.isScored == false { newest = nil }
+        // The chart highlights the current value, once that is scored.
+        var newest: RaceCourse.Heat?
+        if let current = race.course.heats.last, current.isScored { newest = current }
 
         for (side, lane) in lanes.enumerated() {
             if let divider = lane.divider {
@@ -61,13 +69,15 @@ struct RaceHistograms {
             chart.draw(
                 side, newest: newest.flatMap { sample(of: $0.runs[side]) }, on: &canvas,
                 in: lane.histogram.droppingColumns(indent).leftmost(columns))
-            if lane.divider == nil {
+            if !hasDividers {
+                // The result looks for free cells, so it is written after the bars.
                 write(result(of: side, in: heats), besideBarsIn: lane.histogram, on: &canvas)
             }
         }
     }
 
-    /// Returns a cluster's maximum, or the number of its values that have missed a node.
+    /// Returns a cluster's slowest time. If some of its values have missed a node, there is no such
+    /// time, and the result is a warning with their number. It is empty until a heat is scored.
     private func result(of side: Int, in heats: [RaceCourse.Heat]) -> StyledText {
         if let slowest = race.course.slowestRun(of: side)?.result {
             return .metric(" max \(slowest) ")
@@ -79,6 +89,7 @@ struct RaceHistograms {
     /// Writes `result` in the top row of a histogram without a title, at an end that has no bars.
     /// If neither end is free, a maximum is left out, and a warning replaces the axis.
     private func write(_ result: StyledText, besideBarsIn area: Rect, on canvas: inout Canvas) {
+        // The negative inset includes the blank column on each side of the histogram.
         let line = area.line(0).inset(columns: -1)
         let rightEnd = line.droppingColumns(max(0, line.columns - result.columns)).leftmost(
             result.columns)
@@ -108,6 +119,7 @@ struct RaceHistograms {
         let result = result(of: side, in: heats)
         let count = heats.count > 1 ? "\(heats.count.grouped) " : ""
         let name = StyledText(" all \(count)values ", .title)
+        // The titles from the longest: with a description of the measure, and then without.
         var titles = LatencyMeasure.lastNode.descriptions.map {
             name + StyledText("── ", .frame) + .label("\($0) ")
         }

@@ -18,10 +18,15 @@ struct RaceLane {
 
     /// The width of a title below which the status is brief: `+300 ms` for `300 ms later`.
     private static let minColumnsForLongStatus = 40
+    /// The width of a title from which a name of several words is shortened to keep the status.
+    private static let minColumnsForShortenedName = 30
+    /// The columns of the title's edge that the text cannot use: two corners, and a dash.
+    private static let edgeMargin = 3
 
     private var name: String { race.names[side] }
 
-    /// The spread of the current value through this cluster; nil before the first value.
+    /// The spread of the current value (the latest *heat*) through this cluster; nil before the
+    /// first value.
     private var run: RaceCourse.Run? { race.course.heats.last?.runs[side] }
 
     /// True if the cluster was first with the current value, alone or in a tie.
@@ -35,7 +40,8 @@ struct RaceLane {
         let style: Style = hasWon ? .informed : .frame
         canvas.drawBox(area, style: .frame)
 
-        // A win is about the current value, so its colour ends above the histogram.
+        // The winner's frame is coloured from the top down to the progress. The histogram below is
+        // about all values, so its part of the frame stays plain.
         canvas.fill(area.line(0).inset(columns: 1), with: Cell(glyph: "─", style: style))
         for row in area.row...lane.progress.row {
             canvas[area.column, row].style = style
@@ -46,21 +52,28 @@ struct RaceLane {
         let sharesEdgeWithLegend = lane.legend == nil
         let status = commentary.status(
             of: side, isBrief: sharesEdgeWithLegend || columns < Self.minColumnsForLongStatus)
+        canvas.writeLine(
+            title(status: status, columns: columns, hasWon: hasWon, edgeStyle: style),
+            in: lane.title.droppingColumns(1).leftmost(columns - Self.edgeMargin))
+    }
 
-        // In a narrow frame, the name matters more than the status. From 30 columns, a name of
-        // several words is shortened instead.
-        let statusColumns = status.columns + 10
-        let fullColumns = name.columns + statusColumns
-        let canShortenName = name.contains(" ")
-        let hasRoomForStatus = columns >= (canShortenName ? min(30, fullColumns) : fullColumns)
-        let nameColumns = columns - (hasRoomForStatus ? statusColumns : 5)
+    /// Returns ` name ── status ` for an edge of `columns`. If both do not fit, the status is left
+    /// out, unless the name has several words and the edge is wide enough to shorten the name.
+    private func title(status: String, columns: Int, hasWon: Bool, edgeStyle: Style) -> StyledText {
+        // The overhead is the columns that are not available for the name.
+        let blanksAroundName = 2
+        let overheadWithoutStatus = Self.edgeMargin + blanksAroundName
+        let overheadWithStatus = overheadWithoutStatus + " ── \(status) ".columns
+
+        let fitsWhole = name.columns + overheadWithStatus <= columns
+        let canShortenName = name.contains(" ") && columns >= Self.minColumnsForShortenedName
+        let hasRoomForStatus = fitsWhole || canShortenName
+        let nameColumns = columns - (hasRoomForStatus ? overheadWithStatus : overheadWithoutStatus)
 
         let title = StyledText(" \(name.shortened(to: max(1, nameColumns))) ", .title)
-        let note = StyledText("── ", style) + StyledText("\(status) ", hasWon ? .best : .label)
+        let note = StyledText("── ", edgeStyle) + StyledText("\(status) ", hasWon ? .best : .label)
         let showsStatus = hasRoomForStatus && !status.isEmpty
-        canvas.writeLine(
-            title + (showsStatus ? note : .empty),
-            in: lane.title.droppingColumns(1).leftmost(columns - 3))
+        return title + (showsStatus ? note : .empty)
     }
 
     /// Returns the `result` of the current value, with its hops and messages as far as they fit.
@@ -72,11 +85,11 @@ struct RaceLane {
         let longCost = StyledText.label(run.messageCount?.grouped("message") ?? "")
         let shortCost = StyledText.label(run.messageCount?.grouped("msg") ?? "")
 
-        let choices: [[StyledText]] = [
+        let formsFromLongest: [[StyledText]] = [
             [heading, result, hops, longCost], [heading, result, hops, shortCost],
             [heading, result, shortCost], [result, shortCost],
         ]
-        return choices.map { .joining($0) }.first { $0.columns <= columns } ?? result
+        return formsFromLongest.map { .joining($0) }.first { $0.columns <= columns } ?? result
     }
 
     /// Returns the whole lane in one line, for a screen without room for maps.

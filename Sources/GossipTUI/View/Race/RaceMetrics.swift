@@ -23,33 +23,46 @@ struct RaceMetrics {
     let preferences: Preferences
 
     /// The heights of the full table and of a table with only the main metrics.
-    private static let tableRows = (all: 10, main: 7)
+    private static let fullTableRows = 10
+    private static let shortTableRows = 7
+    /// The rows of a frame's upper and lower edges.
+    private static let edgeRows = 2
+    /// The columns of a frame's upper edge that are not available for the title.
+    private static let titleMargin = 6
     /// The least width of the screen for each cluster's histogram.
     private static let minChartColumns = 30
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         let count = race.names.count
-        guard race.loadTests.count == count else { return }
+        let hasAllLoadTests = race.loadTests.count == count
+        guard hasAllLoadTests else { return }
         let table = RaceTable(
             names: race.names, snapshots: race.loadTests, glyphs: preferences.glyphs)
 
-        // A small screen has only the table, without a frame.
-        let spareRows = area.rows - 3 - LatencyChart.smallest.rows
-        guard area.columns >= Self.minChartColumns * count, spareRows >= Self.tableRows.main else {
+        // The table gets the rows that its own frame and the smallest framed histogram leave.
+        let histogramFrameRows = LatencyChart.smallest.rows + Self.edgeRows
+        let tableRoom = area.rows - histogramFrameRows - Self.edgeRows
+
+        // If the histograms would be too narrow, or would cut more than one row off the short
+        // table, the screen has only the table, without a frame.
+        let isWideEnough = area.columns >= Self.minChartColumns * count
+        guard isWideEnough, tableRoom >= Self.shortTableRows - 1 else {
             return table.draw(on: &canvas, in: area)
         }
 
-        let tableFrame = area.highest(min(spareRows - 1, Self.tableRows.all) + 2)
-        canvas.drawFrame(tableFrame, title: title(within: tableFrame.columns - 6))
+        let tableFrame = area.highest(min(tableRoom, Self.fullTableRows) + Self.edgeRows)
+        canvas.drawFrame(tableFrame, title: title(within: tableFrame.columns - Self.titleMargin))
         table.draw(on: &canvas, in: PaneFrame.inside(of: tableFrame))
 
         let frames = chartFrames(in: area.droppingRows(tableFrame.rows))
         for (side, frame) in frames.enumerated() {
             let longTitle = "\(race.names[side]) ── time to the last node"
             let title =
-                longTitle.columns + 6 <= frame.columns
+                longTitle.columns + Self.titleMargin <= frame.columns
                 ? longTitle : "\(race.names[side]) ── latency"
-            canvas.drawFrame(frame, title: title, isFirst: frame.row == frames[0].row)
+            // A frame below another gets the corners `├` and `┤`, which join the two.
+            let isInTopRow = frame.row == frames[0].row
+            canvas.drawFrame(frame, title: title, isFirst: isInTopRow)
             drawLatencies(side, on: &canvas, in: PaneFrame.inside(of: frame))
         }
     }
@@ -58,24 +71,28 @@ struct RaceMetrics {
     /// easier to compare, and otherwise side by side.
     private func chartFrames(in area: Rect) -> [Rect] {
         let count = race.names.count
-        guard area.rows > count * (LatencyChart.smallest.rows + 2) else {
+        guard area.rows > count * (LatencyChart.smallest.rows + Self.edgeRows) else {
             return area.parts(count: count)
         }
 
-        // Each frame shares its upper edge with the frame above.
+        // The edges are evenly spaced, from the first row to the last. Frame i reaches from edge i
+        // to edge i + 1, so it shares an edge with the next frame.
         let edges = (0...count).map { (area.rows - 1) * $0 / count }
-        return (0..<count).map { area.highest(edges[$0 + 1] + 1).droppingRows(edges[$0]) }
+        return (0..<count).map { index in
+            area.highest(edges[index + 1] + 1).droppingRows(edges[index])
+        }
     }
 
     /// Returns the longest title of the table that fits.
     private func title(within columns: Int) -> String {
         let count = race.loadTests.map(\.valueCount).max() ?? 0
         let rate = race.scenarios.first?.workload.rate.grouped ?? "0"
-        // The load test has only the faults of the scenario, and not those that the user has added.
-        let lacksFaults =
-            cluster.snapshot.disturbances.hasFaults && race.scenarios.first?.hasFaults == false
-            && race.scenarios.first?.network.loss == 0
-        let name = lacksFaults ? "another run, without your faults" : "statistics"
+        // The load tests have only the faults of the scenarios. If the race has faults although its
+        // scenario has none, the user has added them, and the title warns that the tests lack them.
+        let isScenarioFaultless =
+            race.scenarios.first.map { !$0.hasFaults && $0.network.loss == 0 } ?? false
+        let hasUserFaults = cluster.snapshot.disturbances.hasFaults && isScenarioFaultless
+        let name = hasUserFaults ? "another run, without your faults" : "statistics"
         let titles = [
             "\(name) ── \(count.grouped) values, from \(rate) requests a second; less is better",
             "\(name) ── \(count.grouped) values, less is better", name,
@@ -83,14 +100,15 @@ struct RaceMetrics {
         return titles.first { $0.columns <= columns } ?? name
     }
 
-    /// Draws a cluster's latency histogram. All clusters use the same axes.
+    /// Draws the latency histogram of the cluster with the index `side`.
     private func drawLatencies(_ side: Int, on canvas: inout Canvas, in area: Rect) {
         let latencies = race.loadTests.map(\.statistics.propagation)
         guard latencies[side].count > 0 else {
             let text = "The time that values take to reach every node will show here."
             return canvas.write(text, wrappedIn: area)
         }
-        // The axes must also hold the slowest of the other clusters.
+        // The slowest of the other clusters is passed as a comparison that is not drawn. It only
+        // widens the axes, so that they hold that cluster's latencies too.
         let others = latencies.indices.filter { $0 != side }.map { latencies[$0] }
         let slowest = others.max { ($0.maximum ?? .zero) < ($1.maximum ?? .zero) }
         LatencyChart(

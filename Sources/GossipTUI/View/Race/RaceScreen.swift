@@ -26,13 +26,16 @@ struct RaceScreen {
 
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The room that a legend in the upper edge leaves after the name.
+    /// The columns after a cluster's name that a legend in the same edge leaves for the status,
+    /// such as `── first!`.
     private static let statusColumns = 15
+    /// The most rows for the paragraph about the current value.
+    private static let maxCommentaryRows = 4
 
     private var showsStatistics: Bool { state.run.views.current == .statistics }
 
-    /// Returns the layout below the large score of a projector, if there is one; nil if there is no
-    /// room for maps.
+    /// Returns the layout of the lanes; nil if there is no room for maps. For a projector, the top
+    /// rows of `area` are left free for the score in large letters.
     private func layout(in area: Rect) -> RaceLayout? {
         let scoreRows = LargeText.isOn(in: state) ? LargeText.rows : 0
         return RaceLayout(
@@ -71,7 +74,7 @@ struct RaceScreen {
         drawLegends(on: &canvas, layout)
         drawClusters(on: &canvas, layout)
 
-        RaceHistograms(race: race, round: cluster.snapshots.commonRound).draw(
+        RaceHistograms(race: race, roundLength: cluster.snapshots.commonRound).draw(
             on: &canvas, in: layout.lanes)
         if let frame = layout.chart {
             RaceCurves(
@@ -79,7 +82,7 @@ struct RaceScreen {
                 paths: state.run.shownValue.arrivals, measure: race.measure
             ).draw(on: &canvas, in: frame, glyphs: state.glyphs)
         }
-        drawSentences(commentary, on: &canvas, in: layout.words)
+        drawSentences(commentary, on: &canvas, in: layout.sentences)
     }
 
     /// Redraws only the moving parts: the clusters and their progress. Returns false if the whole
@@ -94,7 +97,7 @@ struct RaceScreen {
     private func drawSentences(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect)
     {
         let standings = RaceStandings(race: race, in: cluster)
-        let upper = area.highest(min(max(1, area.rows / 2), 4))
+        let upper = area.highest(min(max(1, area.rows / 2), Self.maxCommentaryRows))
         let lower = area.droppingRows(upper.rows)
         drawParagraph(.metric("This value:"), texts: commentary.texts, on: &canvas, in: upper)
         drawParagraph(
@@ -115,10 +118,12 @@ struct RaceScreen {
 
     // MARK: Clusters
 
-    /// Draws the map of each cluster or its spread (the value's tree), and the line below it.
+    /// Draws each cluster's picture and its line of progress. The picture is the map or, if the
+    /// user has asked for it, the *spread*: the tree along which the value travelled.
     private func drawClusters(on canvas: inout Canvas, _ layout: RaceLayout) {
         let spreads = MapView.spreads(of: state, in: layout.pictures)
-        if spreads.isEmpty {
+        let showsMaps = spreads.isEmpty
+        if showsMaps {
             for (map, area) in zip(maps(in: layout.pictures), layout.pictures) {
                 map.drawPicture(on: &canvas, in: area)
             }
@@ -127,17 +132,20 @@ struct RaceScreen {
         }
 
         for (side, area) in layout.lanes.map(\.progress).enumerated() {
+            // Erase the previous text. The negative inset adds a column on each side.
             canvas.fill(area.inset(columns: -1), with: .blank)
             canvas.writeLine(lane(side).progress(within: area.columns), in: area)
         }
     }
 
-    /// Writes each picture's legend, unless a frame with more room has one for the same symbols.
+    /// Writes the legends of the pictures. If several pictures have the same legend, it is written
+    /// only once, in the frame with the most room for it.
     private func drawLegends(on canvas: inout Canvas, _ layout: RaceLayout) {
         let spreads = MapView.spreads(of: state, in: layout.pictures)
         let maps = maps(in: layout.pictures)
+        let showsMaps = spreads.isEmpty
         func legend(_ side: Int, within columns: Int) -> StyledText {
-            spreads.isEmpty
+            showsMaps
                 ? maps[side].legend(ofPictureIn: layout.pictures[side], within: columns)
                 : spreads[side].pane.legend(ofPictureIn: spreads[side].area, within: columns)
         }
@@ -153,7 +161,8 @@ struct RaceScreen {
 
         var drawn: [StyledText] = []
         for side in sidesByRoom {
-            // Legends are compared at one width, at which the same symbols give the same text.
+            // A legend is shortened to fit, so the same legend reads differently in frames of
+            // different widths. To find repetitions, all legends are made for the same width.
             let whole = legend(side, within: widest)
             guard areas[side].rows > 0, !drawn.contains(whole) else { continue }
             drawn.append(whole)
@@ -176,13 +185,18 @@ struct RaceScreen {
         var pane = MapView.map(of: state, side: side)
         pane.selectedNode = state.run.selection.markedNode
 
-        // A protocol with a goal may colour its nodes by their estimates. Beside a cluster that
-        // only spreads values, those colours would hide the race.
+        // A protocol with a *goal* computes a result, such as an average, and may colour its nodes
+        // by their estimates. Those colours would hide which nodes the raced value has reached. So
+        // if some cluster only spreads values, a built-in protocol loses the coloured markings that
+        // are not about a value.
         let someOnlySpreadValues = cluster.snapshots.contains {
             $0.scenario.broadcastProtocol.traits.goal == nil
         }
         if someOnlySpreadValues, !pane.snapshot.runsProtocolFile {
-            pane.snapshot.protocolState.markings.removeAll { $0.value == nil && $0.hasColors }
+            pane.snapshot.protocolState.markings.removeAll { marking in
+                let isAboutValue = marking.value != nil
+                return marking.hasColors && !isAboutValue
+            }
         }
         return pane
     }
@@ -191,12 +205,15 @@ struct RaceScreen {
 
     /// Writes a line for each cluster in place of its frame, and then the sentences.
     private func drawLines(_ commentary: RaceCommentary, on canvas: inout Canvas, in area: Rect) {
-        let area = area.inset(columns: 1)
+        let margin = 1
+        let area = area.inset(columns: margin)
         var rest = area
         canvas.append(race.names.indices.map { lane($0).summary(commentary) }, to: &rest)
 
+        // The advice takes the last row, if that leaves a row for each of the two sentences.
         if rest.rows > 2 {
-            let size = area.columns >= RaceLayout.minColumns - 2 ? "taller" : "larger"
+            let isWideEnough = area.columns + 2 * margin >= RaceLayout.minColumns
+            let size = isWideEnough ? "taller" : "larger"
             canvas.writeLine(.faint("The maps need a \(size) window."), in: rest.lowest(1))
             rest.rows -= 1
         }
