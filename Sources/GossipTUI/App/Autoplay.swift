@@ -3,16 +3,16 @@ import Lessons
 
 /// The timer of an autoplaying lesson, which advances after enough time to read each page.
 ///
-/// A page is one stage of a chapter, such as its question or its answer. The model calls `isOver`
-/// in each turn, and moves on when that returns true. The next call then finds a new page, and sets
-/// its `deadline`.
+/// A *page* is one stage of a chapter, such as its question or its answer. `DashboardModel` calls
+/// `isOver` whenever it prepares a frame, and moves on when that returns true. The next call then
+/// finds a new page, and sets the `deadline` for that page.
 struct Autoplay {
     private struct Page: Equatable {
         let chapterIndex: Int
         let stage: ChapterState.Stage
     }
 
-    /// The time to continue; nil while the run is not ready, and at the end.
+    /// The wall time at which to leave the page; nil if no timer is running.
     private(set) var deadline: ContinuousClock.Instant?
     /// The page for which the deadline was set.
     private var page: Page?
@@ -21,11 +21,16 @@ struct Autoplay {
     private static let timePerCharacter = Duration.milliseconds(56)
     /// The shortest reading time for a text.
     private static let minReadingTime = Duration.seconds(4)
+    /// The shortest wait at an introduction that the user could read while the run played.
+    private static let minPauseAfterPlaying = minReadingTime / 2
 
-    /// Returns true, once, when the time for the page on the screen is over. `shown` is nil outside
-    /// a lesson, and `instant` is the cluster's time.
+    /// Starts the timer if the screen has a new page. Returns true, once for each page, when its
+    /// time is over.
+    ///
+    /// `shown` is the chapter on the screen, or nil outside a lesson. Its stage depends on the
+    /// simulated time, `clusterTime`.
     mutating func isOver(
-        _ shown: ChapterState?, at now: ContinuousClock.Instant, of instant: Instant
+        _ shown: ChapterState?, at now: ContinuousClock.Instant, of clusterTime: Instant
     ) -> Bool {
         guard let shown else {
             page = nil
@@ -33,7 +38,7 @@ struct Autoplay {
             return false
         }
 
-        let current = Page(chapterIndex: shown.index, stage: shown.stage(at: instant))
+        let current = Page(chapterIndex: shown.index, stage: shown.stage(at: clusterTime))
         if page != current {
             page = current
             deadline = duration(of: current.stage, in: shown).map { now + $0 }
@@ -49,15 +54,19 @@ struct Autoplay {
     private func duration(of stage: ChapterState.Stage, in shown: ChapterState) -> Duration? {
         let chapter = shown.chapter
         switch stage {
+        // The run is playing, and the stage ends when the run gets to its next stop.
         case .watching, .answering: return nil
 
         case .reading:
-            // The text has been on the screen while the run played.
-            let rest = readingTime(of: [chapter.introduction], in: shown) - shown.playingTime
-            return max(Self.minReadingTime / 2, rest)
+            // The introduction was already on the screen while the run played, so that time counts.
+            let remaining = readingTime(of: [chapter.introduction], in: shown) - shown.playingTime
+            return max(Self.minPauseAfterPlaying, remaining)
 
         case .asking:
-            let texts = chapter.question.map { [$0.text] + $0.choices.map(\.text) } ?? []
+            var texts: [Prose] = []
+            if let question = chapter.question {
+                texts = [question.text] + question.choices.map(\.text)
+            }
             return readingTime(of: texts, in: shown)
 
         case .answered:
@@ -67,6 +76,7 @@ struct Autoplay {
         }
     }
 
+    /// Returns the time to read `texts`, with the numbers that they quote from the run filled in.
     private func readingTime(of texts: [Prose], in shown: ChapterState) -> Duration {
         let characterCount = texts.map { $0.text(shown.readings) }.joined().count
         return max(Self.minReadingTime, Self.timePerCharacter * characterCount)

@@ -12,12 +12,14 @@ import Synchronization
 /// The search stops when the last reference is released.
 final class BackgroundShrinker: Sendable {
     enum Outcome: Sendable {
+        /// The minimal run twice: as a cluster to play, and as a description for the user.
         case found(ClusterRun, MinimalRun)
         /// The reason why there is no minimal run.
         case nothing(String)
     }
 
-    /// The state that the screen shares with the search.
+    /// The state that the shrinker shares with the thread of the search. It is a separate object so
+    /// that the thread does not keep the shrinker alive, whose `deinit` stops the search.
     private final class SharedState: Sendable {
         struct Entries {
             /// False once the search should stop.
@@ -43,10 +45,10 @@ final class BackgroundShrinker: Sendable {
     init(_ run: ClusterRun) {
         DispatchQueue(label: "minimal run").submit(group: work) { [shared] in
             let outcome =
-                if let nodes = run.nodes {
-                    Self.shrink(nodes, shared)
+                if let realNodes = run.nodes {
+                    Self.shrink(realNodes: realNodes, shared)
                 } else {
-                    Self.shrink(run.scenario, shared)
+                    Self.shrink(simulated: run.scenario, shared)
                 }
             shared.entries.withLock { $0.outcome = outcome }
         }
@@ -71,14 +73,16 @@ final class BackgroundShrinker: Sendable {
 
     // MARK: Real nodes
 
-    private static func shrink(_ nodes: any RealRun, _ shared: SharedState) -> Outcome {
+    private static func shrink(realNodes: any RealRun, _ shared: SharedState) -> Outcome {
         do {
-            var found = try nodes.shrunk { count in
-                shared.entries.withLock {
-                    $0.runCount = count
-                    return $0.isWanted
+            // The search reports its number of runs so far, and stops once it is no longer wanted.
+            var found = try realNodes.shrunk { runCount in
+                shared.entries.withLock { entries in
+                    entries.runCount = runCount
+                    return entries.isWanted
                 }
             }
+            // Give the user a command that repeats the minimal run with the subcommand `test`.
             found.run.command = ClusterRun.command(["test"] + found.run.arguments)
             return .found(ClusterRun(found.nodes), found.run)
         } catch {
@@ -88,11 +92,11 @@ final class BackgroundShrinker: Sendable {
 
     // MARK: Simulated nodes
 
-    private static func shrink(_ scenario: Scenario, _ shared: SharedState) -> Outcome {
+    private static func shrink(simulated scenario: Scenario, _ shared: SharedState) -> Outcome {
         let start = ContinuousClock.now
-        let smallest = scenario.smallestFailing {
+        let smallest = scenario.smallestFailing(while: {
             shared.isWanted && ContinuousClock.now - start < timeout
-        }
+        })
         guard let smallest else {
             return .nothing(
                 "no run loses values without the faults that you made, so there is none to show")
@@ -103,7 +107,9 @@ final class BackgroundShrinker: Sendable {
     /// Returns the minimal run for `scenario`, with advice and the command that shows it in the
     /// dashboard.
     static func simulated(_ scenario: Scenario) -> MinimalRun {
-        // Without a preset, options change the dashboard's default scenario.
+        // In the fallback, `scenario.arguments` has only the differences from the library's default
+        // scenario. The dashboard would apply them to its own default scenario, which is different,
+        // so the preset selects the library's.
         let arguments =
             Session(scenario: scenario, entries: []).arguments
             ?? ["--preset", "maelstrom-grid"] + scenario.arguments

@@ -7,7 +7,7 @@ import Formats
 extension ClusterSnapshot {
     /// The largest cluster for which a search from every node is fast enough.
     private static let maxNodesForEccentricities = 400
-    /// The most nodes beside a cut that are tried as the origin.
+    /// The most nodes beside a cut that are tried as the origin. Each costs a search of the graph.
     private static let maxOriginCandidates = 25
 
     /// Returns `node` if it is running, or else the first running node; nil if no node is running.
@@ -22,15 +22,17 @@ extension ClusterSnapshot {
     /// changed most since `previous`. In a tie, a node whose own neighbours have changed wins.
     /// Returns nil if no link was edited, or if the nodes ignore links.
     func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
-        guard overlay.base == previous.overlay.base, overlay.edits != previous.overlay.edits,
-            neighbors.count == previous.neighbors.count, !ignoresLinks
-        else { return nil }
+        let isEditOfLinks =
+            overlay.base == previous.overlay.base && overlay.edits != previous.overlay.edits
+            && neighbors.count == previous.neighbors.count
+        guard isEditOfLinks, !ignoresLinks else { return nil }
 
         let newHops = Self.eccentricities(in: scenario)
         let oldHops = Self.eccentricities(in: previous.scenario)
         let hopChanges: [Int] = zip(newHops, oldHops).map { new, old in abs(new - old) }
 
         func rank(_ index: Int) -> (hopChange: Int, tieBreaker: Int) {
+            // `hopChanges` is empty in a large cluster, where only the tie-breaker decides.
             let hopChange = index < hopChanges.count ? hopChanges[index] : 0
             let hasEditedLink = neighbors[index] != previous.neighbors[index]
             return (hopChange, hasEditedLink ? 1 : 0)
@@ -46,20 +48,25 @@ extension ClusterSnapshot {
 
     // MARK: After a cut
 
-    /// A running node beside the cut, on the largest side of the partition, whose flood reaches
-    /// many nodes. Failing that, it is any running node; nil if no node is running.
+    /// The origin for a value that should show a cut; nil if no node is running.
+    ///
+    /// The candidates are the running nodes at a blocked link, on the largest side of the
+    /// partition. The candidate whose flood reaches the most nodes wins. Without a candidate, the
+    /// result is the first running node.
     var nodeBesideCut: NodeID? {
         let side = largestSide
         let nodes = endsOfBlockedLinks.map(\.index).filter {
             sides[$0] == side && nodeStates[$0] == .running
         }
 
-        // The candidates begin in the middle of the list, so the middle node wins a tie.
+        // The first candidate wins a tie. Rotate the list so that its middle node comes first: [a,
+        // b, c, d, e] becomes [c, d, e, a, b].
         let middle = nodes.count / 2
         let rotated = nodes[middle...] + nodes[..<middle]
         let candidates = rotated.prefix(Self.maxOriginCandidates).map(NodeID.init)
 
-        // With one-way links, a node may reach few others even on its own side.
+        // Flood from each candidate over the links that are not blocked. If links work in only one
+        // direction, a node may reach few others even on its own side.
         var search = BreadthFirstSearch(openNeighbors)
         let floods: [(origin: NodeID, reachedCount: Int)] = candidates.map { origin in
             _ = search.run(from: origin)
@@ -69,13 +76,12 @@ extension ClusterSnapshot {
         return widest?.origin ?? runningNode(preferring: NodeID(0))
     }
 
-    /// The number of the side with the most nodes; in a tie, the lowest such number.
+    /// The side of the partition that has the most nodes, as its number in `sides`. In a tie, it is
+    /// the lowest such number.
     private var largestSide: Int? {
         let sizes = Dictionary(grouping: sides.indices, by: { sides[$0] }).mapValues(\.count)
-        let largest = sizes.max { left, right in
-            left.value == right.value ? left.key > right.key : left.value < right.value
-        }
-        return largest?.key
+        let largestSize = sizes.values.max()
+        return sizes.filter { $0.value == largestSize }.keys.min()
     }
 
     /// The nodes at either end of a blocked link of the topology.

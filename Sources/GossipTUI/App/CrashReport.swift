@@ -5,10 +5,15 @@ import Formats
 /// The lines that tell how to repeat a crash: the command, and the input since then.
 ///
 /// The main loop records each event here, and hands the new `text` to the crash handler in advance.
-/// A key gets the simulated time in brackets, unless it came shortly after the last such time.
+/// An input gets the simulated time in brackets, unless it came shortly after the last such time.
+/// So `[time] t b` means that the user pressed `t` at that time, and `b` right afterwards.
 struct CrashReport {
     /// The bytes of input that are kept. The whole text must fit into the crash handler's buffer.
     private static let maxInputLength = 8_000
+    /// The characters of the command that are kept, for the same reason.
+    private static let maxCommandLength = 3_000
+    /// The characters of a pasted text that are kept.
+    private static let maxPasteLength = 100
     /// The simulated time after which an input gets a time of its own.
     private static let timeResolution = TimeSpan.milliseconds(500)
 
@@ -26,7 +31,7 @@ struct CrashReport {
         heading = """
             This is a bug in version \(Release.description); please report it with these lines.
             To repeat it, run this in a terminal of \(columns)x\(rows):
-              \(command.prefix(3_000))
+              \(command.prefix(Self.maxCommandLength))
 
             """
     }
@@ -35,9 +40,11 @@ struct CrashReport {
     mutating func record(_ event: TerminalEvent, at now: Instant) {
         guard let words = Self.words(for: event) else { return }
 
-        let isNear = lastTime.map { $0 <= now && now - $0 < Self.timeResolution } ?? false
-        if !isNear { lastTime = now }
-        let input = isNear ? words : "[\(now.fineClock)] \(words)"
+        var input = words
+        if needsTime(at: now) {
+            input = "[\(now.fineClock)] \(words)"
+            lastTime = now
+        }
         inputs.append(input)
         inputLength += input.utf8.count + 1
 
@@ -45,6 +52,13 @@ struct CrashReport {
             inputLength -= inputs.removeFirst().utf8.count + 1
             omittedCount += 1
         }
+    }
+
+    /// Returns true if an input at `now` gets its time in brackets.
+    private func needsTime(at now: Instant) -> Bool {
+        guard let lastTime else { return true }
+        let hasClockGoneBack = now < lastTime
+        return hasClockGoneBack || now - lastTime >= Self.timeResolution
     }
 
     var text: String {
@@ -58,12 +72,16 @@ struct CrashReport {
     private static func words(for event: TerminalEvent) -> String? {
         switch event {
         case .key(.mouse(let mouse)):
-            // The start and the end of a drag determine its effect.
-            mouse.action == .drag ? nil : "\(mouse.action)(\(mouse.column + 1),\(mouse.row + 1))"
-        case .key(.paste(let text)): "paste(\(String(text.prefix(100)).debugDescription))"
-        case .key(let key): key.name
-        case .resized(let columns, let rows): "resize(\(columns)x\(rows))"
-        case .resumed, .terminated: nil
+            // A `drag` is a movement with the button down. The press and the release around it are
+            // enough to repeat the gesture.
+            if mouse.action == .drag { return nil }
+            // `Mouse` counts columns and rows from 0, and the report from 1.
+            return "\(mouse.action)(\(mouse.column + 1),\(mouse.row + 1))"
+        case .key(.paste(let text)):
+            return "paste(\(String(text.prefix(maxPasteLength)).debugDescription))"
+        case .key(let key): return key.name
+        case .resized(let columns, let rows): return "resize(\(columns)x\(rows))"
+        case .resumed, .terminated: return nil
         }
     }
 }

@@ -19,6 +19,9 @@ import Text
 struct Dashboard: ~Copyable {
     /// The time to wait for the model before keys are handled without it.
     private static let timeout = Duration.milliseconds(40)
+    /// The time to wait for a first turn that has to run the chapter of a lesson. Until then, the
+    /// lesson has nothing to show.
+    private static let lessonOpeningTimeout = Duration.seconds(1)
     /// The polling interval for a busy model.
     private static let pollInterval = Duration.milliseconds(15)
     /// The delay before the screen reports that the model is busy, and between updates of that.
@@ -30,10 +33,11 @@ struct Dashboard: ~Copyable {
     /// The state on the screen: the model's latest state. While the model is busy, keys make the
     /// changes that need no cluster.
     private var state: DashboardState
-    /// The keys not yet applied to `state`, whether or not the model has been sent them.
-    private var pendingKeys: [Key] = []
+    /// The keys whose effect `state` does not show yet, oldest first. Some may have been sent to
+    /// the model, and the rest are also in `input`.
+    private var unshownKeys: [Key] = []
     /// True if the terminal shows `state`.
-    private var isShown = false
+    private var isScreenCurrent = false
     /// The input not yet sent to the model.
     private var input = DashboardInput()
     /// The time at which the screen opened, from which frames are timed.
@@ -44,8 +48,9 @@ struct Dashboard: ~Copyable {
     private var crashReport: CrashReport
     /// The time to wait for the next turn of the model.
     private var waitLimit: Duration
-    /// The run of a protocol file up to the latest turn, for `stuckMessage`; otherwise nil.
-    private var session: Session?
+    /// The scenario and the commands up to the latest turn, for `stuckMessage`. It is nil unless
+    /// the run uses a protocol file, the user's own Python code.
+    private var protocolFileSession: Session?
     /// Records the whole session; nil if not wanted.
     var recorder: Recorder?
 
@@ -53,8 +58,7 @@ struct Dashboard: ~Copyable {
         start = clock.now
         self.terminal = terminal
         state = model.state
-        // A lesson has nothing to show until the first turn has run its chapter.
-        waitLimit = model.isOpeningDeferred ? .seconds(1) : Self.timeout
+        waitLimit = model.isOpeningDeferred ? Self.lessonOpeningTimeout : Self.timeout
         self.model = ModelThread(model)
         crashReport = CrashReport(
             command: ClusterRun.command(Array(Swift.CommandLine.arguments.dropFirst())),
@@ -72,17 +76,19 @@ struct Dashboard: ~Copyable {
             case .reported(let next): report = next
             }
 
-            // Keys that came during the turn go to the model first.
+            // If input came during the turn, the next turn begins at once, without drawing.
             if input.isEmpty {
                 show()
-                // Showing may have produced a remark, which the model should get at once.
+                // If the recording has just failed, `show` has put a remark into `input`. The model
+                // should then get it without a wait.
                 let deadline = input.isEmpty ? report.deadline : clock.now
                 let wait = deadline.map { max(.zero, $0 - clock.now) }
                 if let signal = takeEvents(waitingAtMost: wait) { return signal }
             }
 
             let now = clock.now
-            // The time for which the program was suspended is not played.
+            // After a suspension (Ctrl-Z), the clusters must not run to catch up with the lost
+            // time.
             input.elapsed = input.hasResumed ? .zero : now - last
             last = now
         }
@@ -106,14 +112,15 @@ struct Dashboard: ~Copyable {
             model.report(waitingAtMost: waitLimit).map(Turn.reported) ?? serveKeys(since: begin)
         guard case .reported(let report) = turn else { return turn }
 
-        // Do not wait for a model whose last turn was slow.
-        waitLimit = clock.now - begin > Self.timeout ? .zero : Self.timeout
+        // After a slow turn, do not wait for the next report, but serve keys from the start.
+        let wasSlow = clock.now - begin > Self.timeout
+        waitLimit = wasSlow ? .zero : Self.timeout
 
         state = report.state
-        session = report.session
+        protocolFileSession = report.session
         // The new state lacks only the keys that came during the turn.
-        pendingKeys = input.keys
-        isShown = false
+        unshownKeys = input.keys
+        isScreenCurrent = false
         if hasInput { painter.invalidate() }
         if let text = report.copiedText { terminal.copy(text) }
         return report.hasQuit ? .ended(signal: nil) : turn
@@ -121,21 +128,23 @@ struct Dashboard: ~Copyable {
 
     /// Keeps the screen responsive until the model, which has been busy since `begin`, reports.
     private mutating func serveKeys(since begin: ContinuousClock.Instant) -> Turn {
-        var remarkTime = begin + Self.progressInterval
+        var nextProgressTime = begin + Self.progressInterval
         // The notice of the latest key, which the progress must not hide.
         var response: String?
 
         while true {
-            let notice = state.notice.text
-            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { applyPendingKeys() }
+            // With `avoidsWaiting`, a large graph whose layout is not ready is drawn as simple
+            // tiles. Waiting for the layout would block this loop.
+            let noticeBeforeKeys = state.notice.text
+            let hasQuit = ClusterLayout.$avoidsWaiting.withValue(true) { previewKeys() }
             if hasQuit { return .ended(signal: nil) }
-            if state.notice.text != notice { response = state.notice.text }
+            if state.notice.text != noticeBeforeKeys { response = state.notice.text }
 
-            if clock.now > remarkTime {
+            if clock.now > nextProgressTime {
                 noteProgress(after: clock.now - begin, keeping: response)
-                remarkTime += Self.progressInterval
+                nextProgressTime += Self.progressInterval
             }
-            if !isShown { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
+            if !isScreenCurrent { ClusterLayout.$avoidsWaiting.withValue(true) { show() } }
 
             if let signal = takeEvents(waitingAtMost: Self.pollInterval) {
                 return .ended(signal: signal)
@@ -150,14 +159,14 @@ struct Dashboard: ~Copyable {
         let parts = [progress, response ?? UnoptimizedBuild.advice]
         let text = parts.compactMap(\.self).joined(separator: "; ")
         state.notice.show(Notice(text), at: clock.now)
-        isShown = false
+        isScreenCurrent = false
     }
 
     /// Waits for terminal events and queues them. Returns the signal number if a signal ends the
     /// program.
     private mutating func takeEvents(waitingAtMost limit: Duration?) -> Int32? {
         for event in terminal.events(waitingAtMost: limit) {
-            isShown = false
+            isScreenCurrent = false
             painter.invalidate()
             crashReport.record(event, at: state.run.cluster.now)
             Terminal.printAfterCrash(crashReport.text)
@@ -165,7 +174,7 @@ struct Dashboard: ~Copyable {
             case .key(let key):
                 if state.action(for: key) == .display(.redraw) { terminal.invalidate() }
                 input.keys.append(key)
-                pendingKeys.append(key)
+                unshownKeys.append(key)
                 input.replayBuffer = replayBuffer
             case .resized(let columns, let rows):
                 state.display.columns = columns
@@ -178,16 +187,18 @@ struct Dashboard: ~Copyable {
         return nil
     }
 
-    /// Applies the pending keys to the state, without their effects on the clusters. Returns true
-    /// if a key quits the program.
-    private mutating func applyPendingKeys() -> Bool {
-        defer { pendingKeys = [] }
+    /// Applies the `unshownKeys` to the state, without their effects on the clusters. A key that
+    /// leaves a lesson's chapter also interrupts the model. Returns true if a key quits the
+    /// program.
+    private mutating func previewKeys() -> Bool {
+        defer { unshownKeys = [] }
 
-        // The model has the first keys already, and may be running the chapter that they open. So
-        // only a later key that leaves the chapter may interrupt it.
-        let sentCount = pendingKeys.count - input.keys.count
-        for (index, key) in pendingKeys.enumerated() {
-            if index >= sentCount, state.leavesChapter(by: key) { model.interrupt() }
+        // A key that the model already has must not interrupt it, because the model may be running
+        // the very chapter that this key opens. The unsent keys are at the end of the list.
+        let firstUnsentIndex = unshownKeys.count - input.keys.count
+        for (index, key) in unshownKeys.enumerated() {
+            let isUnsent = index >= firstUnsentIndex
+            if isUnsent, state.leavesChapter(by: key) { model.interrupt() }
             if state.preview(key) { return true }
         }
         return false
@@ -195,13 +206,15 @@ struct Dashboard: ~Copyable {
 
     /// Draws `state` on the terminal, and records the picture.
     private mutating func show() {
-        isShown = true
+        isScreenCurrent = true
         let time = (clock.now - start) / .seconds(1)
         let canvas = painter.picture(of: state, at: time)
         terminal.present(
             canvas, in: state.preferences.theme, usesMouse: state.preferences.usesMouse)
 
         replayBuffer.record(canvas, in: state.shownTheme, at: time)
+
+        // A recording stops at its first failure, which the user is told once.
         guard recorder?.failure == nil else { return }
         recorder?.record(canvas, in: state.shownTheme, at: time)
         if let failure = recorder?.failure { input.remark = "recording stopped: \(failure)" }
@@ -209,7 +222,8 @@ struct Dashboard: ~Copyable {
 
     // MARK: Ending
 
-    /// Runs the shutdown steps, and prints an explanation if they take more than a second.
+    /// Runs the shutdown `steps`, and returns their lines for the exit message. Prints an
+    /// explanation if the steps take more than a second.
     static func announcingDelay(of steps: () -> [String]) -> [String] {
         let end = DispatchSemaphore(value: 0)
         defer { end.signal() }
@@ -221,8 +235,8 @@ struct Dashboard: ~Copyable {
         return steps()
     }
 
-    /// Returns true if the model has a protocol file, and stays busy for another two seconds. Its
-    /// code may never return.
+    /// Returns true if the model has a protocol file, and stays busy for another two seconds after
+    /// it is interrupted. The user's code in that file may be in an endless loop.
     func isStuckInProtocolFile() -> Bool {
         state.run.cluster.snapshots.contains(where: \.runsProtocolFile)
             && !model.ends(within: .seconds(2))
@@ -231,7 +245,7 @@ struct Dashboard: ~Copyable {
     /// The exit message if the model is stuck, with the command for the run before its last turn.
     var stuckMessage: [String] {
         let reason = "gossip-tui: the protocol file is still running"
-        guard let arguments = session?.arguments else {
+        guard let arguments = protocolFileSession?.arguments else {
             return ["\(reason), so the session is not kept"]
         }
         return ["\(reason); this repeats the session so far:", ClusterRun.command(arguments)]

@@ -8,11 +8,12 @@ struct DashboardInput: Sendable {
     var hasResumed = false
     /// The wall time since the last turn.
     var elapsed = Duration.zero
-    /// The screens of the last minute, which a key may export; nil without keys.
+    /// The screens of the last minute, in case one of the `keys` exports them as a recording; nil
+    /// if there are no keys.
     var replayBuffer: ReplayBuffer?
-    /// A notice for the user; nil if there is none.
+    /// A notice that the main loop wants the model to show, such as that a recording has failed.
     var remark: String?
 
-    /// True if nothing has happened.
+    /// True if nothing has happened, apart from the passing of time.
     var isEmpty: Bool { keys.isEmpty && size == nil && !hasResumed && remark == nil }
 }

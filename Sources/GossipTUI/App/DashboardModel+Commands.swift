@@ -7,29 +7,39 @@ import Text
 ///
 /// Two preparations may come before the user's commands:
 ///
-/// * *Deferred anti-entropy* is switched on, if the commands make it necessary.
-/// * The cluster is *drained*: the values in flight arrive, as `DrainedClusters` explains.
+/// * The dashboard may start a cluster without anti-entropy, the periodic repair of losses. This
+///   *deferred anti-entropy* is switched on when the commands make it necessary, as a partition
+///   does.
+/// * The cluster is *drained*: the clients wait until the values in flight have arrived, so that no
+///   value meets both the old and the new settings. `DrainedClusters` is a copy in that state.
 ///
-/// A command at a past moment makes a *fork*: it replaces the rest of the run.
+/// A command at a past moment makes a *fork*: it replaces the rest of the run. `Clusters.apply`
+/// returns true in that case.
 extension DashboardModel {
     /// Applies the `requested` commands, and picks a value that shows their effect. Returns the
-    /// `notice` of their action, with what else has happened. `drained` saves draining the clusters
-    /// a second time.
-    mutating func apply(_ requested: [LiveCommand], notice: Notice, drained: DrainedClusters? = nil)
-        -> Notice
-    {
+    /// `notice` of their action, extended by what else has happened.
+    ///
+    /// A caller that has already drained a copy of the clusters passes it as `drainedCopy`, which
+    /// saves simulating the drain again.
+    mutating func apply(
+        _ requested: [LiveCommand], notice: Notice, drainedCopy: DrainedClusters? = nil
+    ) -> Notice {
+        // The mode may react to a command. For example, a race ends its pause after a lap.
         state.run.mode.behavior.noteCommand(in: &state)
         clusters.reachRoundTime(of: state)
+
+        // The requested commands, and those that the preparations add.
         var commands = requested
-        // This copy is discarded as soon as a command changes the clusters from which it was made.
-        var drained = drained
+        // The copy is out of date, and becomes nil, as soon as a command changes `clusters`.
+        var drainedCopy = drainedCopy
         var isFork = false
 
-        // 1. If the user has rewound into an earlier drain, let the clients continue. The fork
-        // would otherwise lose the commands that did so.
+        // 1. The user may have rewound into an earlier drain, where the clients are stopped. The
+        // commands that restarted them lie in the future that the fork replaces, so repeat them
+        // now.
         for command in clusters.first.history.pendingResumption {
             if clusters.apply(command) { isFork = true }
-            drained = nil
+            drainedCopy = nil
         }
 
         // 2. Prepare the cluster: give it anti-entropy, and let the values in flight arrive.
@@ -37,23 +47,26 @@ extension DashboardModel {
         let wanted = present.applying(requested)
         let repair = deferredAntiEntropy(for: requested, leadingTo: wanted)
         if let repair {
-            if start(repair, for: &commands) { isFork = true }
-            drained = nil
+            if changesProtocol(commands) {
+                // A separate command would be overwritten by the protocol that the user sets.
+                commands = repair.merged(into: commands)
+            } else if clusters.apply(repair.command) {
+                isFork = true
+            }
+            drainedCopy = nil
         }
         if needsDrain(before: ScenarioDifference(from: present, to: wanted)),
-            let result = drained ?? DrainedClusters(clusters)
+            let drained = drainedCopy ?? DrainedClusters(clusters)
         {
-            clusters = result.clusters
-            isFork = isFork || result.isFork
-            commands = result.resuming(wanted.workload, after: commands)
+            clusters = drained.clusters
+            isFork = isFork || drained.isFork
+            commands = drained.resuming(wanted.workload, after: commands)
         }
 
-        // 3. Apply the commands, and broadcast a value that shows their effect. They are now in the
-        // history, where `ChangeDetector` finds them for the next frame.
+        // 3. Apply the commands, and broadcast a value that shows their effect.
         let previous = clusters.first.snapshot(columns: state.columns)
         for command in commands {
-            let replacesRest = clusters.apply(command)
-            isFork = isFork || replacesRest
+            if clusters.apply(command) { isFork = true }
         }
         var notice = notice
         notice.add(demonstrate(requested, after: previous))
@@ -62,16 +75,22 @@ extension DashboardModel {
         if let pace = wanted.workload.pace, pace != present.workload.pace {
             notice.add(SteadyLoad.clause(announcing: pace))
         }
-        if let repair {
-            // The long form must fit into one line, because a second would cover the row of views.
-            let isTight = notice.text.columns + repair.clause.columns + 3 > state.columns
-            notice.add(isTight ? DeferredAntiEntropy.fact : repair.clause)
-        }
+        if let repair { notice.add(clause(announcing: repair, after: notice)) }
         if commands.contains(where: \.cutsLinks) {
             describeCut(by: commands, in: previous.scenario, notice: &notice)
         }
         if isFork { notice.add(finishFork()) }
         return notice
+    }
+
+    /// Returns the words about `repair` to append to `notice`. They leave out the reason if the
+    /// notice would need a second line, which would cover the row of views.
+    private func clause(announcing repair: DeferredAntiEntropy, after notice: Notice) -> String {
+        let separatorColumns = "; ".count
+        let marginColumns = 1
+        let neededColumns =
+            marginColumns + notice.text.columns + separatorColumns + repair.clause.columns
+        return neededColumns > state.columns ? DeferredAntiEntropy.fact : repair.clause
     }
 
     /// Adds to `notice` what a user may not expect of the cut that `commands` have just made.
@@ -85,12 +104,15 @@ extension DashboardModel {
             ?? state.clusterCommands.adviceOnPartialCut(by: commands)
     }
 
-    /// Forgets the end of a run that a command in the past has replaced. Returns the clause that
-    /// says where that run is now.
+    /// Updates the state after a fork. Returns the clause that tells the user where the replaced
+    /// part of the run can still be seen.
     private mutating func finishFork() -> String {
+        // If a stored session was being replayed, playback no longer pauses at its end.
         state.run.clock.sessionEnd = nil
         updateState()
-        guard clusters.rivals.isEmpty else { return "later events are gone" }
+
+        let isSingleCluster = clusters.rivals.isEmpty
+        guard isSingleCluster else { return "later events are gone" }
 
         let isCovered = state.run.cluster.comparison?.coversEarlierRun == true
         return "the earlier run stays \(isCovered ? "behind the comparison" : "in the charts")"
@@ -102,20 +124,28 @@ extension DashboardModel {
         let cluster = state.run.cluster
         guard cluster.isSingleSimulation else { return false }
 
-        // A paused picture stays where it is for a link that is only added.
+        // A flood whose links change midway misses nodes, so a new topology needs a drain. But a
+        // drain advances time. While playback is paused and links are only added, it is left out,
+        // and the user keeps the paused picture.
         if difference.changesTopology, !cluster.snapshot.isTopologyUnused {
-            return state.run.clock.playback != .paused || !difference.onlyAddsLinks
+            let keepsPausedPicture =
+                state.run.clock.playback == .paused && difference.onlyAddsLinks
+            return !keepsPausedPicture
         }
 
-        // A new batch interval loses nothing, but a value that met both intervals would be typical
-        // of neither. A stream of values is not drained: such values are soon outnumbered there,
-        // and a gap would empty the map.
-        return difference.changesBatches && !clusters.first.scenario.workload.isStream
-            && !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
+        // A new batch interval loses no value. The drain only keeps the comparison clean, because a
+        // value that met both intervals would be typical of neither.
+        guard difference.changesBatches else { return false }
+
+        // In a dense stream, the values that met both intervals are soon outnumbered, and stopping
+        // the clients would empty the map.
+        if clusters.first.scenario.workload.isStream { return false }
+
+        return !cluster.isPast && demonstratesCommands(in: cluster.snapshot)
     }
 
-    /// Returns the anti-entropy that `commands`, which lead to `scenario`, switch on; nil if they
-    /// do not.
+    /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.
+    /// `scenario` has the settings after the commands.
     func deferredAntiEntropy(for commands: [LiveCommand], leadingTo scenario: Scenario)
         -> DeferredAntiEntropy?
     {
@@ -123,23 +153,22 @@ extension DashboardModel {
         return DeferredAntiEntropy(for: scenario, isNeeded: commands.contains(where: \.losesValues))
     }
 
-    /// Switches anti-entropy on with a recorded command. If `commands` set the protocol, they would
-    /// switch it off again, so it becomes a part of them. Returns true if the rest of the run was
-    /// replaced.
-    private mutating func start(_ repair: DeferredAntiEntropy, for commands: inout [LiveCommand])
-        -> Bool
-    {
-        let protocolWithRepair = LiveCommand.change(
-            .broadcastProtocol(repair.scenario.broadcastProtocol))
+    /// Returns true if `commands` change any setting of the broadcast protocol.
+    private func changesProtocol(_ commands: [LiveCommand]) -> Bool {
         let present = clusters.first.scenario
-        let changesProtocol =
-            present.applying(commands).broadcastProtocol != present.broadcastProtocol
-        guard changesProtocol else { return clusters.apply(protocolWithRepair) }
+        return present.applying(commands).broadcastProtocol != present.broadcastProtocol
+    }
+}
 
-        commands = commands.map { command in
-            if case .change(.broadcastProtocol) = command { protocolWithRepair } else { command }
+extension DeferredAntiEntropy {
+    /// The command that sets the user's protocol with anti-entropy added.
+    fileprivate var command: LiveCommand { .change(.broadcastProtocol(scenario.broadcastProtocol)) }
+
+    /// Returns `commands` with `command` in place of each command that sets the protocol.
+    fileprivate func merged(into commands: [LiveCommand]) -> [LiveCommand] {
+        commands.map { given in
+            if case .change(.broadcastProtocol) = given { command } else { given }
         }
-        return false
     }
 }
 
@@ -154,11 +183,14 @@ extension ScenarioDifference {
 }
 
 extension Clusters {
-    /// Advances running clusters to a round time, which keeps the times in shared commands short.
+    /// Advances simulated clusters that are playing to the next round time, such as 1.2 s instead
+    /// of 1.187 s. A shell command that repeats the run contains the time of each of the user's
+    /// commands, and round times keep it short.
     mutating func reachRoundTime(of state: DashboardState) {
-        guard state.run.clock.playback == .playing && state.run.cluster.realNodes == nil else {
-            return
-        }
-        _ = advance(to: Waypoint(limit: state.run.clock.speed.commandTime(at: now))) { true }
+        let isSimulated = state.run.cluster.realNodes == nil
+        guard state.run.clock.playback == .playing, isSimulated else { return }
+
+        let roundTime = state.run.clock.speed.commandTime(at: now)
+        _ = advance(to: Waypoint(limit: roundTime), while: { true })
     }
 }

@@ -7,49 +7,52 @@ import Formats
 /// A new topology or a cut is only visible when a value spreads through it. So after a command, the
 /// dashboard chooses a telling origin, broadcasts there, and lets the map follow that value.
 ///
-/// The broadcast is an ordinary recorded command, so replays do not depend on these rules, and
-/// `ChangeDetector` finds its value in the history.
+/// The broadcast is recorded like a command of the user, so a replay repeats it without these
+/// rules. A *judged* run, which ends in a verdict, gets no extra broadcast.
 extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just changed the first
-    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause if the
-    /// value's origin needs explaining.
+    /// cluster. `previous` is that cluster's snapshot before the commands. Returns a clause for the
+    /// notice if the value's origin needs explaining.
     mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
     {
         guard demonstratesCommands(in: previous) else { return nil }
 
         // The user's own broadcast needs no second value.
         if commands.last?.isBroadcast == true {
-            turnToDemonstration()
+            followNextValue()
             return nil
         }
 
-        let present = clusters.first.snapshot(columns: 0)
+        let present = freshSnapshot
         let difference = ScenarioDifference(from: previous.scenario, to: present.scenario)
 
-        // Another topology: start where the two differ most.
+        // Another topology: start at the origin that the comparison of the two topologies picks.
         if difference.replacesTopology, let topologies = comparedTopologies(at: present),
             let origin = topologies.origin
         {
             demonstrateTopology(from: origin, in: present)
-            let isExplained =
-                topologies.isFromWorstOrigin && takesValues(in: present)
-                && present.names == previous.names
-            guard isExplained else { return nil }
+
+            // Tell the user if the value starts at the worst origin of the slower topology.
+            let keepsNodeNames = present.names == previous.names
+            guard topologies.isFromWorstOrigin, acceptsExtraValues(in: present), keepsNodeNames
+            else { return nil }
             return "a value starts at \(present.names[origin]), \(topologies.worstOriginPhrase)"
         }
 
-        // A cut or its end: start beside the cut. After healing, the values that were held up are
-        // the demonstration, if there are any.
+        // A cut or its healing: start beside the cut. After healing, the values that the cut has
+        // held up are the demonstration, so a new value is needed only if there are none.
         if present.blockedLinks != previous.blockedLinks {
             let isCut = commands.contains(where: \.cutsLinks)
             let needsValue = isCut || present.valueStates.incomplete.isEmpty
-            let partitioned = isCut ? present : previous
-            startValue(at: needsValue ? partitioned.nodeBesideCut : nil, in: present)
+            let snapshotWithCut = isCut ? present : previous
+            startValue(at: needsValue ? snapshotWithCut.nodeBesideCut : nil, in: present)
             return nil
         }
 
-        // Any other setting: repeat the value on the map, unless an edited link suggests an origin.
-        if !difference.isEmpty || difference.addsRepair {
+        // Any other setting: start where the value on the map started, unless an edited link
+        // suggests a better origin. Switching anti-entropy on is not counted by `isEmpty`.
+        let changesSettings = !difference.isEmpty || difference.addsRepair
+        if changesSettings {
             let usualOrigin =
                 previous.spread(of: state.run.selection.value)?.origin ?? state.run.selection.node
             startValue(at: present.nodeMostAffected(byEditOf: previous) ?? usualOrigin, in: present)
@@ -58,53 +61,66 @@ extension DashboardModel {
     }
 
     /// Returns true if commands get a demonstration in the cluster of `snapshot`. That needs a mode
-    /// that wants it, a speed that the eye can follow, and a running simulation that has values.
+    /// that wants it, a speed that the eye can follow, and an unfinished run that has values.
     func demonstratesCommands(in snapshot: ClusterSnapshot) -> Bool {
-        state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
-            && snapshot.answers == nil && snapshot.protocolState.hasValues && !clusters.isOver
+        // Real nodes under a workload without values report their answers to clients instead.
+        let isBroadcastWorkload = snapshot.answers == nil
+        let spreadsValues = isBroadcastWorkload && snapshot.protocolState.hasValues
+        return state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
+            && spreadsValues && !clusters.isOver
     }
 
-    /// Returns the topologies that the latest change of the first cluster compares; nil if it is
-    /// about something else. `snapshot` is that cluster's.
+    /// Returns the comparison of the old and the new topology, if the first cluster's latest change
+    /// was a new topology; otherwise nil. `snapshot` shows that cluster. The topologies are also
+    /// added to the table of those that the user has tried.
     mutating func comparedTopologies(at snapshot: ClusterSnapshot) -> TopologyComparison? {
         state.run.exploration.noteTopologies(of: clusters)
         let detector = ChangeDetector(of: clusters.first, at: snapshot, for: state.run)
         return detector?.latestChange?.topologies
     }
 
-    /// Shows a value from `origin`. In a judged run, that is the next value of a client there.
+    /// Shows a value from `origin`. A judged simulation gets no extra value, so it runs on until a
+    /// client broadcasts at `origin`.
     mutating func demonstrateTopology(from origin: NodeID, in snapshot: ClusterSnapshot) {
-        if state.hasOutcome(in: snapshot.scenario), state.run.cluster.realNodes == nil {
+        let isJudged = state.hasOutcome(in: snapshot.scenario)
+        let isSimulated = state.run.cluster.realNodes == nil
+        if isJudged, isSimulated {
             clusters.skipToValue(from: origin)
         }
         startValue(at: origin, in: snapshot)
     }
 
-    /// Returns true if the dashboard may broadcast values of its own. A judged run must not get
-    /// extra requests, and real nodes have their own clients. A run that ends with its first value
-    /// would leave another unfinished.
-    private func takesValues(in snapshot: ClusterSnapshot) -> Bool {
+    /// Returns true if the dashboard may broadcast values of its own. A judged run, which includes
+    /// a run of real nodes, must not get extra requests. A run that ends once its first value has
+    /// spread would leave a second value unfinished.
+    private func acceptsExtraValues(in snapshot: ClusterSnapshot) -> Bool {
         !state.hasOutcome(in: snapshot.scenario) && !snapshot.scenario.endsAtConvergence
     }
 
-    /// Broadcasts at `node`, if there is one, and turns the map to the demonstration.
+    /// Broadcasts at `node`, or at another node if it is not running, and lets the map follow the
+    /// value. If `node` is nil, or the run accepts no extra values, the map only lets go of its
+    /// present value.
     private mutating func startValue(at node: NodeID?, in snapshot: ClusterSnapshot) {
-        if takesValues(in: snapshot), let origin = node.flatMap(snapshot.runningNode(preferring:)) {
+        if acceptsExtraValues(in: snapshot),
+            let origin = node.flatMap(snapshot.runningNode(preferring:))
+        {
             _ = clusters.apply(.broadcast(at: origin))
         }
-        turnToDemonstration()
+        followNextValue()
     }
 
-    /// Makes the map and the value sets show the next value.
-    private mutating func turnToDemonstration() {
+    /// Lets go of the value on the map, so that the next update turns to the demonstration.
+    private mutating func followNextValue() {
+        // Process the events that are due now, such as the arrival of the broadcast.
         clusters.settle()
         state.run.selection.releaseValue()
+        // Scroll the pane of values back to the newest values.
         state.run.views.values.end = nil
     }
 }
 
 extension Clusters {
-    /// Runs until a client's value begins at `origin`, for 2 s at most.
+    /// Runs until a client's value begins at `origin`, for 2 s of simulated time at most.
     fileprivate mutating func skipToValue(from origin: NodeID) {
         let step = TimeSpan.milliseconds(10)
         let maxStepCount = 200

@@ -2,10 +2,11 @@ import Drawing
 import Engine
 import Files
 
-/// Saving a topology that the user has edited, and laying it out.
+/// Saving a topology that the user has edited, and computing the places of its nodes on the map.
 extension DashboardModel {
     /// Writes the topology to `path`, or to a new file if it is nil.
     mutating func saveTopology(to path: String?) -> Notice {
+        // `savedFiles` are the files that this session has written, which may be overwritten.
         let receipt = TopologyExport(snapshot: state.run.cluster.snapshot, ownFiles: savedFiles)
             .write(to: path)
         savedFiles.formUnion(receipt.versions)
@@ -16,14 +17,20 @@ extension DashboardModel {
     /// but stay in a cache, so the main loop need not wait for them when it draws.
     func prepareLayouts() {
         let snapshots = state.run.cluster.snapshots
-        guard snapshots.contains(where: { $0.overlay.base.outline == .free }) else { return }
+        let hasFreeFormGraph = snapshots.contains { $0.overlay.base.outline == .free }
+        guard hasFreeFormGraph else { return }
 
+        // Reading `pictures` computes the layout of each cluster on the screen.
         let screen = ScreenGeometry(state: state)
         _ = screen.pictures
 
-        // The animation after a change of topology also needs the layout at which it starts.
-        guard let start = state.run.views.transition, let area = screen.clusterArea else { return }
-        let count = snapshots[0].neighbors.count
-        _ = ClusterLayout(before: start, nodeCount: count, columns: area.columns, rows: area.rows)
+        // After a change of topology, an animation moves the nodes from their old places, so it
+        // needs the layout of the old topology too.
+        guard let transition = state.run.views.transition, let area = screen.clusterArea else {
+            return
+        }
+        let nodeCount = snapshots[0].neighbors.count
+        _ = ClusterLayout(
+            before: transition, nodeCount: nodeCount, columns: area.columns, rows: area.rows)
     }
 }

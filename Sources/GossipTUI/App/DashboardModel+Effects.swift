@@ -11,6 +11,9 @@ import Search
 ///
 /// The state carries out the part of an action that concerns only the screen. It returns the rest
 /// as an `Effect`, because that needs the clusters or files, which only the model has.
+///
+/// An effect that replaces the run usually pushes the old run on `runStack` first. The user's undo
+/// key pops it.
 extension DashboardModel {
     /// The number of previous runs that are kept. Large runs use a lot of memory.
     private static let maxRunStackDepth = 5
@@ -20,8 +23,10 @@ extension DashboardModel {
         guard let action = state.action(for: key) else { return }
         perform(action)
 
-        // Some keys end the intro, and then also have their usual meaning.
-        if action == .run(.play), let next = state.action(for: key), IntroMode.passesOn(next) {
+        // Some keys end the intro, and then also have their usual meaning. Now that the intro is
+        // over, the same key is bound to that meaning.
+        let hasEndedIntro = action == .run(.play)
+        if hasEndedIntro, let usual = state.action(for: key), IntroMode.passesOn(usual) {
             press(key)
         }
     }
@@ -29,44 +34,54 @@ extension DashboardModel {
     /// Applies `action` to the screen, and then performs its effect.
     mutating func perform(_ action: Action) {
         let previous = state.run
-        let ranSearchResult = state.runsSearchResult
+        // A *Pareto choice* is a set of settings that the user picks from the results of the search
+        // for the best trade-off between cost and latency.
+        let isParetoChoice = action == .pareto(.run)
+        let wasParetoChoice = state.runsSearchResult
         endPauseForReading(at: action)
 
         // 1. Change the screen's state.
         let result = state.perform(action, at: clock.now)
-        guard var effect = result.effect else { return pacing.plan(for: state) }
+        guard var effect = result.effect else {
+            // The action may have changed the speed, on which the automatic pauses depend.
+            pacing.plan(for: state)
+            return
+        }
 
         // 2. Commands whose effect the present run cannot show start a new run instead.
         var notice = result.response
-        var drained: DrainedClusters?
-        if case .commands(let commands) = effect,
-            let scenario = prepareNewRun(for: commands, notice: &notice, drained: &drained)
-        {
-            effect = .restart(scenario)
-            announce(notice)
+        var drainedCopy: DrainedClusters?
+        if case .commands(let commands) = effect {
+            switch chooseRun(for: commands) {
+            case .presentRun(let copy): drainedCopy = copy
+            case .newRun:
+                effect = .restart(prepareNewRun(for: commands, notice: &notice))
+                announce(notice)
+            }
         }
 
         // 3. Perform the effect. A puzzle gets it first, and may take it as a move.
-        let runsCombination = action == .pareto(.run)
         let isTakenByPuzzle = playPuzzle(effect, from: previous)
         if !isTakenByPuzzle {
-            // While the user tries one combination of settings from the Pareto search after
-            // another, only the user's original cluster is kept on the stack.
+            // While the user tries one Pareto choice after another, only the user's original
+            // cluster is kept on the stack.
             let isUndoable =
-                runsCombination ? !ranSearchResult : effect.canBeUndone(in: previous.cluster)
+                isParetoChoice ? !wasParetoChoice : effect.canBeUndone(in: previous.cluster)
             if isUndoable, previous.mode.behavior.isKept(after: effect) { pushRun(previous) }
-            announce(execute(effect, from: previous, notice: notice, drained: drained))
+            announce(execute(effect, from: previous, notice: notice, drainedCopy: drainedCopy))
         }
 
         // 4. Update the state at once, because the next key may depend on this change.
         if !hasQuit { updateState() }
-        // A combination may add a verdict, so only now is it known whether its map still fits.
-        if runsCombination { state.revealCluster() }
-        // A large cluster may have taken longer than the notice lasts.
+        // The new settings may add a pane, such as a verdict, that leaves no room for the cluster.
+        // So the layout can be checked only after the update.
+        if isParetoChoice { state.revealCluster() }
+        // The effect on a large cluster may have taken so long that the notice would expire unseen.
         state.notice.restartTimer(at: clock.now)
     }
 
-    /// Ends an automatic pause, unless `action` only shows or exports the same moment.
+    /// Ends the pause that playback makes by itself so that a result can be read, unless `action`
+    /// only shows or exports the same moment.
     private mutating func endPauseForReading(at action: Action) {
         switch action {
         case .view, .display, .output: break
@@ -76,10 +91,13 @@ extension DashboardModel {
         }
     }
 
-    /// Performs `effect`; `previous` is the run before its action. Returns the notice that
-    /// replaces the action's own `notice`, if there is more to say.
+    /// Performs `effect`; `previous` is the run before its action. Returns the notice that replaces
+    /// the action's own `notice`, if there is more to say. `drainedCopy` is for commands: it is a
+    /// copy of the clusters in which the values in flight have arrived, if `chooseRun` has made
+    /// one.
     private mutating func execute(
-        _ effect: Effect, from previous: RunState, notice: Notice, drained: DrainedClusters? = nil
+        _ effect: Effect, from previous: RunState, notice: Notice,
+        drainedCopy: DrainedClusters? = nil
     ) -> Notice? {
         switch effect {
         case .quit: hasQuit = true
@@ -87,13 +105,15 @@ extension DashboardModel {
         case .seek(let instant): return seek(to: instant)
         case .step(let unit): return head(for: unit.waypoint(from: clusters.now))
         case .stepBack(let unit):
-            if !clusters.stepBack(unit) { return Notice("no \(unit.name) in the 30 s before") }
+            let hasFoundEvent = clusters.stepBack(unit)
+            if !hasFoundEvent { return Notice("no \(unit.name) in the 30 s before") }
         case .advance(let waypoint):
             // Skip the part that has already been simulated.
             clusters.seek(to: .distantFuture)
             return head(for: waypoint)
 
-        case .commands(let commands): return apply(commands, notice: notice, drained: drained)
+        case .commands(let commands):
+            return apply(commands, notice: notice, drainedCopy: drainedCopy)
         case .message(let effect): return execute(effect, from: previous).map { Notice($0) }
         case .hideEarlierRun: clusters.first.hideEarlierRun()
         case .closeComparison(let change): clusters.first.comparisons.facts.closedChange = change
@@ -101,7 +121,10 @@ extension DashboardModel {
         case .restart(let scenario): restart(as: scenario, after: previous)
         case .open(let scenario): clusters = Clusters(ClusterRun(scenario))
         case .start(let scenes): clusters = Clusters(scenes)
-        case .replay(let files): if !replay(with: files) { state.notice.clear() }
+        case .replay(let files):
+            // The action has already announced the replay, which is wrong if it was cancelled.
+            let hasReplayed = replay(with: files)
+            if !hasReplayed { state.notice.clear() }
         case .endRace: clusters.endRace()
         case .openLesson(let step, let atAnswer):
             open(step)
@@ -112,10 +135,10 @@ extension DashboardModel {
             guard let minimalRun else { break }
             clusters = Clusters(minimalRun)
             return state.show(run, of: minimalRun.scenario)
-        case .popRun(let next):
-            guard let next else { return popRun() }
+        case .popRun(let followUp):
+            guard let followUp else { return popRun() }
             popRun()
-            perform(.run(next))
+            perform(.run(followUp))
 
         case .export(let path): return export(to: path)
         case .saveTopology(let path): return saveTopology(to: path)
@@ -141,7 +164,8 @@ extension DashboardModel {
         runStack = runStack.suffix(Self.maxRunStackDepth - 1) + [(clusters, run)]
     }
 
-    /// Returns to the previous run. A lesson without a previous run returns to the playground.
+    /// Returns to the previous run. If there is none, the user's own run stays, and any other mode,
+    /// such as a lesson, gives way to the default cluster.
     @discardableResult
     private mutating func popRun() -> Notice? {
         if let entry = runStack.popLast() {
@@ -153,9 +177,8 @@ extension DashboardModel {
 
         if state.run.mode.traits.isUserRun {
             var notice = Notice("there is no previous run")
-            if state.context.refusal(of: .run(.reset)) == nil {
-                notice.advice = adviceOnUndoing
-            }
+            let canReset = state.context.refusal(of: .run(.reset)) == nil
+            if canReset { notice.advice = adviceOnUndoing }
             return notice
         }
 

@@ -11,7 +11,8 @@ import Text
 /// `exitMessage(after:)` then has the command that repeats a simulated run.
 extension DashboardModel {
     /// Stops real nodes, waits for their results and saves a screenshot in their folder. Returns
-    /// lines with the verdict, the advice, the folder and the command for the minimal run.
+    /// lines with the verdict, the advice and the folder, and with the command for the minimal
+    /// failing run if a search has found one. A simulated run has only that command.
     mutating func stop() throws(SystemFailure) -> [String] {
         shrinker?.stop()
         returnToUserRun()
@@ -23,11 +24,15 @@ extension DashboardModel {
         {
             minimalRunLines = ["# The minimal failing run:", run.command]
         }
-        guard clusters.first.canBeRebuilt, let folder = clusters.first.store else {
+
+        // The rest is only for real nodes that run the user's program. `store` is their folder.
+        let runsUserProgram = clusters.first.canBeRebuilt
+        guard runsUserProgram, let folder = clusters.first.store else {
             return minimalRunLines
         }
 
-        // The verdict and the screenshot are about the end of the run.
+        // Fetch the nodes' last events and go to the end of the run, which the verdict and the
+        // screenshot describe.
         _ = clusters.first.refresh(isFollowing: true)
         clusters.seek(to: .distantFuture)
         updateState()
@@ -40,8 +45,11 @@ extension DashboardModel {
     }
 
     /// Returns the command that reproduces a simulated run and, as a shell comment, the path of its
-    /// screenshot. In a race it describes the first cluster, and in the lesson the user's previous
-    /// run. The solutions of puzzles follow. Empty if the user changed nothing.
+    /// screenshot. Both are left out if the user has changed nothing. The solutions of puzzles
+    /// follow.
+    ///
+    /// In a race, the command is for the first cluster. In a lesson, it is for the run that the
+    /// user had before the lesson.
     ///
     /// `keys` are the keys that arrived after the last turn.
     mutating func exitMessage(after keys: [Key]) throws(SystemFailure) -> [String] {
@@ -59,30 +67,34 @@ extension DashboardModel {
     /// is no such run, or no command for it is worth printing.
     private mutating func runMessage() throws(SystemFailure) -> [String] {
         let run = clusters.first
-        guard state.run.mode.traits.isUserRun, run.store == nil, !run.hasRunningNodes else {
-            return []
-        }
+        let isSimulated = run.store == nil && !run.hasRunningNodes
+        guard state.run.mode.traits.isUserRun, isSimulated else { return [] }
+
         let hasUserCommands = run.hasUserCommands
-        guard hasUserCommands || run.session.scenario != firstScenario else { return [] }
+        let hasUserChanges = hasUserCommands || run.session.scenario != firstScenario
+        guard hasUserChanges else { return [] }
 
         clusters.reachRoundTime(of: state)
         updateState()
 
+        // A command that is too long for a line refers to a session file, which `command(in:)`
+        // writes. A run without user commands is not worth such a file.
         let challenge = state.preferences.challenge
         let command: SharedCommand
         if hasUserCommands {
             command = try clusters.first.command(in: challenge)
         } else {
-            // A run without user commands is not worth a session file.
             guard let text = clusters.first.shortCommand(in: challenge) else { return [] }
             command = SharedCommand(text)
         }
 
-        let raceRemark = state.run.mode.behavior.clusterNames.first.map {
-            "# That is \($0) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
+        // Only the clusters of a race have names.
+        let raceRemark = state.run.mode.behavior.clusterNames.first.map { name in
+            "# That is \(name) without its \(clusters.rivals.count == 1 ? "rival" : "rivals")."
         }
         let lines = [command.text, command.remark, raceRemark].compactMap(\.self)
 
+        // The screenshot goes into the program's folder for the user's state.
         guard let folder = UserFolder.state.path() else { return lines }
         do {
             try Folder.create(folder)

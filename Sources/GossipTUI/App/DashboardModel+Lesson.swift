@@ -4,18 +4,23 @@ import Lessons
 
 /// Opening chapters, reloading a lesson's file, and remembering progress.
 ///
-/// A chapter is simulated twice. `run` first simulates it to its end, because its text quotes the
-/// results. `show` then starts its clusters again for the screen. The first simulation may be slow,
-/// so it goes through `compute`, which lets the user leave meanwhile.
+/// A chapter is simulated twice. `computeResults` first simulates it to its end, because its text
+/// quotes the results. `show` then starts its clusters again for the screen. The first simulation
+/// may be slow, so it goes through `compute`, which lets the user leave meanwhile.
+///
+/// A chapter may be a *puzzle*, in which the user's *attempts* are graded. A chapter's *record* is
+/// the user's progress in it.
 extension DashboardModel {
     /// Starts with a lesson, which advances automatically if `playsItself` is true. A puzzle begins
-    /// with `attempt` if it is given. If `isDeferred` is true, the chapter is run in the first
-    /// turn, during which the user can quit.
+    /// with `attempt` if it is given. If `isDeferred` is true, the chapter is not run now, but in
+    /// the first `update`, during which the user can already quit.
     mutating func teach(
         _ lesson: Lesson, chapter index: Int?, attempt: Attempt? = nil, playsItself: Bool = false,
         speed: Speed? = nil, isDeferred: Bool = false
     ) {
         state.preferences.lessonSpeed = speed
+        // If the program has started with the view of the broadcast tree, each chapter opens with
+        // it.
         state.preferences.opensChaptersWithSpread = state.run.views.showsSpread
         if playsItself {
             // A lesson that plays itself, as in a talk, neither uses nor saves the user's progress.
@@ -28,7 +33,8 @@ extension DashboardModel {
         guard !isDeferred else {
             isOpeningDeferred = true
             firstAttempt = attempt
-            return state.show(ChapterState(step))
+            state.show(ChapterState(step))
+            return
         }
         open(step, attempt: attempt)
         updateState()
@@ -44,16 +50,19 @@ extension DashboardModel {
     mutating func open(_ step: LessonStep, attempt: Attempt? = nil) {
         var shown = ChapterState(step)
         do {
-            try run(&shown, from: attempt)
+            try computeResults(of: &shown, from: attempt)
         } catch {
             shown.isInterrupted = error is Interruption.Abandoned
             shown.mistake = Self.errorText(for: error, in: shown.lesson.name)
         }
         begin(shown)
 
-        // The user has solved this puzzle before, but that solution no longer counts.
+        // The record may have a solution that fails under the puzzle's present rules. Say why it no
+        // longer counts.
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
-        if record.best != nil, let attempts = shown.attempts, attempts.best == nil {
+        let wasSolved = record.best != nil
+        let isUnsolvedPuzzle = shown.attempts != nil && shown.attempts?.best == nil
+        if wasSolved, isUnsolvedPuzzle {
             let change =
                 shown.lesson.earlierRule(of: shown.chapter)?.change ?? "the rule has changed"
             announce(.long("\(change); your progress is kept"))
@@ -71,26 +80,46 @@ extension DashboardModel {
         clusters.advance(to: lesson.shown.end)
     }
 
-    /// Gives a chapter its results, and a puzzle its first attempt.
-    private mutating func run(_ shown: inout ChapterState, from attempt: Attempt?) throws {
-        // This makes the chapter the most recent one, and reads what other dashboards have saved.
-        updateRecord(of: shown) { _ in }
+    /// The outcome of simulating a chapter to its end.
+    private struct ChapterFindings: Sendable {
+        let result: ChapterResult
+        /// The first mistake in the lesson's file that the result reveals; nil if there is none.
+        let mistake: String?
+        /// Nil unless the chapter is a puzzle.
+        let attempts: PuzzleAttempts?
+    }
+
+    /// Gives a chapter its results, and a puzzle its first attempt. The chapter also becomes the
+    /// most recent one in the user's progress.
+    private mutating func computeResults(of shown: inout ChapterState, from attempt: Attempt?)
+        throws
+    {
+        markAsMostRecent(shown)
 
         let chapter = shown.chapter
         let lessonName = shown.lesson.name
         let record = state.preferences.catalog.progress[chapter, of: shown.lesson]
         // If the same chapter is on the screen already, its result and its grades are reused.
-        let previous = state.run.mode.chapter?.chapter == chapter ? state.run.mode.chapter : nil
+        let onScreen = state.run.mode.chapter
+        let previous = onScreen?.chapter == chapter ? onScreen : nil
 
-        (shown.result, shown.mistake, shown.attempts) = try compute(for: shown.lesson) {
-            budget -> (ChapterResult?, String?, PuzzleAttempts?) in
+        let findings = try compute(for: shown.lesson) { budget -> ChapterFindings in
             let result = try previous?.result ?? ChapterResult(chapter, within: budget)
             let known = previous?.knownGrades ?? []
             let attempts = PuzzleAttempts(
                 at: chapter, result, from: attempt, record, known: known, within: budget)
             let mistake = chapter.mistakes(in: result).first?.text(in: lessonName)
-            return (result, mistake, attempts)
+            return ChapterFindings(result: result, mistake: mistake, attempts: attempts)
         }
+        shown.result = findings.result
+        shown.mistake = findings.mistake
+        shown.attempts = findings.attempts
+    }
+
+    /// Makes a chapter the most recent one in the user's progress. Saving its record unchanged does
+    /// that, and also reads the progress that other dashboards have saved to the same file.
+    private mutating func markAsMostRecent(_ shown: ChapterState) {
+        updateRecord(of: shown) { _ in }
     }
 
     /// Returns the result of `work` for `lesson`. Throws `Interruption.Abandoned` if it takes long,
@@ -98,8 +127,9 @@ extension DashboardModel {
     func compute<Value: Sendable>(
         for lesson: Lesson, _ work: @escaping @Sendable (WorkBudget) throws -> Value
     ) throws -> Value {
-        // Only a lesson from a file has a version, and its name is then the file's path.
-        let paths = lesson.version == nil ? [] : [lesson.name]
+        // A built-in lesson has no file to watch. The name of any other lesson is its path.
+        let isFromFile = lesson.version != nil
+        let paths = isFromFile ? [lesson.name] : []
         return try compute(watching: FileVersions(paths), work)
     }
 
@@ -114,19 +144,25 @@ extension DashboardModel {
 
     /// Returns the text that the screen shows for an `error` in the lesson's `file`.
     private static func errorText(for error: any Error, in file: String) -> String {
-        (error as? LessonError)?.text(in: file) ?? String("\(error)".prefix { !$0.isNewline })
+        if let error = error as? LessonError { return error.text(in: file) }
+        let firstLine = "\(error)".prefix { !$0.isNewline }
+        return String(firstLine)
     }
 
     /// Resets the screen for a newly opened chapter, and shows the chapter.
     private mutating func begin(_ shown: ChapterState) {
         state.preferences.catalog.noteOpening(of: shown.step)
-        let node = shown.chapter.selectedNode
         state.input.popup = .closed
-        state.run.selection.isMarked = node != nil
         rejectedVersion = nil
-        // A text may describe the view of the selected node.
-        state.run.selection.node = node ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
         pacing.readingEnd = nil
+
+        // The chapter's text may describe what the screen shows of the selected node, so the
+        // selection must not carry over. Only a node that the chapter names is marked on the map.
+        let namedNode = shown.chapter.selectedNode
+        state.run.selection.isMarked = namedNode != nil
+        state.run.selection.node =
+            namedNode ?? NodeID(shown.chapter.scenes[0].scenario.nodeCount / 2)
+
         show(shown)
     }
 
@@ -134,16 +170,23 @@ extension DashboardModel {
     mutating func show(_ chapter: ChapterState) {
         state.show(chapter)
         clusters = Clusters(chapter.scenes)
-        // Commands at the start are part of the first picture, unless they may exceed the budget.
-        if chapter.result != nil { clusters.advance(to: chapter.start) }
+
+        // Run up to the chapter's first picture, which includes the commands at its start. If the
+        // chapter could not be run to its end, even those commands may take too long.
+        let hasRunToEnd = chapter.result != nil
+        if hasRunToEnd { clusters.advance(to: chapter.start) }
     }
 
     /// Marks the chapter as done once its answer is on the screen, and notes a correct choice.
     mutating func noteCompletion() {
         guard let shown = state.run.mode.chapter,
-            shown.stage(at: state.run.cluster.now) == .answered,
-            shown.result != nil, shown.attempts == nil
+            shown.stage(at: state.run.cluster.now) == .answered
         else { return }
+
+        // A puzzle is done only once it is solved, which `playPuzzle` records.
+        let hasRunToEnd = shown.result != nil
+        let isPuzzle = shown.attempts != nil
+        guard hasRunToEnd, !isPuzzle else { return }
 
         let record = state.preferences.catalog.progress[shown.chapter, of: shown.lesson]
         let isCorrect = shown.isAnsweredCorrectly
@@ -175,7 +218,7 @@ extension DashboardModel {
             }
         }
 
-        // Without a file, the progress lasts only for this session.
+        // Without a file that can be written, the progress lasts only for this session.
         state.preferences.catalog.progress.update(shown.chapter, of: shown.lesson, change)
     }
 
@@ -198,14 +241,15 @@ extension DashboardModel {
 
         let path = shown.lesson.name
         guard FileVersion(path: path) != shown.lesson.version else { return }
-        let isAlreadyRejected = rejectedVersion?.areOutdated == false
-        guard !isAlreadyRejected, FileVersions.canReload(path) else { return }
+        // If this very save has already turned out to have a mistake, wait for the next save.
+        if let rejectedVersion, !rejectedVersion.areOutdated { return }
+        guard FileVersions.canReload(path) else { return }
 
         let version = FileVersions([path])
         do {
             try reopen(shown, from: path)
         } catch is Interruption.Abandoned {
-            // The next turn tries again, unless the user has left.
+            // The next call tries again, unless the user has left.
         } catch {
             rejectedVersion = version
             var lesson = LessonMode(shown: shown)
@@ -225,7 +269,7 @@ extension DashboardModel {
         var next = ChapterState(LessonStep(lesson, index: index))
         // The author may be editing the question, and should not land on the introduction again.
         next.hasReadIntroduction = shown.hasReadIntroduction
-        try run(&next, from: nil)
+        try computeResults(of: &next, from: nil)
         begin(next)
         announce(Notice("reloaded \(lesson.name)"))
     }

@@ -8,13 +8,16 @@ import Text
 /// a sequence diagram.
 ///
 /// A message has two identifiers. The user types and sees its `number`. The diagram orders and
-/// selects its rows by their `event`.
+/// selects its rows by their `event`, the number of the event that sent the message. The requests
+/// and replies of clients have an `event`, but no `number`.
 extension DashboardModel {
+    /// The simulation or recording that has the messages. `state.run` is the screen's state for it.
     private var run: WatchedRun { clusters.first.history.run }
 
     /// Performs `effect`; `previous` is the run before its action. Returns its notice.
     mutating func execute(_ effect: MessageEffect, from previous: RunState) -> String? {
         switch effect {
+        // The update of the state that follows each effect fetches the rows.
         case .fetch: break
         case .move(let step): return moveSelection(by: step)
         case .selectEvent(let event):
@@ -32,7 +35,8 @@ extension DashboardModel {
 
     /// Returns the notice for a message `number` of which the run has no record.
     private func reasonForAbsence(of number: Int) -> String {
-        if number < run.messageCount { return "message \(number) is no longer kept: rewind to it" }
+        let hasBeenSent = number < run.messageCount
+        if hasBeenSent { return "message \(number) is no longer kept: rewind to it" }
         return run.messageCount == 0
             ? "no message has been sent yet"
             : "no message \(number) yet: the newest is \(run.messageCount - 1)"
@@ -46,9 +50,12 @@ extension DashboardModel {
         let rows = state.run.cluster.details.messageWindow.rows
         let rowCount = MessagesView.rowCount(in: state)
 
-        // A message above the visible rows becomes the first row, and one below them the last.
-        var firstRow = min(record.event, rows.first?.event ?? .max)
+        // A message among the visible rows leaves them in place. A message above them becomes the
+        // first row, and a message below them becomes the last row.
+        var firstRow = record.event
+        if let top = rows.first, top.event < record.event { firstRow = top.event }
         if let lastRow = rows.last, record.event > lastRow.event {
+            // Take a screenful of messages that ends with `record`.
             let page = run.messages(rowCount, before: record.event + 1, state.run.messageFilter)
             firstRow = page.first?.event ?? record.event
         }
@@ -73,8 +80,10 @@ extension DashboardModel {
             return nil
         }
 
+        // If fewer than `step` rows are left in that direction, go to the farthest of them.
+        let isUpwards = step < 0
         let next =
-            step < 0
+            isUpwards
             ? run.messages(-step, before: current, filter).first
             : run.messages(step, from: current + 1, filter).last
         if let next {
@@ -82,7 +91,7 @@ extension DashboardModel {
             return nil
         }
 
-        guard step < 0, run.hasForgottenMessages else { return nil }
+        guard isUpwards, run.hasForgottenMessages else { return nil }
         let rewindKey = state.keys.label(for: .time(.skip(.seconds(-1))))
         return "to see older messages, rewind with \(rewindKey)"
     }
@@ -98,13 +107,18 @@ extension DashboardModel {
         var changed = clusters
         changed.reachRoundTime(of: state)
         let commandTime = changed.now
+        // To alter a message that has arrived, the run goes back to a moment before its arrival.
+        // That fails only if there is no such moment.
         guard changed.first.alter(command) else {
             return "this message took no time, at the very start: use some latency"
         }
 
         pushRun(previous)
         clusters = changed
+        // If a stored session was being replayed, playback no longer pauses at its end.
         state.run.clock.sessionEnd = nil
+
+        // Keep a delayed message on the screen if it is selected, so that its delay can be seen.
         if case .delay = command.effect, let selected = state.run.selectedMessage,
             command.number == selected.number
         {
@@ -147,6 +161,7 @@ extension DashboardModel {
             return run.phase == .finished ? "the run is over: no message will be sent" : nil
         }
         guard let record = run.message(number: number) else {
+            // The record may have been forgotten while the message itself is still in flight.
             let canStillArrive = run.isInFlight(message: number) && run.phase != .finished
             return canStillArrive ? nil : reasonForAbsence(of: number)
         }
@@ -160,8 +175,9 @@ extension DashboardModel {
     private mutating func exportDiagram(to path: String?) -> String? {
         let filter = state.run.messageFilter
         let names = state.run.cluster.snapshot.names
-        let first = state.run.firstMessageRow
-        let records = run.messages(DiagramExport.maxMessages, near: first, filter)
+        let firstRow = state.run.firstMessageRow
+        let showsNewest = firstRow == nil
+        let records = run.messages(DiagramExport.maxMessages, near: firstRow, filter)
         guard let top = records.first, let bottom = records.last else {
             return "there are no messages to export"
         }
@@ -169,10 +185,12 @@ extension DashboardModel {
         var diagram = SequenceDiagram(
             title: "Messages: \(filter.words(names))", records, names: names)
 
-        // Say if the file has only a part of the messages.
-        let hasEarlier =
-            !run.messages(1, before: top.event, filter).isEmpty
-            || (run.hasForgottenMessages && filter != .inFlight && top.number != nil)
+        // Say if the file has only a part of the messages. Earlier messages may also be missing
+        // because the run keeps only its newest records.
+        let startsWithNodeMessage = top.number != nil
+        let mayLackForgotten =
+            run.hasForgottenMessages && filter != .inFlight && startsWithNodeMessage
+        let hasEarlier = !run.messages(1, before: top.event, filter).isEmpty || mayLackForgotten
         let hasLater = !run.messages(1, from: bottom.event + 1, filter).isEmpty
         var missing: [String] = []
         if hasEarlier { missing.append("earlier") }
@@ -183,7 +201,7 @@ extension DashboardModel {
         }
 
         let export = DiagramExport(
-            diagram: diagram, keepsNewest: first == nil, ownFiles: exportedFiles)
+            diagram: diagram, keepsNewest: showsNewest, ownFiles: exportedFiles)
         let receipt = export.write(to: path)
         exportedFiles.formUnion(receipt.versions)
         return receipt.notice

@@ -3,40 +3,53 @@ import Engine
 
 /// Starting a new run, for a change that the present run cannot show.
 ///
-/// Usually a change needs no new run: `apply` drains the cluster, which lets the values in flight
+/// Usually a change needs no new run: `apply` *drains* the cluster, which lets the values in flight
 /// arrive, and then applies the change. There are two exceptions:
 ///
-/// * A run that ends in a verdict starts again for a new topology or batch interval.
-/// * A new topology starts a new run in the cases that `needsRunForTopology` lists.
+/// * A *judged* run, which ends in a verdict, starts again for a new topology or batch interval.
+/// * A new topology starts a new run in the cases that `chooseRunForTopology` lists.
 ///
 /// Real nodes get a new topology at once, to show how they cope.
 ///
-/// `perform` first calls `prepareNewRun`, which changes the screen's state. If that returns a
-/// scenario, `restart(as:after:)` then replaces the clusters.
+/// `perform` first asks `chooseRun`. For a new run, it then calls `prepareNewRun`, which resets the
+/// screen's state, and `restart(as:after:)`, which replaces the clusters.
 extension DashboardModel {
-    /// Prepares the screen's state for a new run, if `commands` need one, and says so in `notice`.
-    /// Returns its scenario for `restart(as:after:)`; nil if the commands can be applied to the
-    /// present run. Sets `drained` if it had to drain the clusters to find that out.
-    mutating func prepareNewRun(
-        for commands: [LiveCommand], notice: inout Notice, drained: inout DrainedClusters?
-    ) -> Scenario? {
+    /// The run in which some commands take effect.
+    enum RunChoice {
+        /// The present run continues. If the choice has needed a trial drain, `drainedCopy` is its
+        /// result, so that `apply` need not simulate the drain again.
+        case presentRun(drainedCopy: DrainedClusters? = nil)
+        case newRun
+    }
+
+    /// Decides whether `commands` are applied to the present run, or start a new run.
+    func chooseRun(for commands: [LiveCommand]) -> RunChoice {
+        // The new run serves to demonstrate the change, which a race, for example, does not do.
         guard state.run.mode.traits.demonstratesCommands, state.run.cluster.isSingleSimulation
-        else { return nil }
+        else { return .presentRun() }
+
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
-        // Batches lose no value, so in the past they begin a branch like any other command.
+        if difference.changesTopology { return needsOwnVerdict ? .newRun : chooseRunForTopology() }
+
+        // A new batch interval loses no value. So if the user has rewound, it simply replaces the
+        // rest of the run, like any other command in the past.
         let changesBatchesNow = difference.changesBatches && !state.run.cluster.isPast
-        guard difference.changesTopology || changesBatchesNow else { return nil }
-        let needsNewRun =
-            needsVerdict || (difference.changesTopology && needsRunForTopology(&drained))
-        guard needsNewRun else { return nil }
+        return changesBatchesNow && needsOwnVerdict ? .newRun : .presentRun()
+    }
+
+    /// Resets the screen's state for a new run with the settings of `commands`, and says so in
+    /// `notice`. Returns the run's scenario, for `restart(as:after:)`.
+    mutating func prepareNewRun(for commands: [LiveCommand], notice: inout Notice) -> Scenario {
+        let wanted = clusters.first.scenario.applying(commands)
+        let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 
         // The new run gets anti-entropy if the commands would have switched it on.
         let repair = deferredAntiEntropy(for: commands, leadingTo: wanted)
         let scenario = repair?.scenario ?? wanted
 
-        var purpose = needsVerdict ? ", for its own verdict" : ""
+        var purpose = needsOwnVerdict ? ", for its own verdict" : ""
         if difference.changesTopology, !scenario.broadcastProtocol.usesTopology {
             purpose = ", but the nodes do not use its links"
         }
@@ -44,10 +57,10 @@ extension DashboardModel {
         notice.add(repair?.clause)
         notice.add("\(state.keys.label(for: .run(.back))) goes back")
 
-        // The new run stays paused, unless the previous run had ended.
-        let playback = state.run.clock.playback
+        // If the previous run was paused before its end, the new run is paused too.
+        let staysPaused = state.run.clock.playback == .paused && !clusters.isOver
         state.run = state.run.next(scenario, isVariation: true)
-        if playback == .paused && !clusters.isOver { state.run.clock.playback = .paused }
+        if staysPaused { state.run.clock.playback = .paused }
         return scenario
     }
 
@@ -58,6 +71,7 @@ extension DashboardModel {
         let difference = ScenarioDifference(from: previous.cluster.snapshot.scenario, to: scenario)
         guard difference.changesTopology else { return }
 
+        // The topology is either another one altogether, or the previous one with edits.
         if difference.replacesTopology {
             startValueForComparison()
         } else {
@@ -65,70 +79,73 @@ extension DashboardModel {
         }
     }
 
-    /// Starts a value at the node from which the new topology is compared with the old one. The new
-    /// run knows the old scenario as its `predecessor`.
+    /// Starts a value at the node that the comparison of the old and the new topology picks.
     private mutating func startValueForComparison() {
-        let present = clusters.first.snapshot(columns: 0)
+        let present = freshSnapshot
         guard demonstratesCommands(in: present),
             let origin = comparedTopologies(at: present)?.origin
         else { return }
 
-        if !clusters.first.moveFirstValue(to: origin) {
-            demonstrateTopology(from: origin, in: present)
-        }
+        // If the run begins with a broadcast anyway, move that one instead of adding a second.
+        let hasMovedFirstValue = clusters.first.moveFirstValue(to: origin)
+        if !hasMovedFirstValue { demonstrateTopology(from: origin, in: present) }
     }
 
     /// Starts the value that the `previous` run had on the map again, at the same node. Does that
     /// only if `scenario` has the previous topology with further edits, such as an added node.
     private mutating func repeatShownValue(of previous: RunState, in scenario: Scenario) {
-        // The broadcast below is a command like the user's, which needs the new run's state.
+        // `apply` below reads `state`, which must therefore describe the new run.
         updateState()
 
-        // A judged run must not get extra requests.
-        let takesValues = !state.hasOutcome && state.run.cluster.realNodes == nil
+        // A judged run, or a run of real nodes, must not get extra requests.
+        let acceptsExtraValues = !state.hasOutcome && state.run.cluster.realNodes == nil
         let earlier = previous.cluster.snapshot
         let origin = earlier.spread(of: previous.selection.value)?.origin ?? previous.selection.node
-        guard state.run.clock.speed.isWatchable, takesValues,
+        guard state.run.clock.speed.isWatchable, acceptsExtraValues,
             let node = clusters.first.scenario.counterpart(of: origin, in: earlier.scenario)
         else { return }
 
-        // The clients' first value goes first, so that the two do not overlap.
-        clusters.advance(to: clusters.now + .milliseconds(50))
-        if scenario.workload.rest != nil { _ = clusters.drain() }
+        // The new run may begin with a value of its own. Give that value a head start. If the
+        // clients send one value at a time, also let it finish, so that the two do not overlap.
+        let headStart = TimeSpan.milliseconds(50)
+        clusters.advance(to: clusters.now + headStart)
+        let sendsOneValueAtATime = scenario.workload.rest != nil
+        if sendsOneValueAtATime { _ = clusters.drain() }
+
+        // The notice about the new run stays, so the notice of the broadcast is dropped.
         _ = apply([.broadcast(at: node)], notice: Notice(""))
     }
 
     /// True if a change needs a new run because the run ends in a verdict, which is valid for only
     /// one setting. False while the user's own faults are active, because a new run would end them.
-    private var needsVerdict: Bool {
+    private var needsOwnVerdict: Bool {
         let hasOwnFaults =
             !state.run.cluster.snapshot.faults.isEmpty
             && clusters.first.history.entries.contains(where: \.isFault)
-        return state.hasOutcome && clusters.first.scenario.workload.timeLimit != nil
-            && !hasOwnFaults
+        let endsInVerdict = state.hasOutcome && clusters.first.scenario.workload.timeLimit != nil
+        return endsInVerdict && !hasOwnFaults
     }
 
-    /// Returns true if the present run cannot show a new topology. Sets `drained` if it had to
-    /// drain the clusters to find that out.
-    private func needsRunForTopology(_ drained: inout DrainedClusters?) -> Bool {
+    /// Decides whether the present run can show a new topology, by the first rule that applies.
+    private func chooseRunForTopology() -> RunChoice {
         let present = clusters.first.scenario
-        if state.run.cluster.isOver { return true }
-        if state.run.cluster.snapshot.isTopologyUnused { return false }
+        if state.run.cluster.isOver { return .newRun }
+        if state.run.cluster.snapshot.isTopologyUnused { return .presentRun() }
 
-        // A protocol file may keep what it has read of its neighbours. A run that ends when all
-        // nodes have its value has no second value.
-        if state.run.cluster.snapshot.runsProtocolFile || present.endsAtConvergence {
-            return true
-        }
+        // The code of a protocol file may have stored its neighbours, and would keep using them.
+        if state.run.cluster.snapshot.runsProtocolFile { return .newRun }
 
-        // Anti-entropy repairs what a flood misses.
-        if present.broadcastProtocol.repairsLosses { return false }
+        // A run that ends once its value has spread has no second value to show the new topology.
+        if present.endsAtConvergence { return .newRun }
 
-        // Otherwise the values in flight must arrive first, so try that on a copy.
+        // A flood whose links change midway misses nodes, but this protocol repairs such losses.
+        if present.broadcastProtocol.repairsLosses { return .presentRun() }
+
+        // Otherwise the values in flight must arrive first. That can fail, so try it on a copy.
         var trial = clusters
         trial.reachRoundTime(of: state)
-        drained = DrainedClusters(trial)
-        return drained == nil
+        guard let drainedCopy = DrainedClusters(trial) else { return .newRun }
+        return .presentRun(drainedCopy: drainedCopy)
     }
 }
 
@@ -142,17 +159,22 @@ extension RunHistory.Entry {
 }
 
 extension Scenario {
-    /// Returns the node of this scenario that is `node` of an earlier one, if the topologies
-    /// differ only by added and removed nodes. For a removed node, it is the next one.
+    /// Returns the number that `node` of the `earlier` scenario has in this scenario, where removed
+    /// nodes may have shifted the numbers. If `node` itself was removed, returns the next node.
+    /// Returns nil unless this topology is the earlier one with further edits.
     fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID? {
         let old = earlier.overlay
         let new = overlay
         let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
-        guard hasFurtherEdits, new.base == old.base,
-            new.baseNodeCount == (old.baseNodeCount ?? earlier.nodeCount)
-        else { return nil }
+        // The base is the topology before any edits. Its size is recorded once nodes are edited.
+        let oldBaseNodeCount = old.baseNodeCount ?? earlier.nodeCount
+        guard hasFurtherEdits, new.base == old.base, new.baseNodeCount == oldBaseNodeCount else {
+            return nil
+        }
 
+        // Unlike its index, a node's edit number stays the same when other nodes are removed.
+        let editNumber = old.editNumber(of: node)
         let lastNode = NodeID(nodeCount - 1)
-        return min(new.node(withEditNumber: old.editNumber(of: node)), lastNode)
+        return min(new.node(withEditNumber: editNumber), lastNode)
     }
 }

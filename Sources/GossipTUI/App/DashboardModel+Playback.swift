@@ -4,9 +4,12 @@ import Lessons
 
 /// Advancing the clusters on the screen as the wall clock advances.
 ///
-/// In each turn, the model calls `synchronizeRealNodes()` and then, unless playback stands still,
+/// For each frame, the model calls `synchronizeRealNodes()` and then, unless playback stands still,
 /// `advance(by:since:)`. Here a `Duration` is wall time, and `Instant` and `TimeSpan` are the
 /// clusters' time. A `Waypoint` ends a step or a seek: it is a time, or the next event of a kind.
+///
+/// *Real nodes* are programs under test, which run in place of simulated nodes. *Paced* real nodes
+/// run at the speed of the screen, and other real nodes run in real time.
 extension DashboardModel {
     /// The most wall time that one frame plays. After a slower frame, the clusters fall behind.
     private static let maxFrameTime = Duration.milliseconds(150)
@@ -17,21 +20,22 @@ extension DashboardModel {
 
     // MARK: Real nodes
 
-    /// Sets the speed of real nodes to the playback speed, and fetches their new events.
-    ///
-    /// *Paced* nodes run at the speed of the screen. Other nodes run in real time.
+    /// Sets the speed of paced nodes to the playback speed, and fetches the new events of real
+    /// nodes.
     mutating func synchronizeRealNodes() {
-        let isLatest = !state.run.cluster.isPast
+        let showsLatestMoment = !state.run.cluster.isPast
         let isPaced = clusters.first.isPaced
         if isPaced, let speed = state.run.speedOfNodes {
             clusters.first.realCluster?.run(
                 atThousandths: speed, stopAtMistake: state.run.clock.stopsAtMistake)
         }
 
+        // The screen moves on with the new events only if it runs at the same speed as the nodes.
         let isRealTime = state.run.clock.playback == .playing && state.run.clock.speed.isReal
         let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
 
-        // If tracing may be to blame for a failure, the nodes start again without it.
+        // If the nodes have failed and the tracing of their processes may be to blame, `repeated`
+        // starts them again without tracing. The screen then switches to that new run.
         if let (nodes, notice) = clusters.first.nodes?.repeated() {
             clusters = Clusters(ClusterRun(nodes))
             state.run = state.run.next(nodes.recording.scenario)
@@ -40,15 +44,18 @@ extension DashboardModel {
 
         respond(toMistakes: mistakes)
 
-        // Playback cannot run ahead of nodes in real time.
-        let followsNodes = clusters.first.hasRunningNodes && !isPaced && isLatest
-        if followsNodes, state.run.clock.speed.thousandths > 1_000 { state.run.clock.speed = .real }
+        // Playback cannot be faster than nodes that run in real time, once it has caught up.
+        let hasCaughtUp = clusters.first.hasRunningNodes && !isPaced && showsLatestMoment
+        let isFasterThanRealTime = state.run.clock.speed.thousandths > Speed.real.thousandths
+        if hasCaughtUp, isFasterThanRealTime { state.run.clock.speed = .real }
     }
 
-    /// Announces the first of the new `mistakes`, unless the challenge pane is on the screen.
-    /// Pauses playback if the nodes have stopped at a mistake.
+    /// Announces the first of the new `mistakes` that the tester has found in real nodes, unless
+    /// the pane with the verdict is on the screen. Pauses playback if the nodes have stopped at a
+    /// mistake.
     private mutating func respond(toMistakes mistakes: [String]) {
-        let mistake = mistakes.first.flatMap { ScreenLayout(state).shows(.challenge) ? nil : $0 }
+        var mistake = mistakes.first
+        if mistake != nil, ScreenLayout(state).shows(.challenge) { mistake = nil }
 
         let hasStopped = clusters.first.nodes?.hasStopped ?? false
         if hasStopped { state.run.clock.playback = .paused }
@@ -65,8 +72,8 @@ extension DashboardModel {
     /// 1. A step or a seek is under way: continue it.
     /// 2. Playback has paused by itself, so that a result can be read: wait.
     /// 3. The mode skips ahead: run to its waypoint.
-    /// 4. The missing values only wait for a repair: fast-forward.
-    /// 5. Real nodes have advanced the run themselves: only measure their speed.
+    /// 4. A cut has healed, and nothing moves until anti-entropy repairs the losses: fast-forward.
+    /// 5. Paced nodes have advanced the run themselves: only measure their speed.
     /// 6. Otherwise, play at the chosen speed.
     ///
     /// `before` is the clusters' time before the latest events of real nodes were fetched.
@@ -103,6 +110,7 @@ extension DashboardModel {
         if let end = state.run.clock.sessionEnd { limit = min(limit, end) }
 
         _ = advance(to: Waypoint(limit: limit), within: Self.simulationBudget)
+        // In a race, it may now be time for the next value.
         announce(clusters.beginHeat(in: &state))
         pauseAtSessionEnd()
 
@@ -111,7 +119,8 @@ extension DashboardModel {
             return
         }
 
-        // Real nodes are never slower than their own time.
+        // Measure how well the simulation keeps up with the chosen speed. That does not apply while
+        // real nodes are running.
         guard !clusters.first.hasRunningNodes else { return }
         speedMeter.note(wanted: clusterTime(of: elapsed), got: clusters.now - start, in: elapsed)
         state.run.clock.actualSpeed = speedMeter.actualSpeed
@@ -129,12 +138,11 @@ extension DashboardModel {
 
     /// Holds the picture for `readingTime`, unless it turns out to be unfinished.
     private mutating func beginPause(forReading readingTime: Duration) {
-        // After a partition has healed, the pause shows that all nodes agree. If a value has begun
-        // in this very frame, they agree only after it has spread.
-        let isPostponed =
-            state.run.cluster.comparison?.change.healing != nil
-            && clusters.first.snapshot(columns: 0).isSpreading
-        if !isPostponed { pacing.readingEnd = clock.now + readingTime }
+        // After a partition has healed, the pause should show that all nodes agree. A value that
+        // has begun in this very frame spoils that picture, so there is no pause while it spreads.
+        let isAfterHealing = state.run.cluster.comparison?.change.healing != nil
+        let isUnfinished = isAfterHealing && freshSnapshot.isSpreading
+        if !isUnfinished { pacing.readingEnd = clock.now + readingTime }
     }
 
     /// Skips through the wait for a repair, in steps so short that the repairing message is seen
@@ -143,13 +151,14 @@ extension DashboardModel {
     private mutating func fastForward(for elapsed: Duration) -> Bool {
         let span = clusterTime(of: min(elapsed, Self.maxFrameTime), at: Pacing.fastForwardSpeed)
         let end = clusters.now + span
-        guard end < (state.run.clock.sessionEnd ?? .distantFuture) else { return false }
+        let sessionEnd = state.run.clock.sessionEnd ?? .distantFuture
+        guard end < sessionEnd else { return false }
 
         let deadline = clock.now + Self.simulationBudget
         repeat {
             clusters.advance(to: min(end, clusters.now + Self.fastForwardStep))
         } while clusters.now < end && !clusters.isOver && clock.now < deadline
-            && pacing.awaitsRepair(in: clusters.first.snapshot(columns: 0))
+            && pacing.awaitsRepair(in: freshSnapshot)
         return true
     }
 
@@ -161,8 +170,8 @@ extension DashboardModel {
         state.run.clock.actualSpeed = nil
         speedMeter = SpeedMeter()
 
-        guard !speed.isReal, state.run.cluster.snapshot.valueCount == 0, state.notice.text == nil
-        else { return }
+        let isBeforeFirstValue = state.run.cluster.snapshot.valueCount == 0
+        guard !speed.isReal, isBeforeFirstValue, state.notice.text == nil else { return }
         let faster = state.keys.label(for: .time(.faster))
         let slower = state.keys.label(for: .time(.slower))
         let advice = "\(faster) or \(slower) sets a fixed speed"
@@ -180,11 +189,12 @@ extension DashboardModel {
     /// Runs towards `waypoint` for a part of a frame, and continues in the next frame if necessary.
     /// Returns a notice if the step has ended without the event that it waited for.
     mutating func head(for waypoint: Waypoint) -> Notice? {
+        // Nil if the step is unfinished, and false if it has ended without its event.
         let isReached =
             clusters.first.isFollowingNodes
             ? clusters.first.runNodes(to: waypoint) : advance(to: waypoint, within: stepBudget)
         guard let isReached else {
-            // The step is unfinished, so the next turn calls this method again.
+            // This makes the next frame call this method again.
             state.run.clock.playback = .heading(waypoint)
             return nil
         }

@@ -7,7 +7,7 @@ import Text
 
 /// Reloading protocol files, and repeating the runs with their new code.
 ///
-/// A protocol file is a Python file that defines a protocol. In each turn, the model calls
+/// A protocol file is a Python file that defines a protocol. For each frame, the model calls
 /// `reloadProtocols()`. If the user has saved new code, the run is *replayed*: it is simulated
 /// again from the start with the same commands, and the screen returns to the same moment.
 extension DashboardModel {
@@ -17,18 +17,20 @@ extension DashboardModel {
         let result: Result<ProtocolFile, ProtocolFailure>
     }
 
-    /// The protocol file of each cluster; nil for a built-in protocol. It is also nil for a file
-    /// that a stored run only names, which must never be started. Empty unless the run is the
-    /// user's own.
+    /// The protocol file to watch for each cluster, or nil for a cluster that has none to watch.
+    /// The list is empty in a mode whose run is not the user's own, such as a lesson.
     var watchedProtocols: [ProtocolFile?] {
         guard state.run.mode.traits.isUserRun else { return [] }
         return clusters.all.map { run in
+            // A stored run may only name its file, without loading the code. Such a file must never
+            // be started, so it is not watched.
             let isLoaded = run.protocolFile?.declarations != nil
             return isLoaded ? run.protocolFile : nil
         }
     }
 
-    /// The commands of the user's run; nil unless it has a protocol file.
+    /// The scenario and the commands of the user's run; nil unless it has a protocol file. The main
+    /// loop keeps them, in case the file's code never returns.
     var fileSession: Session? {
         guard state.run.mode.traits.isUserRun, clusters.first.protocolFile != nil else {
             return nil
@@ -55,18 +57,19 @@ extension DashboardModel {
 
         // 1. Find the newest version of each file that can be loaded.
         var rejected: ProtocolFailure?
-        let latest: [ProtocolFile?] = present.map { file in
-            guard let file, let result = load(file) else { return file }
+        var latest = present
+        for (index, file) in present.enumerated() {
+            guard let file, let result = load(file) else { continue }
             switch result {
             case .success(let saved):
-                return saved.codeHash == file.codeHash ? file : saved.keepingSettings(of: file)
-            case .failure(let failure):
-                rejected = failure
-                return file
+                let hasNewCode = saved.codeHash != file.codeHash
+                if hasNewCode { latest[index] = saved.keepingSettings(of: file) }
+            case .failure(let failure): rejected = failure
             }
         }
 
         // 2. Show the error of a file that cannot be loaded, or remove an error that is fixed.
+        // Either change also ends the present notice.
         if rejected != state.run.cluster.fileStatus.rejectedSave {
             state.run.cluster.fileStatus.rejectedSave = rejected
             state.notice.clear()
@@ -76,7 +79,9 @@ extension DashboardModel {
         let changedIndex = latest.indices.first { latest[$0]?.codeHash != present[$0]?.codeHash }
         guard let changedIndex, let file = latest[changedIndex] else { return }
         guard replay(with: latest) else { return }
-        // The clock of a race depends on the state.
+
+        // The clusters are advanced next, and a race decides from `state` when to start its next
+        // value. So `state` must describe the replayed runs by then.
         updateState()
 
         // The user's settings override the values in the file. The notice lists them, because an
@@ -95,8 +100,10 @@ extension DashboardModel {
         let needsLoading = cached?.sources.areOutdated ?? true
         guard needsLoading, FileVersions.canReload(path) else { return cached?.result }
 
+        // The sources are the file and the modules that it imports.
         var sources = FileVersions(file.declarations?.paths ?? [])
         let seed = clusters.first.scenario.seed
+        // `compute` throws only if it is interrupted. A mistake in the file is in the `Result`.
         let result = try? compute(watching: sources) { _ in
             Result { () throws(ProtocolFailure) in try ProtocolFile.load(path, seed: seed) }
         }
@@ -107,8 +114,10 @@ extension DashboardModel {
         case .success(let saved):
             sources.add(saved.declarations?.paths ?? [])
         case .failure(let failure):
-            // The folder changes when a module that was missing is created.
-            sources.add([failure.path, path.pathParts.folder + "."])
+            // The file may import a module that does not exist yet. Creating that module changes
+            // the folder, so the folder is watched too.
+            let folder = path.pathParts.folder + "."
+            sources.add([failure.path, folder])
         }
         loadedFiles[path] = LoadedFile(sources: sources, result: result)
         return result
@@ -134,17 +143,22 @@ extension DashboardModel {
             clusters.first.comparisons.facts.closedChange = change
         }
         shownWarnings = []
-        noteReplay(with: files)
+        discardDetailsOfOldCode()
+        resetMode(for: files)
         return true
     }
 
-    /// Discards everything that was derived from the runs before they got these protocol `files`.
-    private mutating func noteReplay(with files: [ProtocolFile?]) {
+    /// Discards the parts of the screen's state that refer to events of the runs before a replay.
+    private mutating func discardDetailsOfOldCode() {
         state.run.views.spread.forecasts = []
         state.run.cluster.fileStatus.failure = nil
         state.run.views.log = LogBrowser(filter: state.run.views.log.filter)
         state.run.views.messages.deselect()
+    }
 
+    /// Resets the mode after a replay with `files`. A race gets those files and forgets its
+    /// results. Any other mode becomes a new playground.
+    private mutating func resetMode(for files: [ProtocolFile?]) {
         guard case .race(var racing) = state.run.mode else {
             state.run.mode = .playground(PlaygroundMode())
             return
@@ -172,7 +186,8 @@ extension Scenario {
 extension BroadcastProtocol {
     /// Returns the protocol with `file` in place of its file, if both exist.
     func replacingFile(with file: ProtocolFile?) -> BroadcastProtocol {
-        guard let file, traits.file != nil else { return self }
+        let isDefinedByFile = traits.file != nil
+        guard let file, isDefinedByFile else { return self }
         var replaced = self
         replaced.rule = DisseminationRule(file)
         return replaced

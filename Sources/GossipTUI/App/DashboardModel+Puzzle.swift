@@ -5,10 +5,12 @@ import Lessons
 /// Playing a puzzle of a lesson.
 ///
 /// In a puzzle, a key that would change the running cluster is a *move* instead. The moves so far
-/// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once.
+/// make an `Attempt`. Every move starts the run again, and the new attempt is graded at once. An
+/// attempt's `line` is its moves as text, separated by commas, which is how it is saved.
 extension DashboardModel {
-    /// Handles `effect` if it belongs to the puzzle that `previous` shows. Returns false if it does
-    /// not.
+    /// Handles `effect` and returns true, if a puzzle was on the screen and the effect has a
+    /// special meaning there. `previous` is the screen's state before the action that led to the
+    /// effect.
     mutating func playPuzzle(_ effect: Effect, from previous: RunState) -> Bool {
         guard var shown = previous.mode.chapter, let puzzle = shown.puzzle,
             let current = shown.attempts?.current.attempt
@@ -20,23 +22,21 @@ extension DashboardModel {
             switch request {
             case .replay: show(shown)
             case .undo:
-                guard shown.attempts?.undo() == true else {
-                    throw ValidationError("there is no move to undo")
-                }
+                let hasUndone = shown.attempts?.undo() ?? false
+                guard hasUndone else { throw ValidationError("there is no move to undo") }
                 showAttempt(of: shown)
             case .share:
                 guard !current.moves.isEmpty else { throw ValidationError("make a move first") }
                 announce(share(Self.command(for: current, in: shown)))
             case .move(let move):
-                guard let grade = try grade(move, after: current, at: puzzle, in: shown) else {
-                    break
+                if let grade = try grade(move, after: current, at: puzzle, in: shown) {
+                    shown.attempts?.add(grade, at: puzzle)
+                    showAttempt(of: shown)
                 }
-                shown.attempts?.add(grade, at: puzzle)
-                showAttempt(of: shown)
             }
         } catch {
-            // The request is refused. Restore the screen, because a typed setting has already reset
-            // it for a new run.
+            // The request is refused. Restore the screen's state, because an action such as a typed
+            // setting has already reset it for a new run. Only a half-drawn link is not restored.
             state.run = previous
             state.run.selection.linkStart = nil
             announce(Notice("\(error)".replacing("\n", with: " ")))
@@ -75,22 +75,28 @@ extension DashboardModel {
         case .puzzle(.replay): return .replay
         case .puzzle(.undo): return .undo
         case .share: return .share
+        // Go back to the attempt without moves.
         case .puzzle(.reset): return .move { puzzle, _ in puzzle.untouched }
         case .puzzle(.add(let moves)):
             return .move { puzzle, current in try puzzle.attempt(current.line + "," + moves) }
+        // The puzzle does not allow the action. The error tells the user what it allows.
         case .puzzle(.refuse):
             return .move { puzzle, _ in throw ValidationError(puzzle.restriction) }
+        // A setting that would start a new run. The attempt gets the setting, but keeps its seed.
         case .restart(let scenario):
             return .move { puzzle, current in
                 try puzzle.attempt(current, changedTo: scenario.seeded(current.scenario.seed))
             }
         case .commands(let commands):
             return .move { puzzle, current in
-                try commands.reduce(current) { try puzzle.attempt($0, applying: $1) }
+                try commands.reduce(current) { attempt, command in
+                    try puzzle.attempt(attempt, applying: command)
+                }
             }
         case .message(.alter(let command)):
-            let move = try addressedByLink(command)
-            return .move { puzzle, current in try puzzle.attempt(current, applying: .message(move))
+            let linkCommand = try addressedByLink(command)
+            return .move { puzzle, current in
+                try puzzle.attempt(current, applying: .message(linkCommand))
             }
         case .quit, .seek, .step, .stepBack, .advance, .message, .hideEarlierRun, .closeComparison,
             .open, .start, .replay, .endRace, .openLesson, .showMinimalRun, .popRun, .export,
@@ -113,22 +119,25 @@ extension DashboardModel {
     private mutating func showAttempt(of chapter: ChapterState) {
         let known = state.run.mode.chapter?.knownGrades ?? []
         var shown = chapter
+        // Close the chapter's additional text, if the user had opened it.
         shown.showsMore = false
         show(shown)
         state.notice.clear()
 
         guard let puzzle = shown.puzzle, let attempts = shown.attempts else { return }
 
-        // Save the attempt in the user's progress, as the best solution too if it is that.
+        // Save the attempt in the user's progress.
         updateRecord(of: shown) { record in
             record.attempt = attempts.current.attempt.line
+
+            // If it is the best solution so far, and not saved yet, save it as that too.
             guard let best = attempts.best, best == attempts.current,
                 best.attempt.line != record.best
             else { return }
 
-            // Another dashboard may have saved a better solution.
-            let stored = Grade.of(record.best, in: chapter.chapter, known: known)
-            if best.beats(stored, in: puzzle) {
+            // Another dashboard that shares the file may have saved a better solution meanwhile.
+            let savedGrade = Grade.of(record.best, in: chapter.chapter, known: known)
+            if best.beats(savedGrade, in: puzzle) {
                 record.isDone = true
                 record.best = best.attempt.line
             }

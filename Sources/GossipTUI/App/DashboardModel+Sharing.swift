@@ -8,30 +8,38 @@ extension DashboardModel {
     /// Copies a shell command to the clipboard, and returns a notice that shows it. That is the
     /// `given` command or, if it is nil, the command that repeats the run.
     mutating func share(_ given: String?) -> Notice {
-        if given == nil { clusters.reachRoundTime(of: state) }
+        if let given { return copyToClipboard(SharedCommand(given)) }
 
+        // The command may contain the present time, and a round time keeps it short.
+        clusters.reachRoundTime(of: state)
         do {
-            let command =
-                try given.map { SharedCommand($0) }
-                ?? clusters.first.command(in: state.preferences.challenge)
-            copiedText = command.text
-            return .long([command.text, command.remark].compactMap(\.self).joined(separator: " "))
+            return copyToClipboard(try clusters.first.command(in: state.preferences.challenge))
         } catch {
+            // A long run is stored in a session file for the command, and writing it has failed.
             return .long("the run is too long for a line, and \(error)")
         }
     }
 
-    /// Writes the file at `path`, or files of all kinds if it is nil.
+    private mutating func copyToClipboard(_ command: SharedCommand) -> Notice {
+        copiedText = command.text
+        return .long([command.text, command.remark].compactMap(\.self).joined(separator: " "))
+    }
+
+    /// Exports the run to the file at `path`. If `path` is nil, it writes a file of each kind, such
+    /// as a screenshot, a recording of the screen and a table of metrics.
     mutating func export(to path: String?) -> Notice {
+        // The recording of the last minute ends with the present screen.
         let screen = render(state)
         replayBuffer.recordLast(screen, in: state.shownTheme)
 
-        // With several clusters, as in a race, the table lists them all by name.
+        // The table is made from a run's `stretches`, its statistics so far. With several clusters,
+        // as in a race, it lists them all by name. A single cluster has no name.
         let run = clusters.first
         var table = MetricsTable(run.stretches)
         let names = state.run.mode.behavior.clusterNames
         if !names.isEmpty { table = MetricsTable(clusters.all.map(\.stretches), names: names) }
 
+        // `exportedFiles` were written by earlier exports of this session, and may be overwritten.
         let exports = Exports(
             screen: screen, session: run.session(in: state.preferences.challenge),
             report: run.report, table: table,

@@ -4,14 +4,16 @@ import Formats
 /// The advice for a user who wants to undo a change of the running cluster. The key that returns to
 /// the previous run cannot do that, because such a change begins no new run.
 extension DashboardModel {
-    /// The key or command that takes back the latest change, or else the command that resets all.
+    /// A sentence that names the key or command that takes back the latest change. If there is
+    /// none, it names the command that discards all changes.
     var adviceOnUndoing: String {
         let context = state.context
         guard let (command, scenario) = latestUndo else {
             return "to discard all changes, type \(context.typing("reset"))"
         }
 
-        // If the key for the previous topology has the same effect, suggest it instead of a line.
+        // A pair of keys steps through a list of topologies, which includes the user's `own`. If
+        // one step back has the same effect as the command, suggest that key instead.
         let previous = scenario.topology(offset: -1, own: state.run.exploration.topologies.own)
         if command == .change(.overlay(previous)) {
             let key = context.keys.label(for: .cluster(.previousTopology))
@@ -20,27 +22,29 @@ extension DashboardModel {
         return "to undo your last change, type \(context.typing(command.line(over: scenario)))"
     }
 
-    /// The command that undoes the latest setting or fault of links, with the scenario to which it
-    /// applies; nil if there is no such command.
-    ///
-    /// It reads the run's commands in order, and each change or fault replaces the answer so far.
+    /// The command that undoes the latest change of a setting, or the latest fault of links, and
+    /// the present scenario, to which it applies. Nil if there is no such command.
     private var latestUndo: (command: LiveCommand, scenario: Scenario)? {
         let session = clusters.first.session
         var scenario = session.scenario
         var undo: LiveCommand?
 
+        // Go through the run's commands in order, and keep the undo of the latest.
         for entry in session.entries {
             switch entry.liveCommand {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
-                // A change without an inverse, such as the steady load that comes with a new batch
-                // interval, leaves the answer as it is.
+                // The inverse leads from `scenario` back to `before`. A change without an inverse
+                // is skipped, such as the new load that the dashboard adds to a new batch interval.
                 if let inverse = before.liveChanges(from: scenario)?.first {
                     undo = .change(inverse)
                 }
+            // A fault of links is undone by healing them. Other faults have no undo.
             case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
+            // No undo is offered for these, nor for an older change, which is no longer the latest.
             case .partition, .heal, .healLinks, .restart, .resume: undo = nil
+            // These change neither the settings nor the faults.
             case .broadcast, .message: break
             }
         }

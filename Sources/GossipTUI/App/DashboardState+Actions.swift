@@ -7,6 +7,10 @@ import Lessons
 /// An `Action` is the meaning of a key, a click or a typed line. The state changes only what the
 /// screen shows. Its `ActionResult` may have a notice for the user, and an `Effect` on clusters or
 /// files, which `DashboardModel` then performs.
+///
+/// The *mode* is the activity, such as free play, a race or a lesson. The *view* is the set of
+/// panes on the screen. There is always a selected node, but the map highlights it only once it is
+/// *marked*.
 extension DashboardState {
     /// Applies `action`, and shows its notice in place of the last. The model performs its effect.
     mutating func perform(_ action: Action, at now: ContinuousClock.Instant) -> ActionResult {
@@ -14,8 +18,9 @@ extension DashboardState {
         if action == .display(.redraw) { return .done }
 
         let result = apply(action)
-        // A command that the notice suggests stays in sight while the user types it.
-        if input.popup.commandLine != nil, result == .done {
+        // A notice may advise the user to type a command. That advice stays in sight during typing.
+        let isTypingCommand = input.popup.commandLine != nil
+        if isTypingCommand, result == .done {
             notice.keepOnlyAdvice()
         } else {
             notice.show(result.response, at: now)
@@ -23,7 +28,8 @@ extension DashboardState {
         return result
     }
 
-    /// Applies `action`. The mode gets it first, and then, unless it is refused, the view.
+    /// Applies `action`. First the mode may handle it in its own way, then it may be refused, and
+    /// then the view may handle it. Otherwise it has its usual meaning.
     mutating func apply(_ action: Action) -> ActionResult {
         if let result = run.mode.behavior.respond(to: action, in: &self) { return result }
         if let reason = context.refusal(of: action) { return .notice(reason) }
@@ -55,28 +61,38 @@ extension DashboardState {
         return .done
     }
 
-    /// Closes one thing, the first of these that is open: a popup, a half-made link, the selected
-    /// message, the uplink pane, the chosen node's path, the run that a change in the past has
-    /// replaced, the zoom, and last of all the mode.
+    /// Closes one thing: the first, in the order below, that is open. If nothing is, the mode
+    /// decides what to close.
     private mutating func close() -> ActionResult {
         if input.popup.isOpen {
             input.popup = .closed
             return .done
         }
-        if run.selection.linkStart.take() != nil { return .notice("no link is changed") }
 
-        // After a rewind, the selected message may not have been sent yet. It is deselected too,
-        // but nothing visible has then been closed, so the key goes on to the next thing.
+        // The user has chosen only one end of a link.
+        if run.selection.linkStart != nil {
+            run.selection.linkStart = nil
+            return .notice("no link is changed")
+        }
+
+        // Deselect the message. After a rewind, a selected message may not have been sent yet, and
+        // is then not on the screen. The user would see no effect, so the next thing is closed too.
         let showsMessage = run.selectedMessage != nil
         run.views.messages.deselect()
         if showsMessage { return .done }
 
+        let isPathChosen = run.cluster.details.path?.isChosen ?? false
+        let hasEarlierRun = run.cluster.details.earlierRun != nil
+
         if run.views.mainPane == .uplink {
+            // Leave the pane with a node's queue of outgoing messages.
             run.views.current = .map
-        } else if run.cluster.details.path?.isChosen == true, run.views.spread.followsSelection {
+        } else if isPathChosen, run.views.spread.followsSelection {
+            // Stop showing the path by which the value reached the selected node.
             run.views.spread.followsSelection = false
-        } else if run.cluster.details.earlierRun != nil {
-            // A comparison that covers the earlier run closes first.
+        } else if hasEarlierRun {
+            // After a change in the past, the charts also show the run that it has replaced. Hide
+            // that run, or first the comparison that is shown in its place.
             if let comparison = run.cluster.comparison, comparison.coversEarlierRun {
                 return .perform(.closeComparison(comparison.change.id))
             }
@@ -96,13 +112,16 @@ extension DashboardState {
     }
 
     mutating func select(_ action: SelectionAction) -> ActionResult {
-        // A marked node may get a pane of its own, which moves the nodes on the map.
+        // Mark the node before the geometry is computed. A marked node may get a pane beside the
+        // map, which moves the nodes, and `neighbor` must find the next node in that new layout.
         if case .move = action { run.selection.isMarked = true }
         let geometry = ScreenGeometry(state: self)
         return run.selection.apply(action, in: context, &run.views, neighbor: geometry.neighbor)
     }
 
     private mutating func controlTime(_ action: TimeAction) -> ActionResult {
+        // In the uplink pane, a step of the default length (nil) goes to the next or the previous
+        // value in the selected node's queue.
         if stepsThroughUplink {
             let node = run.selection.node
             if action == .step(nil) { return run.clock.stepInUplink(of: node, in: context) }
@@ -162,7 +181,7 @@ extension DashboardState {
             return .notice(
                 "a link needs two nodes: \(keys.label(for: .cluster(.addNode))) adds one")
         }
-        if let refusal = context.whileRunning(.commands([])).notice { return .notice(refusal) }
+        if let reason = refusalOfAnyCommand { return .notice(reason) }
 
         // The user needs the map, to choose the other end.
         run.selection.linkStart = node
@@ -170,6 +189,10 @@ extension DashboardState {
         input.popup = .closed
         return .done
     }
+
+    /// The reason why the run takes no more commands, such as that it is over; nil if it takes
+    /// them. It is found by asking about an empty list of commands.
+    private var refusalOfAnyCommand: String? { context.whileRunning(.commands([])).notice }
 
     /// Starts or stops the search for the settings with the best trade-off of cost and latency.
     private mutating func toggleParetoSearch() -> ActionResult {
@@ -190,6 +213,7 @@ extension DashboardState {
     private func enterLesson(_ action: LessonAction) -> ActionResult {
         switch action {
         case .chapter(let index):
+            // Without an index, continue where the user left off.
             let latest = preferences.catalog.resumption
             guard let index else { return .perform(.openLesson(latest)) }
             return .perform(.openLesson(LessonStep(latest.lesson, index: index)))

@@ -5,8 +5,13 @@ import Formats
 /// Copying the moment shown from the clusters into the state, once for each frame.
 ///
 /// The steps build on each other: the snapshot comes first, then the comparison of the latest
-/// change, then the *focus* (the value that the map follows), and last the details about that
-/// value. A *control run* repeats the values since a change without the change, for the comparison.
+/// change, then the value that the map shows, and last the details about that value.
+///
+/// * The map shows `selection.value`. That is the `followedValue` if the user has asked for one,
+///   and otherwise the `focus`, which the dashboard chooses.
+/// * A *demonstration* is a value that shows the effect of the user's latest command.
+/// * A *control run* is a hidden run without the latest change, for the comparison.
+/// * *Rivals* are the clusters beside the first, in a race or a lesson.
 extension DashboardState {
     /// Takes the latest snapshot and details from the clusters, and waits for a control run.
     mutating func updateState(from clusters: Clusters) {
@@ -22,18 +27,24 @@ extension DashboardState {
         let previousTime = run.cluster.snapshot.now
         let previousDemonstration = run.cluster.demonstration
 
+        // A snapshot has only the newest values: enough for one in each column of the screen.
+        let recentValueCount = max(columns, demonstrationDepth)
         run.cluster.snapshot = clusters.first.snapshot(
-            columns: max(columns, demonstrationDepth), including: run.selection.followedValue)
+            columns: recentValueCount, including: run.selection.followedValue)
+        updateRivalsAndRealNodes(from: clusters)
         updateMode(from: clusters)
         updateComparison(from: &clusters, runningControlWhile: shouldContinue)
 
-        // A race's load test is visible only in the statistics, and so is its failure.
+        // A protocol file may also fail in `trial`, the load test of a race. Only the statistics
+        // view shows that test, so only that view shows its failure.
         let showsLoadTest = run.views.current == .statistics
         show(clusters.failure ?? (showsLoadTest ? clusters.trial?.failure : nil))
 
         updateFocus(since: previousTime, after: previousDemonstration)
         updateDetails(from: clusters)
         run.cluster.timeline = clusters.timeline
+
+        // Note which of the features that the dashboard suggests to a new user have been seen.
         preferences.seenSteps.formUnion(TourStep.shown(in: run))
     }
 
@@ -47,8 +58,8 @@ extension DashboardState {
             run.selection.moveFocus(in: context, at: run.clock.speed, after: demonstration)
         }
 
-        // Unless the user follows a value, the mode has the last word. A followed value moves on
-        // with the focus, unless it is pinned.
+        // If the user follows no value, the mode may override the focus, as a race does with its
+        // latest value. A followed value moves on with the focus, unless the user has pinned it.
         if run.selection.followedValue == nil {
             run.selection.focus = run.mode.behavior.focus(in: run)
         } else if !run.selection.isPinned {
@@ -73,14 +84,18 @@ extension DashboardState {
     private mutating func updateDetails(from clusters: Clusters) {
         run.cluster.details = clusters.first.details(for: self)
         let printed = clusters.first.printedEntries(among: run.cluster.details.entries, for: self)
+        // `fileStatus` is a copy-on-write box, which even an equal assignment may copy.
         if printed != run.cluster.fileStatus.printed { run.cluster.fileStatus.printed = printed }
 
+        // A trail marks a message that was too quick to be seen in flight.
         let times = run.clock.pictureSpeed.trailTimes
         let value = run.selection.value
         run.cluster.details.trails = clusters.all.map {
             $0.history.run.trails(times, following: value)
         }
 
+        // For each rival, add the value's arrivals, and the arrival that got it across a healed
+        // cut. A lesson also shows which nodes the rival's failure detector considers alive.
         for rival in clusters.rivals {
             let arrivals = run.selection.value.flatMap(rival.arrivals)
             run.cluster.details.rivalArrivals.append(arrivals)
@@ -90,6 +105,8 @@ extension DashboardState {
             run.cluster.details.crossings.append(arrivals.flatMap(rival.crossing))
         }
 
+        // The view of the broadcast tree needs a forecast of the finished tree, for a steady
+        // layout.
         if run.views.showsSpread {
             run.views.spread.updateForecasts(from: clusters, for: run.shownValue)
         } else {
@@ -97,8 +114,9 @@ extension DashboardState {
         }
     }
 
-    /// The number of newest values that the snapshot needs for the demonstration. Under load, its
-    /// value stays in the picture while many newer values begin.
+    /// The number of newest values that the snapshot needs for the demonstration. Under load, many
+    /// newer values begin while the demonstration's value is still on the map, and would push it
+    /// out of the snapshot. It is 0 if that value is no longer needed.
     private var demonstrationDepth: Int {
         guard let shown = run.cluster.demonstration, let value = shown.value,
             value == run.selection.focus || shown.isBeingRepaired
@@ -117,24 +135,30 @@ extension DashboardState {
         if let node = failure?.occasion?.node { run.selection.mark(node) }
     }
 
-    /// Takes the rivals and the real nodes, and lets the mode follow them.
-    private mutating func updateMode(from clusters: Clusters) {
+    /// Takes the snapshots of the rivals, and the status of real nodes.
+    private mutating func updateRivalsAndRealNodes(from clusters: Clusters) {
         let rivals = clusters.rivals.map {
             $0.snapshot(columns: columns, including: run.selection.followedValue)
         }
-        // The placeholders of a chapter stay until its clusters have started.
-        let awaitsRivals = rivals.isEmpty && !run.mode.behavior.clusterNames.isEmpty
+        // A chapter may be on the screen before its clusters have started. The state then has
+        // placeholders for its rivals, which must stay.
+        let modeHasRivals = !run.mode.behavior.clusterNames.isEmpty
+        let awaitsRivals = modeHasRivals && rivals.isEmpty
         if !awaitsRivals { run.cluster.rivals = rivals }
-        run.cluster.realNodes = clusters.first.realNodes(for: self)
 
+        run.cluster.realNodes = clusters.first.realNodes(for: self)
+    }
+
+    /// Updates the results of a race, or notes whether the run of a lesson's chapter has ended.
+    private mutating func updateMode(from clusters: Clusters) {
         switch run.mode {
         case .intro, .playground, .minimalRun: break
         case .race(var racing):
-            guard !rivals.isEmpty else { break }
+            guard !clusters.rivals.isEmpty else { break }
             let runs = clusters.all
             let faults = runs.flatMap(\.faultPeriods)
-            racing.race.course.follow(run.cluster.snapshots, faults: faults) { side, value in
-                runs[side].arrivals(of: value)
+            racing.race.course.follow(run.cluster.snapshots, faults: faults) { index, value in
+                runs[index].arrivals(of: value)
             }
             run.mode = .race(racing)
         case .lesson(var lesson):

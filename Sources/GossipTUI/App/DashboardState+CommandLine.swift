@@ -31,10 +31,10 @@ extension DashboardState {
         } catch {
             input.reject(line)
 
-            // The correction runs its guesses, but a guess must neither read a file nor start a
-            // program. So none is accepted if the line names a file.
-            let words = Command.words(of: line.replacing("=", with: " ")).dropFirst()
-            let namesFile = words.contains {
+            // `CommandCorrection` tests each similar line by running it. A mere guess must not read
+            // a file or start a program, so no guess is run if an argument names a file.
+            let arguments = Command.words(of: line.replacing("=", with: " ")).dropFirst()
+            let namesFile = arguments.contains {
                 BareWord.isProtocolFile($0) || LineFile.exists(at: $0)
             }
             return CommandCorrection(of: line, in: context).refusal(after: error) { guess in
@@ -54,16 +54,15 @@ extension DashboardState {
         let words = Command.words(of: line)
         try Self.checkFiles(namedBy: words)
 
-        // Three kinds of line are handled before `TypedCommand` sees them. The first two only
-        // confirm a present setting, so that the dashboard no longer changes it by itself.
-        if run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"] {
-            run.exploration.defersAntiEntropy = false
-            return .notice("anti-entropy stays off, also after a fault")
-        }
-        if let result = keepPace(namedBy: words) { return result }
+        // Three kinds of line are handled before `TypedCommand` sees them. The first two change no
+        // setting. They confirm a setting that the dashboard would otherwise change by itself
+        // later.
+        if let result = keepAntiEntropyOff(ifConfirmedBy: words) { return result }
+        if let result = keepPace(ifConfirmedBy: words) { return result }
         if let result = try replay(setting: words) { return result }
 
-        // Real nodes have no protocol settings, so no file is started for them.
+        // Parsing the line would start the protocol file that it names. So refuse it now if the
+        // protocol cannot be set anyway, as with real nodes.
         if words.contains(Setting.protocolFile.name),
             let reason = context.refusal(of: .protocolSettings)
         {
@@ -72,10 +71,11 @@ extension DashboardState {
 
         let snapshot = run.cluster.snapshot
         let scenario = snapshot.scenario
-        let nodes = run.cluster.realNodes.map { _ in
-            NodeResolver(scenario, realNodes: snapshot.names)
-        }
-        // A line that tunes anti-entropy while it is still off also switches it on.
+        let hasRealNodes = run.cluster.realNodes != nil
+        let nodes = hasRealNodes ? NodeResolver(scenario, realNodes: snapshot.names) : nil
+
+        // A line that tunes anti-entropy while it is still off also switches it on. The line is
+        // then applied to `repair.scenario`, the present scenario with anti-entropy.
         let repair = run.exploration.antiEntropy(tunedBy: words, in: context)
         guard
             let action = try TypedCommand.action(
@@ -103,14 +103,27 @@ extension DashboardState {
         }
     }
 
-    /// Makes the clients' present pace the user's choice, if the `words` only repeat it. Returns
-    /// nil for any other words.
-    private mutating func keepPace(namedBy words: [String]) -> ActionResult? {
-        let scenario = run.cluster.snapshot.scenario
-        guard !run.exploration.hasChosenPace, words.count == 2,
-            Setting.paceNames.contains(words[0]),
-            (try? scenario.changed(by: words)) == scenario
+    /// Stops the dashboard from switching anti-entropy on at the first fault, if the `words` say
+    /// that it is off. Returns nil for any other words, or if the dashboard would not do that
+    /// anyway.
+    private mutating func keepAntiEntropyOff(ifConfirmedBy words: [String]) -> ActionResult? {
+        guard run.exploration.awaitsAntiEntropy(in: context), words == ["gossip-mode", "none"]
         else { return nil }
+
+        run.exploration.defersAntiEntropy = false
+        return .notice("anti-entropy stays off, also after a fault")
+    }
+
+    /// Stops the dashboard from changing the *pace*, the rule by which clients send new values, if
+    /// the `words` set the pace that the clients already have. Returns nil for any other words.
+    private mutating func keepPace(ifConfirmedBy words: [String]) -> ActionResult? {
+        let isNameAndValue = words.count == 2
+        guard !run.exploration.hasChosenPace, isNameAndValue, Setting.paceNames.contains(words[0])
+        else { return nil }
+
+        let scenario = run.cluster.snapshot.scenario
+        let changesNothing = (try? scenario.changed(by: words)) == scenario
+        guard changesNothing else { return nil }
 
         run.exploration.hasChosenPace = true
         return .notice("this load now stays when the batch interval changes")
@@ -126,16 +139,18 @@ extension DashboardState {
             let notes =
                 snapshot.renamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
             let result = clusterCommands.request(typed, notice: line + notes)
-            if result.effect != nil { run.exploration.noteCommand(Command.words(of: line)) }
+            let isAccepted = result.effect != nil
+            if isAccepted { run.exploration.noteCommand(Command.words(of: line)) }
             return result
         }
 
         guard case .run(.restart(let scenario)) = action else { return apply(action) }
 
-        // The line needs a new run, which the mode starts unless it is refused.
-        let keepsNodes = scenario.overlay.unseeded == snapshot.scenario.overlay.unseeded
-        let refusalOfNodes = keepsNodes ? nil : context.refusal(of: .nodeCount)
-        if let reason = refusalOfNodes ?? context.refusal(of: action) { return .notice(reason) }
+        // The line needs a new run. Another topology is refused where the set of nodes is fixed. A
+        // new seed alone does not count as another topology.
+        let changesTopology = scenario.overlay.unseeded != snapshot.scenario.overlay.unseeded
+        if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
+        if let reason = context.refusal(of: action) { return .notice(reason) }
         return try run.mode.behavior.restart(as: scenario, typed: line, in: &self)
     }
 
@@ -144,22 +159,27 @@ extension DashboardState {
     ///
     /// Throws a `ValidationError` if no file has the settings.
     private func replay(setting words: [String]) throws -> ActionResult? {
-        let assignments = words.filter { $0 != Setting.assignments.name }
+        let setKeyword = Setting.assignments.name
+        let assignments = words.filter { $0 != setKeyword }
+        let isSetCommand =
+            words.first == setKeyword && !assignments.isEmpty
+            && assignments.allSatisfy { $0.contains("=") }
         let scenarios = run.cluster.snapshots.map(\.scenario)
-        guard words.first == Setting.assignments.name, run.mode.traits.isUserRun,
-            !assignments.isEmpty, assignments.allSatisfy({ $0.contains("=") }),
-            let first = scenarios.first(where: { $0.protocolFile != nil })
+        guard isSetCommand, run.mode.traits.isUserRun,
+            let firstWithFile = scenarios.first(where: { $0.protocolFile != nil })
         else { return nil }
 
-        let arguments = assignments.flatMap { [Setting.assignments.name, $0] }
+        // `set a=1 b=2` becomes `set a=1 set b=2`. A scenario that rejects it stays as it is.
+        let arguments = assignments.flatMap { [setKeyword, $0] }
         let changed = scenarios.map { (try? $0.changed(by: arguments)) ?? $0 }
         guard changed != scenarios else {
             // Nothing has changed. If that is because of an error, throw that error now.
-            _ = try first.changed(by: arguments)
+            _ = try firstWithFile.changed(by: arguments)
             return nil
         }
 
-        if changed.count > 1 {
+        let isRace = changed.count > 1
+        if isRace {
             try Contenders.checkFairness(of: changed, called: run.mode.behavior.clusterNames)
         }
         let notice = "replayed with \(assignments.joined(separator: " "))"
@@ -173,6 +193,7 @@ extension DashboardState {
         switch action {
         case .open:
             input.popup = .menu
+            // The row that was selected last time may not exist in the present menu.
             if !menu.parameters.contains(row) { run.views.menuRow = menu.parameters.first ?? row }
         case .choose(let step): run.views.menuRow = menu.row(after: step)
         case .change(let step): return change(row, by: step)
@@ -190,6 +211,8 @@ extension DashboardState {
             return .notice("\(parameter.label) has no \(step > 0 ? "next" : "previous") value")
         }
 
+        // For a change of the running cluster, the notice would repeat the command. The user has
+        // not typed it, so use the words of the menu instead.
         let result = runCommand(parameter.line(setting: value))
         guard case .commands? = result.effect else { return result }
         return .perform(

@@ -1,16 +1,28 @@
 /// The meaning of keys, which depends on the part of the screen that receives them.
+///
+/// `keys.watching` has the bindings of the main screen. The notice, the view, the mode and an open
+/// popup may each give a key another meaning.
 extension DashboardState {
+    /// The number of rows by which Page Up and Page Down move in the settings menu.
+    private static let menuPageRows = 8
+
     /// The keys of the settings menu.
     private static let menuActions: [Key: Action] = [
-        .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-8)),
-        .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(8)),
-        .left: .menu(.change(-1)), "h": .menu(.change(-1)), .right: .menu(.change(1)),
-        "l": .menu(.change(1)), .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
+        // Select a row.
+        .up: .menu(.choose(-1)), "k": .menu(.choose(-1)), .pageUp: .menu(.choose(-menuPageRows)),
+        .down: .menu(.choose(1)), "j": .menu(.choose(1)), .pageDown: .menu(.choose(menuPageRows)),
+        // Step to the setting's previous value.
+        .left: .menu(.change(-1)), "h": .menu(.change(-1)),
+        // Step to its next value.
+        .right: .menu(.change(1)), "l": .menu(.change(1)),
+        // Type a value, or close the menu.
+        .enter: .menu(.typeValue), ":": .menu(.typeValue), .escape: .close,
     ]
 
     /// Returns the action that `key` stands for at the moment; nil if there is none.
     func action(for key: Key) -> Action? {
-        // A damaged screen can be repainted at any time, unless the key could be text.
+        // The key that repaints the screen works even in a popup. It must be a control key for
+        // that, because the user may want to type any other key as text.
         if case .control = key, KeyMap.action(for: key, in: keys.watching) == .display(.redraw) {
             return .display(.redraw)
         }
@@ -29,21 +41,21 @@ extension DashboardState {
     /// The order of the cases matters. The command line takes every key. Pasted text and the mouse
     /// come next, whatever is open. The key that quits comes before the keys of each popup.
     private func boundAction(for key: Key) -> Action? {
-        // The key's meaning apart from popups, modes and views.
-        let usual = KeyMap.action(for: key, in: notice.offeredKeys + keys.watching)
+        // The key's meaning apart from popups, modes and views. Popups fall back on it.
+        let global = KeyMap.action(for: key, in: notice.offeredKeys + keys.watching)
         let isSearchingHelp = input.popup.helpBrowser?.search != nil
 
         return switch (input.popup, key) {
         case (.commandLine(let line), _): line.action(for: key)
         case (_, .paste) where !isSearchingHelp: .input(.refusePaste)
         case (_, .mouse(let mouse)): run.mode.behavior.action(for: mouse, in: self)
-        // This is `usualAction`, unless the mode has keys of its own.
+        // No popup is open. The mode decides, and by default it calls `usualAction`.
         case (.closed, _): run.mode.behavior.action(for: key, in: self)
-        // Only Ctrl-C ends the program while something is open.
-        case _ where usual == .quit && !isSearchingHelp: key == .control("c") ? .quit : .close
-        case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? usual : nil)
-        case (.help(let browser), _): browser.action(for: key, usually: usual)
-        case (.partitionMenu, _): KeyMap.action(for: key, in: keys.partitionMenu) ?? usual
+        // In a popup, a key that would quit only closes the popup. Ctrl-C still quits.
+        case _ where global == .quit && !isSearchingHelp: key == .control("c") ? .quit : .close
+        case (.menu, _): Self.menuActions[key] ?? (run.mode.traits.hasMainKeys ? global : nil)
+        case (.help(let browser), _): browser.action(for: key, usually: global)
+        case (.partitionMenu, _): KeyMap.action(for: key, in: keys.partitionMenu) ?? global
         }
     }
 
@@ -58,11 +70,13 @@ extension DashboardState {
 
     /// Shows as much of the effect of `key` as needs no cluster. Returns true if the key quits.
     ///
+    /// The main loop calls this on its copy of the state while `DashboardModel` is busy simulating.
     /// The model gets the same key later, and its state then replaces this one.
     mutating func preview(_ key: Key) -> Bool {
         guard let action = action(for: key) else { return false }
 
         // Reading a latency map or a protocol file may be slow, so only the model runs such a line.
+        // The preview just closes the command line.
         let slowWords = ["latency-map", "protocol", ".py"]
         let typed = input.popup.commandLine?.text ?? ""
         if action == .input(.runLine), slowWords.contains(where: { typed.contains($0) }) {
@@ -70,22 +84,25 @@ extension DashboardState {
             return false
         }
 
+        // Try the action on a copy. If it concerns only the screen, the copy is the whole result.
         var next = self
         guard let effect = next.perform(action, at: .now).effect else {
             self = next
             return false
         }
 
-        // The action has an effect, which only the model can perform. Take only these changes,
-        // because the others may refer to nodes or runs that the effect has yet to create.
+        // The action has an `Effect`, which only the model can perform. Take only the
+        // changes below. The others may refer to nodes or runs that the effect has yet to create.
         input = next.input
         notice = next.notice
         run.clock.playback = next.run.clock.playback
-        if action == .run(.play) { run.mode = next.run.mode }
+        let endsIntro = action == .run(.play)
+        if endsIntro { run.mode = next.run.mode }
         return effect == .quit
     }
 
-    /// Returns true if `key` makes the runs of the chapter on the screen needless.
+    /// Returns true if `key` leaves the lesson's chapter on the screen, or starts it again. The
+    /// model can then stop simulating that chapter.
     func leavesChapter(by key: Key) -> Bool {
         guard case .lesson = run.mode else { return false }
         return action(for: key).map(LessonMode.leavesChapter) ?? false

@@ -15,8 +15,8 @@ extension DashboardState {
 
     /// Returns the action of the footer key that was clicked; nil if there is none.
     func footerAction(at mouse: Mouse) -> Action? {
-        guard mouse.action == .press, !input.popup.isOpen || input.popup == .menu,
-            mouse.row == ScreenLayout(self).footerRow
+        let isFooterActive = !input.popup.isOpen || input.popup == .menu
+        guard mouse.action == .press, isFooterActive, mouse.row == ScreenLayout(self).footerRow
         else { return nil }
         return Footer(self).action(atColumn: mouse.column, of: columns)
     }
@@ -25,9 +25,12 @@ extension DashboardState {
     /// drag from one node to another adds a link, or cuts the link between them; a drag across
     /// links cuts those links.
     mutating func point(_ mouse: Mouse) -> ActionResult {
-        // Marking the node adds a row with its set of values. Avoid that while the pointer is on a
-        // value, because the row would be taken from the values under the pointer.
-        if geometry.value(at: mouse.point) == nil { run.selection.isMarked = true }
+        // Using the mouse marks the selected node, which highlights it. The pane of values then
+        // needs a row for that node, and has one row less for its list of values. That list must
+        // not change during a click on it, so the node is not marked while the pointer is on a
+        // value.
+        let isOverValue = geometry.value(at: mouse.point) != nil
+        if !isOverValue { run.selection.isMarked = true }
 
         if input.popup == .menu {
             pointInMenu(mouse)
@@ -71,10 +74,12 @@ extension DashboardState {
         let node = geometry.node(at: mouse.point)
         let isOnPicture = geometry.clusterArea?.contains(mouse.point) ?? false
         run.selection.drag.node = node
+        // Only a gesture that starts in the cluster's picture can be a drag.
         run.selection.drag.start = isOnPicture ? mouse : nil
 
         if let node {
             run.selection.node = node
+            // The spread then shows the path by which the value reached this node.
             if run.views.showsSpread { run.views.spread.followsSelection = true }
             return .done
         }
@@ -92,9 +97,9 @@ extension DashboardState {
 
     /// Moves the end of the line that is drawn from the pressed node to the pointer.
     private mutating func moveDrag(to mouse: Mouse) {
-        guard run.selection.drag.node != nil, run.selection.drag.start != nil,
-            let area = geometry.clusterArea
-        else { return }
+        let hasStartedOnNode = run.selection.drag.node != nil && run.selection.drag.start != nil
+        guard hasStartedOnNode, let area = geometry.clusterArea else { return }
+
         run.selection.drag.pointer = mouse.point.relative(to: area)
         run.selection.drag.target = geometry.node(at: mouse.point)
     }
@@ -110,19 +115,22 @@ extension DashboardState {
         let drag = run.selection.drag
         defer { run.selection.drag = Selection.Drag() }
 
-        if drag.start?.point == mouse.point, let message = geometry.message(at: mouse.point) {
+        let isClickInPicture = drag.start?.point == mouse.point
+        if isClickInPicture, let message = geometry.message(at: mouse.point) {
             return .perform(.message(.selectNumber(message.number)))
         }
 
         let node = geometry.node(at: mouse.point)
         if let node, node == drag.node { return click(node) }
 
+        // A gesture that began outside the picture counts as not having moved.
         let start = drag.start?.point ?? mouse.point
         let hasMoved = start != mouse.point
         if run.views.showsSpread, hasMoved {
             return .notice("the spread has no links to edit: drag on the map")
         }
         if let source = drag.node, let node {
+            // Drop a link that the user may have begun with the keyboard.
             run.selection.linkStart = nil
             return clusterCommands.join(source, node)
         }
@@ -134,12 +142,16 @@ extension DashboardState {
         return clusterCommands.cutOrHeal(geometry.linksCrossed(from: start, to: mouse.point))
     }
 
+    /// Handles a click on `node`, which the press has already selected. The mode decides whether a
+    /// click broadcasts a value there, crashes the node, or does nothing more.
     private mutating func click(_ node: NodeID) -> ActionResult {
         // After the key that starts a link, a click chooses its other end.
-        if run.selection.linkStart != nil { return changeCluster(.toggleLink) }
+        let isChoosingLinkEnd = run.selection.linkStart != nil
+        if isChoosingLinkEnd { return changeCluster(.toggleLink) }
 
         return switch run.mode.traits.click {
-        // In the spread, a click shows the node's path, which a new value would replace.
+        // In the spread, a click shows the path of the present value to the node. It must not start
+        // a new value, whose tree would replace that path.
         case .broadcast where !run.views.showsSpread && canStartValue(at: node):
             clusterCommands.broadcast(at: run.selection.node)
         case .crash: changeCluster(.killOrRestart)
@@ -147,8 +159,9 @@ extension DashboardState {
         }
     }
 
-    /// Returns true if a click may broadcast at `node`: the node is running, and no history would
-    /// be replaced.
+    /// Returns true if a click may broadcast at `node`: the node is running, and the run takes
+    /// broadcasts. In the past a click never broadcasts, because that would replace the rest of the
+    /// run.
     private func canStartValue(at node: NodeID) -> Bool {
         !run.cluster.isPast && !run.cluster.isOver
             && run.cluster.snapshot.nodeStates[node.index] == .running

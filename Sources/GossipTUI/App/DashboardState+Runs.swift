@@ -9,13 +9,15 @@ import Text
 ///
 /// A new run has two halves. Here, `run.next(…)` resets the screen's state for it. The clusters are
 /// replaced by `DashboardModel`, usually when it performs the returned `Effect`. `isVariation` says
-/// that the user is still varying the same cluster, so the `Exploration` of it is kept.
+/// that the user is still varying the same cluster. `run.exploration` is then kept, which has the
+/// user's choices about that cluster.
 extension DashboardState {
     mutating func startRun(_ action: RunAction) -> ActionResult {
         switch action {
         case .again: return again(seed: run.cluster.snapshot.scenario.seed)
         case .newSeed: return again(seed: run.cluster.snapshot.scenario.seed &+ 1)
         case .restart(let scenario): return .perform(.restart(scenario))
+        // Open the command line, where the user types the contenders.
         case .toggleRace: return apply(.input(.type("race ")))
         case .race(let scenarios, let names): return start(race: scenarios, names: names)
         case .intro:
@@ -27,7 +29,7 @@ extension DashboardState {
             return .perform(open(preferences.opening), notice: notice)
         case .wave: return startWave()
         case .back: return .perform(.popRun())
-        // Each mode shrinks, or says why it cannot.
+        // The mode has already handled this action if it can search for a minimal failing run.
         case .shrink: return .done
         }
     }
@@ -37,7 +39,8 @@ extension DashboardState {
     /// Starts `cluster` on the map, with its own speed and defaults.
     private mutating func open(_ cluster: OpeningCluster) -> Effect {
         run = run.next(cluster.scenario)
-        run.selection.node = NodeID(cluster.scenario.nodeCount / 2)
+        let middleNode = NodeID(cluster.scenario.nodeCount / 2)
+        run.selection.node = middleNode
         run.clock.speed = cluster.speed
         run.views.current = .map
         run.exploration.defersAntiEntropy = cluster.defersAntiEntropy
@@ -77,16 +80,19 @@ extension DashboardState {
         run = run.next(typed, isVariation: true)
         let words = Command.words(of: line)
         run.exploration.noteCommand(words)
-        // A preset runs in real time, as it does when the program starts with it.
-        if preferences.hasAutomaticSpeed, words.contains("preset") { run.clock.speed = .real }
 
-        // The dashboard may add anti-entropy and a steady load by itself. The notice says so.
+        // A preset runs in real time, as it does when the program starts with it.
+        let isPreset = words.contains("preset")
+        if preferences.hasAutomaticSpeed, isPreset { run.clock.speed = .real }
+
+        // Unless the user has chosen otherwise, the dashboard adds anti-entropy (`repair`) if the
+        // scenario needs it, and adapts the clients' load (`pace`) to batching. The notice says so.
         let repair = run.exploration.defersAntiEntropy ? DeferredAntiEntropy(for: typed) : nil
         var scenario = repair?.scenario ?? typed
         let pace = clusterCommands.pace(for: scenario)
         if let pace { scenario.workload.pace = pace }
 
-        let reductions = words.contains("preset") ? "" : reducedFanouts(in: scenario)
+        let reductions = isPreset ? "" : reducedFanouts(in: scenario)
         var result = ActionResult.perform(
             .restart(scenario),
             notice: "new run: \(line)" + reductions
@@ -107,7 +113,8 @@ extension DashboardState {
             guard case .integer(let old) = setting.value(run.cluster.snapshot.scenario),
                 case .integer(let new) = setting.value(scenario)
             else { continue }
-            if old > highest, new == highest { note += "; \(setting.name) is reduced to \(new)" }
+            let isReduced = old > highest && new == highest
+            if isReduced { note += "; \(setting.name) is reduced to \(new)" }
         }
         return note
     }
@@ -127,12 +134,17 @@ extension DashboardState {
             return .notice(snapshot.names.naming("\(error)"))
         }
 
-        // A removed node leaves the selection to a neighbour, whose number may have gone down.
         let last = NodeID(edited.nodeCount - 1)
-        let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
-        let successor = NodeID(neighbor.index - (neighbor > node ? 1 : 0))
         run = run.next(edited, isVariation: true)
-        run.selection.mark(isAdded ? last : min(successor, last))
+        if isAdded {
+            run.selection.mark(last)
+        } else {
+            // Select a neighbour of the removed node, or else the node that takes its number. The
+            // nodes after the removed node move down by one: without n2, n3 becomes n2.
+            let neighbor = snapshot.neighbors[node.index].first { $0 != node } ?? node
+            let renumbered = neighbor > node ? NodeID(neighbor.index - 1) : neighbor
+            run.selection.mark(min(renumbered, last))
+        }
 
         let name = snapshot.names[node]
         let words =
@@ -145,19 +157,24 @@ extension DashboardState {
     // MARK: The Pareto search
 
     /// Applies the combination of settings that the user has chosen from the results of the Pareto
-    /// search, without a restart if possible.
+    /// search, which looks for the best trade-off between cost and latency. The run is not
+    /// restarted if that can be avoided.
     mutating func runCombination() -> ActionResult {
         guard let choice = paretoSearch.choice else { return .done }
 
         let present = run.cluster.snapshot.scenario
         let scenario = choice.scenario(from: present)
 
-        // The parts of the notice. Beside the name, it has up to 60 columns.
+        // The parts of the notice. The size and the rate are mentioned only if they change.
         let rate = scenario.workload.rate
         let size = scenario.nodeCount == present.nodeCount ? "" : ", \(scenario.nodeCount) nodes"
         let load = size + (rate == present.workload.rate ? "" : ", at \(rate.grouped) requests/s")
         let back = "; \(keys.label(for: .run(.back))) brings yours back"
-        let name = choice.name.count + 60 <= columns ? choice.name : choice.label
+
+        // Use the combination's short label if its full name would make the notice too wide.
+        let columnsForOtherWords = 60
+        let hasRoomForName = choice.name.count + columnsForOtherWords <= columns
+        let name = hasRoomForName ? choice.name : choice.label
 
         guard scenario != present else {
             revealCluster()
@@ -185,14 +202,15 @@ extension DashboardState {
 
     /// Starts a race in slow motion: one cluster for each scenario, all with the same values.
     ///
-    /// The race's statistics come from a separate load test, `RaceTrial`. There, `workload`
-    /// replaces a workload without clients or without a time limit.
+    /// The race's statistics come from a separate load test, `RaceTrial`, which needs clients and a
+    /// time limit. A scenario that lacks either gets `workload` for that test.
     mutating func start(
         race scenarios: [Scenario], names: [String], workload: Workload = Workload()
     ) -> ActionResult {
         let scenarios = scenarios.map { given in
             var scenario = given
-            if given.workload.rate == 0 || given.workload.timeLimit == nil {
+            let suitsLoadTest = given.workload.rate != 0 && given.workload.timeLimit != nil
+            if !suitsLoadTest {
                 scenario.workload = workload
                 scenario.workload.valueSize = given.workload.valueSize
             }
@@ -203,6 +221,7 @@ extension DashboardState {
         input.popup = .closed
         run.views.current = .map
 
+        // The speed suits the cluster in which a value is expected to take longest.
         let times = scenarios.map { max($0.expectedTime(), $0.gossipTime) }
         let race = Race(
             names: names, course: RaceCourse(scenarios), scenarios: scenarios,
@@ -221,11 +240,12 @@ extension DashboardState {
     mutating func show(_ shown: ChapterState) {
         let scenarios = shown.scenes.map(\.scenario)
 
-        // The spread is the view of a value's broadcast tree.
+        // The *spread* is the view of a value's broadcast tree. If the user has opened or closed it
+        // in a puzzle, that choice lasts through the further attempts at the same puzzle.
         var hasSpread = shown.chapter.view.hasSpread || preferences.opensChaptersWithSpread
-        // If the user has opened or closed it, that lasts through the attempts at a puzzle.
-        if case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
-            old.shown.index == shown.index, shown.puzzle != nil
+        let isPuzzle = shown.puzzle != nil
+        if isPuzzle, case .lesson(let old) = run.mode, old.shown.lesson.id == shown.lesson.id,
+            old.shown.index == shown.index
         {
             hasSpread = run.views.showsSpread
         }
@@ -241,7 +261,7 @@ extension DashboardState {
         run.views.messages.scope = .all
     }
 
-    /// Shows a minimal run from its start and slowly.
+    /// Shows a minimal failing run, the result of shrinking, from its start and slowly.
     mutating func show(_ found: MinimalRun, of scenario: Scenario) -> Notice {
         run = run.next(scenario)
         let minimal = MinimalRunMode(run: found)
@@ -267,7 +287,8 @@ extension ParetoSearch.Combination {
         wanted.workload.rate = scenario.workload.rate
         wanted.workload.valueSize = scenario.workload.valueSize
         wanted.broadcastProtocol = scenario.broadcastProtocol
-        if SearchSpace.includes("topology", for: scenario) { wanted.overlay = scenario.overlay }
+        let isTopologySearched = SearchSpace.includes("topology", for: scenario)
+        if isTopologySearched { wanted.overlay = scenario.overlay }
         return wanted
     }
 }
