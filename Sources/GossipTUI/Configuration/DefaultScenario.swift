@@ -7,13 +7,14 @@ import Formats
 ///
 ///     scenario = "--preset maelstrom-grid --topology heap"
 ///
-/// The options of the command line are applied on top of it.
+/// The options of the command line are applied on top of it, by `scenario(with:)`. So there are up
+/// to three layers: `standard`, the options in the file, and the options on the command line.
 struct DefaultScenario: Hashable {
     let scenario: Scenario
-    /// The speed, unless the user chooses another.
+    /// The playback speed, unless the user chooses another.
     let speed: Speed
-    /// True if the options of the configuration file say nothing about anti-entropy.
-    private var leavesAntiEntropyOpen = true
+    /// True if the options in the configuration file make a choice about anti-entropy.
+    private var fileChoosesAntiEntropy = false
 
     /// The built-in opening scenario: one value at a time, slow enough to follow, and without a
     /// time limit.
@@ -27,7 +28,7 @@ struct DefaultScenario: Hashable {
 
 extension DefaultScenario {
     /// Creates a scenario from a line of options, which is split as by a shell. The options change
-    /// the program's own opening scenario.
+    /// the scenario of `standard`.
     ///
     /// Throws a `ValidationError` that says what is expected.
     init(line: String) throws {
@@ -35,49 +36,57 @@ extension DefaultScenario {
         do {
             options = try ScenarioOptions.parse(line.shellWords())
         } catch {
-            // The parser also throws for `--help`, whose text is long and not an error.
-            if ScenarioOptions.exitCode(for: error).isSuccess {
+            // The parser also throws for `--help`. Its message would then be the whole help page.
+            let isHelpRequest = ScenarioOptions.exitCode(for: error).isSuccess
+            if isHelpRequest {
                 throw ValidationError("it must have only options of a scenario")
             }
             throw ValidationError(ScenarioOptions.message(for: error))
         }
 
-        // Options that come from a file, and were not typed, may not start a protocol file.
-        scenario = try options.given.typed(false).interactiveScenario(base: Self.standard.scenario)
+        // Mark the settings as not typed by the user. Only typed settings may start a protocol
+        // file, which is a program.
+        let settings = options.given.typed(false)
+        scenario = try settings.interactiveScenario(base: Self.standard.scenario)
+        // A preset plays in real time, and the opening scenario in slow motion.
         speed = options.presetWasGiven ? .real : .opening
-        leavesAntiEntropyOpen = !Setting.antiEntropyNames.contains(where: options.given.contains)
+        fileChoosesAntiEntropy = options.choosesAntiEntropy
     }
 
-    /// Returns true if `scenario`, which has the command line's `options`, starts without
-    /// anti-entropy and gets it at the first fault. That is so if nobody has chosen anything about
-    /// anti-entropy, and nothing needs it yet.
+    /// Returns true if the dashboard should start `scenario` without anti-entropy, and switch
+    /// anti-entropy on at the first fault. It does so if neither the user nor the protocol has made
+    /// a choice about anti-entropy, and the scenario does not need it from the start.
+    ///
+    /// `scenario` is the result of `scenario(with:)` for the command line's `options`.
     func defersAntiEntropy(in scenario: Scenario, with options: ScenarioOptions) -> Bool {
-        let isChosenByUser =
-            !leavesAntiEntropyOpen
-            || Setting.antiEntropyNames.contains(where: options.given.contains)
+        let isChosenByUser = fileChoosesAntiEntropy || options.choosesAntiEntropy
         if isChosenByUser { return false }
 
         let traits = scenario.broadcastProtocol.traits
         let isChosenByProtocol = traits.tuning.hasOwnDefaults || traits.recovery.isBuiltIn
         if isChosenByProtocol || scenario.needsAntiEntropy { return false }
 
-        // If the protocol has no fan-out of its own, `--fanout` may be that of anti-entropy.
+        // If the protocol has no fan-out of its own, `--fanout` may mean the fan-out of
+        // anti-entropy, which is a choice too.
+        let protocolHasFanout = scenario.broadcastProtocol.rule.fanout != nil
         let mayHaveChosenGossipFanout =
-            options.given.contains(Setting.fanout.name)
-            && scenario.broadcastProtocol.rule.fanout == nil
+            options.given.contains(Setting.fanout.name) && !protocolHasFanout
         return !mayHaveChosenGossipFanout
     }
 
-    /// Returns the scenario with the command line's options applied to it. A preset replaces it.
+    /// Returns the default scenario, changed by the command line's `options`. A preset among the
+    /// options replaces the whole scenario.
     ///
     /// Throws a `ValidationError` if the options do not fit.
     func scenario(with options: ScenarioOptions) throws -> Scenario {
         do {
             return try options.given.interactiveScenario(base: scenario)
         } catch {
-            // If the options are also wrong without the configuration file, this line throws an
-            // error that does not blame the file.
+            // Find out what is to blame. If the options are also wrong on top of `standard`, this
+            // line throws their error as it is.
             _ = try options.scenario(base: Self.standard.scenario)
+
+            // The options only conflict with the configuration file, so the error mentions it.
             throw ValidationError(
                 "\(error) The rest of the scenario is the configuration file's: '--no-config' and "
                     + "'--preset' leave it out.")
@@ -85,11 +94,19 @@ extension DefaultScenario {
     }
 }
 
+extension ScenarioOptions {
+    /// True if one of the options makes a choice about anti-entropy.
+    fileprivate var choosesAntiEntropy: Bool {
+        Setting.antiEntropyNames.contains(where: given.contains)
+    }
+}
+
 extension Scenario {
-    /// Returns true if the user has chosen the pace at which clients broadcast: by the command
-    /// line's `options`, or by a scenario with a value interval, which the dashboard never opens
-    /// with by itself.
+    /// Returns true if the user has chosen the pace at which clients broadcast. `options` are those
+    /// of the command line.
     func hasChosenPace(with options: ScenarioOptions) -> Bool {
-        workload.valueInterval != nil || Setting.paceNames.contains(where: options.given.contains)
+        // The built-in opening scenario has no value interval, so an interval is the user's choice.
+        let hasValueInterval = workload.valueInterval != nil
+        return hasValueInterval || Setting.paceNames.contains(where: options.given.contains)
     }
 }

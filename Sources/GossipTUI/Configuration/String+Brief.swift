@@ -1,4 +1,8 @@
 extension String {
-    /// The text, cut after 60 characters, for quoting it in an error about the configuration file.
-    var brief: String { count > 60 ? "\(prefix(60))…" : self }
+    /// The text, shortened with an ellipsis if it is long. Errors about the configuration file use
+    /// it to quote what the user wrote.
+    var brief: String {
+        let maxLength = 60
+        return count > maxLength ? "\(prefix(maxLength))…" : self
+    }
 }

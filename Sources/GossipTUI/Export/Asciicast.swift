@@ -14,13 +14,14 @@ import JSON
 ///
 /// The encoder remembers the previous screen, so that an event usually holds only what has changed.
 struct Asciicast {
-    /// The pattern by which an earlier recording is recognized, so that it may be replaced.
+    /// The start of our own recordings, in which `%` stands for a number. It tells them from the
+    /// user's other files, which a new recording must not overwrite.
     static let kind = FileKind(start: #"{"version":2,"width":%,"height":%,"title":"GossipTUI"}"#)
 
     /// The escape sequences that hide the cursor, reset the colours and clear the screen.
     private static let clearScreen = "\u{1b}[?25l\u{1b}[0m\u{1b}[2J"
 
-    /// The current picture of the player; nil before the first one.
+    /// The screen that a player shows after the events so far; nil before the first screen.
     private var shown: (canvas: Canvas, theme: Theme)?
 
     /// Returns the first line of a recording, without its line break.
@@ -35,6 +36,7 @@ struct Asciicast {
 
     /// One line of a recording, after the header.
     struct Event: Hashable {
+        /// The time in seconds.
         let time: Double
         /// `o` for output, `r` for a new size.
         let kind: String
@@ -50,8 +52,8 @@ struct Asciicast {
         }
     }
 
-    /// Returns the events that make the player show `canvas`; empty if it does already. `time` is
-    /// in seconds.
+    /// Returns the events that turn the previous screen into `canvas`, and remembers `canvas` for
+    /// the next call. There are no events if nothing has changed. `time` is in seconds.
     mutating func events(showing canvas: Canvas, in theme: Theme, at time: Double) -> [Event] {
         let previous = shown?.canvas
         let isSameTheme = shown?.theme == theme
@@ -60,7 +62,8 @@ struct Asciicast {
 
         var events: [Event] = []
         let isSameSize = previous?.columns == canvas.columns && previous?.rows == canvas.rows
-        if previous != nil && !isSameSize {
+        let isFirstScreen = previous == nil
+        if !isFirstScreen && !isSameSize {
             events.append(Event(time: time, kind: "r", data: "\(canvas.columns)x\(canvas.rows)"))
         }
 
@@ -74,10 +77,11 @@ struct Asciicast {
         return events + [Event(time: time, kind: "o", data: output)]
     }
 
-    /// Returns the same events as lines without line breaks. For the first screen, the header comes
-    /// before them.
+    /// Does the same as `events(showing:in:at:)`, but returns the lines for the file, without line
+    /// breaks. For the first screen, the header comes before the events.
     mutating func lines(showing canvas: Canvas, in theme: Theme, at time: Double) -> [String] {
-        let header = shown == nil ? [Self.header(columns: canvas.columns, rows: canvas.rows)] : []
+        let isFirstScreen = shown == nil
+        let header = isFirstScreen ? [Self.header(columns: canvas.columns, rows: canvas.rows)] : []
         return header + events(showing: canvas, in: theme, at: time).map { $0.line() }
     }
 }

@@ -4,7 +4,8 @@ import Formats
 import Text
 
 /// The numbers that a protocol file (a protocol written in Python) has recorded, as a CSV file with
-/// a row for each sample of each metric. `Exports` writes it beside the statistics.
+/// a row for each sample of each metric. The samples of one metric are its *curve*.
+/// `Exports` writes this file beside the CSV file with the statistics.
 ///
 ///     seconds,metric,value
 ///     0,sent.count,0
@@ -15,20 +16,26 @@ struct CurveTable {
     private static let header = ["seconds", "metric", "value"]
     private static let raceHeader = header + ["contender"]
 
-    /// The patterns by which earlier tables are recognized, so that they may be replaced.
+    /// The first lines of our own tables. They tell those tables from the user's other files, which
+    /// an export must not overwrite.
     static let kinds = [header, raceHeader].map { FileKind(start: $0.csvRow + "\n") }
 
     /// The file without its last line break.
     let text: String
 
-    /// Creates the table from the curves of each cluster; nil if there are no samples. `names` are
-    /// the names of the clusters in a race, and otherwise empty.
+    /// Creates the table; nil if there are no samples.
+    ///
+    /// `clusters` has the curves of each cluster, or nil for a cluster that records none. In a
+    /// race, `names` has the name of each cluster; otherwise it is empty.
     init?(_ clusters: [RecordedCurves?], names: [String]) {
+        let isRace = !names.isEmpty
+
         var rows: [[String]] = []
         for (index, recorded) in clusters.enumerated() {
             guard let recorded else { continue }
             let nameColumn: [String] = index < names.count ? [names[index]] : []
             for curve in recorded.curves {
+                // All curves share the same instants, but a curve may lack a value at some of them.
                 for (instant, value) in zip(recorded.instants, curve.values) {
                     guard let value else { continue }
                     let cells = [instant.sinceStart.inSeconds.plain, curve.name, value.plain]
@@ -38,7 +45,7 @@ struct CurveTable {
         }
         if rows.isEmpty { return nil }
 
-        rows.insert(names.isEmpty ? Self.header : Self.raceHeader, at: 0)
+        rows.insert(isRace ? Self.raceHeader : Self.header, at: 0)
         text = rows.map(\.csvRow).joined(separator: "\n")
     }
 

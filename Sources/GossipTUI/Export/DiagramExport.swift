@@ -6,11 +6,14 @@ import Text
 /// diagram tool Mermaid.
 ///
 /// Mermaid limits the length of a text, so its file may have fewer messages than the picture.
+///
+/// An export overwrites an existing file only if that is empty, is one of `ownFiles`, or looks like
+/// an earlier export: it matches the `FileKind` called `picture` or `mermaid`.
 struct DiagramExport {
     let diagram: SequenceDiagram
-    /// True if a Mermaid file that cannot hold all messages has the newest, and not the oldest.
+    /// True to keep the newest messages if not all fit in a Mermaid file; false for the oldest.
     var keepsNewest = false
-    /// The files that this session wrote, which may be replaced unless they have changed since.
+    /// The files that the dashboard has written since it started, as they were when written.
     var ownFiles: Set<FileVersion> = []
 
     /// The most messages in an exported diagram.
@@ -18,23 +21,32 @@ struct DiagramExport {
     /// The extension of a Mermaid file.
     static let mermaidSuffix = ".mmd"
 
-    /// The pattern by which exported pictures are recognized, so that they may be replaced.
+    /// The pattern of exported pictures.
     static let picture = FileKind(start: SequenceDiagram.svgStart)
-    /// The pattern of exported Mermaid files: our title, followed only by lines of the forms that
-    /// we write, which are participants, notes, and messages with their times.
+    /// The pattern of exported Mermaid files: two fixed lines, followed only by lines of the forms
+    /// that we write. `#58;` is Mermaid's escape for a colon.
     ///
     ///     sequenceDiagram
     ///         title Messages#58; all
     ///         participant p0 as n0
-    static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") {
-        let line = /\ {4}(participant p\d+ as |Note over p0(,p\d+)?: \d|p\d+\S+p\d+: [\d:.]+ s )/
-        return $0.split(separator: "\n").dropFirst(2).allSatisfy { $0.prefixMatch(of: line) != nil }
+    static let mermaid = FileKind(start: "sequenceDiagram\n    title Messages#58; ") { text in
+        let participant = #/ {4}participant p\d+ as /#
+        let timedNote = #/ {4}Note over p0(,p\d+)?: \d/#
+        let timedMessage = #/ {4}p\d+\S+p\d+: [\d:.]+ s /#
+
+        let linesAfterTitle = text.split(separator: "\n").dropFirst(2)
+        return linesAfterTitle.allSatisfy { line in
+            line.prefixMatch(of: participant) != nil || line.prefixMatch(of: timedNote) != nil
+                || line.prefixMatch(of: timedMessage) != nil
+        }
     }
 
     private static let suffixes = [".svg", mermaidSuffix]
+    /// The highest number in a name that the export chooses by itself.
+    private static let maxFileNumber = 999
 
-    /// Writes the file at `path`, whose name decides its kind, or both kinds to the first free
-    /// names if it is nil.
+    /// Writes the file at `path`, as a picture or for Mermaid according to its extension. If `path`
+    /// is nil, it writes both, under the first free names.
     func write(to path: String?) -> Exports.Receipt {
         let paths: [String]
         if let path {
@@ -45,30 +57,31 @@ struct DiagramExport {
         } else if let free = Self.firstFreePaths() {
             paths = free
         } else {
-            return Exports.Receipt(notice: "messages-1 to messages-999 exist already: give a name")
+            return Exports.Receipt(
+                notice: "messages-1 to messages-\(Self.maxFileNumber) exist already: give a name")
         }
 
-        let mermaidPart = diagram.fittingMermaid(keepsNewest: keepsNewest)
+        let mermaidDiagram = diagram.fittingMermaid(keepsNewest: keepsNewest)
         for path in paths {
             let isSVG = path.hasSuffix(".svg")
             do throws(SystemFailure) {
                 var file = try AtomicFile(
                     path: path, inPlaceOf: [isSVG ? Self.picture : Self.mermaid], or: ownFiles)
-                try file.write((isSVG ? diagram.svg : mermaidPart.mermaid) + "\n")
+                try file.write((isSVG ? diagram.svg : mermaidDiagram.mermaid) + "\n")
                 try file.finish()
             } catch {
                 return Exports.Receipt(notice: "'\(path)' cannot be written: \(error)")
             }
         }
 
-        let notice = notice(ofWriting: paths, mermaidCount: mermaidPart.records.count)
+        let notice = notice(ofWriting: paths, mermaidCount: mermaidDiagram.records.count)
         return Exports.Receipt(notice: notice, files: paths)
     }
 
     /// Returns the first pair of names, such as `messages-1.svg` and `messages-1.mmd`, of which
     /// neither exists.
     private static func firstFreePaths() -> [String]? {
-        for number in 1...999 {
+        for number in 1...maxFileNumber {
             let paths = suffixes.map { "messages-\(number)\($0)" }
             if !paths.contains(where: { LineFile.exists(at: $0) }) { return paths }
         }
@@ -81,7 +94,8 @@ struct DiagramExport {
         let isShortened = omittedCount > 0 && paths.contains { $0.hasSuffix(Self.mermaidSuffix) }
 
         // If both files were written, the count is that of the picture, which has all messages.
-        let count = isShortened && paths.count == 1 ? mermaidCount : diagram.records.count
+        let wroteOnlyShortenedFile = isShortened && paths.count == 1
+        let count = wroteOnlyShortenedFile ? mermaidCount : diagram.records.count
         let written = "wrote \(paths.joined(separator: " and ")) with \(count.grouped("message"))"
         guard isShortened else { return written }
 

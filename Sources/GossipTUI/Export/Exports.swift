@@ -10,7 +10,8 @@ import JSON
 /// `gossip-1.csv` and so on. Neither throws: the `Receipt` tells the user what happened.
 ///
 /// A session is the scenario and the user's commands, from which a run can be repeated. In a race,
-/// several clusters run side by side.
+/// several clusters run side by side. A run of *real nodes*, which are the user's own programs, has
+/// no session, but a log in its `store`.
 struct Exports {
     let screen: Canvas
     /// The session and the report of the cluster; in a race, of the first cluster.
@@ -18,10 +19,10 @@ struct Exports {
     let report: RunReport
     /// The statistics, for the CSV file.
     let table: MetricsTable
-    /// The numbers that a protocol file has recorded, which are written beside the `table`; nil if
-    /// there are none.
+    /// The numbers that a protocol written in Python has recorded, which go into a second CSV file;
+    /// nil if there are none.
     var curves: CurveTable?
-    /// The name of the first cluster of a race; nil if there is no race.
+    /// The name of the first cluster of a race, the only one in `session`; nil if there is no race.
     var contender: String?
     /// The folder of a run of real nodes, which has no session; nil for a simulated cluster.
     var store: String?
@@ -30,6 +31,9 @@ struct Exports {
     let cast: String?
     /// The files that earlier exports wrote, which may be replaced unless they have changed since.
     var ownFiles: Set<FileVersion> = []
+
+    /// True unless the run is one of real nodes.
+    private var hasSession: Bool { store == nil }
 
     /// The notice for the user, and the written files.
     struct Receipt: Equatable {
@@ -54,7 +58,8 @@ struct Exports {
         case cast
 
         /// The patterns of the existing files that an export of this kind may replace. They keep it
-        /// from overwriting a file that our programs did not write.
+        /// from overwriting a file that our programs did not write. A `FileKind` has the start of
+        /// the file, with `%` for any number or version, and may have a test of the file's text.
         var replaced: [FileKind] {
             switch self {
             case .json: Self.sessions
@@ -65,11 +70,11 @@ struct Exports {
             }
         }
 
-        /// The pattern of a session, with and without the line `"engine"`. A report begins in the
-        /// same way, but has no commands.
-        private static let sessions = ["  \"engine\": %,\n", ""].map { engine in
-            FileKind(start: "{\n  \"version\": \"%\",\n\(engine)  \"scenario\": {\n") {
-                $0.contains("\n  \"commands\": [")
+        /// The two patterns of a session file: with the line `"engine"`, and without it.
+        private static let sessions = ["  \"engine\": %,\n", ""].map { engineLine in
+            FileKind(start: "{\n  \"version\": \"%\",\n\(engineLine)  \"scenario\": {\n") { text in
+                // The JSON report of a run begins in the same way, but has no commands.
+                text.contains("\n  \"commands\": [")
             }
         }
 
@@ -79,8 +84,8 @@ struct Exports {
             $0.prefixMatch(of: /.*  ([0-9:]+\.[0-9]{2}|value [0-9]+) *\n/) != nil
         }
 
-        /// Writes `text` and a line break to `path`. An existing file is replaced only if it is of
-        /// this kind, or one of `ownFiles`.
+        /// Writes `text` and a line break to `path`. An existing file is replaced only if it is
+        /// empty, of this kind, or one of `ownFiles`.
         func write(
             _ text: String, to path: String, ownFiles: Set<FileVersion> = []
         ) throws(SystemFailure) {
@@ -110,7 +115,9 @@ struct Exports {
         if kind == .json, let contender {
             return Receipt(notice: "wrote \(path) with \(contender) only", files: [path])
         }
-        let curves = kind == .csv ? writeCurves(beside: path) : Receipt(notice: "")
+        guard kind == .csv else { return Receipt(notice: "wrote \(path)", files: [path]) }
+
+        let curves = writeCurves(beside: path)
         return Receipt(notice: "wrote \(path)\(curves.notice)", files: [path] + curves.files)
     }
 
@@ -136,7 +143,6 @@ struct Exports {
         }
         let name = "gossip-\(number)"
 
-        let hasSession = store == nil
         let kinds = Kind.allCases.filter { $0 != .json || hasSession }
         let files = kinds.map { "\(name).\($0.rawValue)" }
         do throws(SystemFailure) {
@@ -159,8 +165,8 @@ struct Exports {
             && !LineFile.exists(at: CurveTable.path(beside: "\(name).csv"))
     }
 
-    /// Returns the end of the notice of `writeAll`: how to see the run again or, after a race,
-    /// which cluster the session has.
+    /// Returns the end of the notice of `writeAll`: the options that show the run again or, in a
+    /// race, a warning that the session file has only the first cluster.
     private func remark(onSessionAt path: String) -> String {
         if let contender { return "the session has \(contender) only" }
         if let store { return "--replay \(store.shellWord) shows the run again" }

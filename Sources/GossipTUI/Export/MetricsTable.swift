@@ -11,25 +11,28 @@ import Text
 ///     0,12.5,25,grid,100,...
 ///
 /// In a race, where several clusters run side by side, a first column `contender` has the name of
-/// the cluster. A cell is empty if the option has no meaning, or if nothing was measured.
+/// the cluster. A cell is empty if its option does not apply to the scenario, or if its metric was
+/// not measured.
 struct MetricsTable {
-    private static let contender = "contender"
-    private static let times = ["start-seconds", "end-seconds"]
+    private static let contenderColumn = "contender"
+    private static let timeColumns = ["start-seconds", "end-seconds"]
     /// The metrics of a stretch. The two that are left out are only known for a whole run.
     private static let metrics = Metric.columns.filter { $0 != .lost && $0 != .messagesPerSecond }
 
-    /// The patterns by which tables of any version of the program are recognized, so that they may
-    /// be replaced. A table to which the user has added a column does not match.
-    static let kinds = [times, [contender] + times].map { firstColumns in
-        // The empty name adds the comma after `rate`.
-        let start = (firstColumns + ["node-count", "topology", "rate", ""]).csvRow
+    /// The patterns of our own tables, for a single cluster and for a race. They tell those tables
+    /// from the user's other files, which an export must not overwrite.
+    ///
+    /// A table of an older version matches too, because only the first columns are required. A
+    /// table to which the user has added a column does not match.
+    static let kinds = [timeColumns, [contenderColumn] + timeColumns].map { leadingColumns in
+        let start = (leadingColumns + ["node-count", "topology", "rate"]).csvRow + ","
         return FileKind(start: start) { hasOnlyKnownColumns($0) }
     }
 
     private static func hasOnlyKnownColumns(_ text: String) -> Bool {
         let firstLine = String(text.unicodeScalars.prefix { $0 != "\n" })
         let columns = Set(firstLine.split(separator: ",").map { String($0) })
-        return columns.isSubset(of: [contender] + header)
+        return columns.isSubset(of: [contenderColumn] + header)
     }
 
     /// The file without its last line break.
@@ -40,32 +43,44 @@ struct MetricsTable {
         text = Self.lines([Self.header] + stretches.map(Self.row(of:)))
     }
 
-    /// Creates the table of a race.
+    /// Creates the table of a race, from the stretches and the name of each cluster.
     init(_ clusters: [[WatchedRun.Stretch]], names: [String]) {
         let rows = zip(names, clusters).flatMap { name, stretches in
             stretches.map { [name] + Self.row(of: $0) }
         }
-        text = Self.lines([[Self.contender] + Self.header] + rows)
+        text = Self.lines([[Self.contenderColumn] + Self.header] + rows)
     }
 
-    /// The names of the columns. Options and metrics alternate, because newer columns go after the
-    /// older columns, so that no column changes its position. `row(of:)` has the same order.
+    /// The names of the columns. `row(of:)` has the same order.
+    ///
+    /// A new version of the program adds any columns at the end, so that no column changes its
+    /// position. That is why the options come in three groups by age (`first`, `later` and
+    /// `newest`), with a group of metrics between each two.
     private static var header: [String] {
+        // The names of the options are the same in every scenario.
         let options = Scenario().columns
         let names: [[String]] = [
-            times, options.first.map(\.name), metrics.map(\.key), options.later.map(\.name),
-            Metric.deliveryColumns.map(\.key), options.newest.map(\.name),
+            timeColumns,
+            options.first.map(\.name),
+            metrics.map(\.key),
+            options.later.map(\.name),
+            Metric.deliveryColumns.map(\.key),
+            options.newest.map(\.name),
         ]
         return Array(names.joined())
     }
 
     private static func row(of stretch: WatchedRun.Stretch) -> [String] {
+        let startAndEnd = [stretch.statistics.since, stretch.end]
         let options = stretch.scenario.columns
-        let cell = { (metric: Metric) in metric.value(in: stretch.statistics)?.plain ?? "" }
+        let metricCell = { (metric: Metric) in metric.value(in: stretch.statistics)?.plain ?? "" }
         let cells: [[String]] = [
-            [stretch.statistics.since, stretch.end].map { $0.sinceStart.inSeconds.plain },
-            options.first.map(\.value.text), metrics.map(cell), options.later.map(\.value.text),
-            Metric.deliveryColumns.map(cell), options.newest.map(\.value.text),
+            startAndEnd.map { $0.sinceStart.inSeconds.plain },
+            options.first.map(\.value.text),
+            metrics.map(metricCell),
+            options.later.map(\.value.text),
+            Metric.deliveryColumns.map(metricCell),
+            options.newest.map(\.value.text),
         ]
         return Array(cells.joined())
     }

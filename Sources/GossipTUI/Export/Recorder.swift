@@ -5,21 +5,23 @@ import Files
 /// (`ScreenSVG`) if the file's name ends in `.svg`, and for asciinema (`Asciicast`) if it ends in
 /// `.cast`.
 ///
-/// Call `record` for each screen, and `finish` at the end, which renames the file into place. An
-/// asciicast is written as it grows; an SVG is written only by `finish`.
+/// Call `record` for each screen, and `finish` at the end. The output goes to a temporary file,
+/// which `finish` renames to the user's path. An asciicast is written as it grows; an SVG is kept
+/// in memory, and written only by `finish`.
 struct Recorder: ~Copyable {
-    /// The size at which an animated SVG ends, in bytes. It is in memory until then.
-    private static let maxBytes = 30_000_000
+    /// The limit for an animated SVG, in bytes. Once it is exceeded, later screens are ignored.
+    private static let maxSVGBytes = 30_000_000
 
     private var file: AtomicFile
     private let isSVG: Bool
     /// The encoder of an asciicast; unused for an SVG.
     private var encoder = Asciicast()
-    /// The animated SVG; nil before the first screen, and in other recordings.
+    /// The animated SVG; nil before the first screen, and unused for an asciicast.
     private var picture: ScreenSVG?
-    /// The first error; nothing is written after it, and the part before it is kept.
+    /// The first error. No screen is recorded after it, but `finish` keeps the earlier screens.
     private(set) var failure: SystemFailure?
 
+    /// Opens the file. Throws if `path` has other content than an earlier recording of ours.
     init(path: String) throws(SystemFailure) {
         let isSVG: Bool = path.hasSuffix(".svg")
         guard isSVG || path.hasSuffix(".cast") else {
@@ -38,8 +40,14 @@ struct Recorder: ~Copyable {
     /// Records a screen. `time` is in seconds since the start.
     mutating func record(_ canvas: Canvas, in theme: Theme, at time: Double) {
         guard failure == nil else { return }
-        if isSVG { return addToPicture(canvas, in: theme, at: time) }
+        if isSVG {
+            addToPicture(canvas, in: theme, at: time)
+        } else {
+            writeToAsciicast(canvas, in: theme, at: time)
+        }
+    }
 
+    private mutating func writeToAsciicast(_ canvas: Canvas, in theme: Theme, at time: Double) {
         let lines = encoder.lines(showing: canvas, in: theme, at: time)
         guard !lines.isEmpty else { return }
         do {
@@ -56,9 +64,9 @@ struct Recorder: ~Copyable {
             picture?.add(canvas, in: theme, at: time)
         }
 
-        let byteCount = picture?.byteCount ?? 0
-        if byteCount > Self.maxBytes {
-            failure = SystemFailure("an animated SVG is limited to \(Self.maxBytes / 1_000_000) MB")
+        if let byteCount = picture?.byteCount, byteCount > Self.maxSVGBytes {
+            failure = SystemFailure(
+                "an animated SVG is limited to \(Self.maxSVGBytes / 1_000_000) MB")
         }
     }
 

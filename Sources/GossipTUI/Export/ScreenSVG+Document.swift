@@ -2,8 +2,11 @@ import Charts
 import Drawing
 import Text
 
-/// The text of the SVG document. After a dark rectangle, it has one line for each range of frames.
-/// The animation switches the opacity of that line's group on and off:
+/// The text of the SVG document, which is made from *layers*. A `Layer` has characters of the same
+/// appearance that are visible in the same range of frames.
+///
+/// After a dark rectangle, the document has one line for each range of frames, with a group of that
+/// range's layers. An animation switches the opacity of the group on and off:
 ///
 ///     <g opacity="0"><animate attributeName="opacity" values="0;1;0" keyTimes="0;0.2500;0.5000"
 ///       calcMode="discrete" dur="8.00s" repeatCount="indefinite"/><text x="0" y="13">a</text></g>
@@ -14,9 +17,10 @@ extension ScreenSVG {
     private static let margin = 10
     /// At this size, a character of DejaVu Sans Mono or Menlo is exactly as wide as a cell.
     private static let fontSize = 14.95
-    private static let background = "#14161b"
+    /// The colour of the page.
+    private static let pageColor = "#14161b"
     /// The colour of plain text.
-    private static let ink = "#d8dade"
+    private static let plainTextColor = "#d8dade"
 
     /// The time for which the last frame stays before the loop starts again.
     private static let lastFrameSeconds = 2.0
@@ -24,49 +28,51 @@ extension ScreenSVG {
     /// Returns the document that shows `layers`.
     func document(of layers: [LayerKey: Layer]) -> String {
         // A dictionary has no fixed order, so both the ranges and their layers are sorted.
-        let groups = Dictionary(grouping: layers) { $0.key.frames }
+        let layersByRange = Dictionary(grouping: layers) { $0.key.frames }
             .sorted { ($0.key.first, $0.key.end) < ($1.key.first, $1.key.end) }
-            .map { frames, layers in
-                let texts = layers.map { Self.elements(of: $0.value, in: $0.key.look) }
-                return group(texts.sorted().joined(), in: frames)
-            }
+        let groups = layersByRange.map { frames, layers in
+            let texts = layers.map { key, layer in Self.elements(of: layer, in: key.look) }
+            return group(texts.sorted().joined(), in: frames)
+        }
 
         let width = size.columns * Self.cell.width + 2 * Self.margin
         let height = size.rows * Self.cell.height + 2 * Self.margin
         return """
             <svg xmlns="http://www.w3.org/2000/svg" \
             viewBox="\(-Self.margin) \(-Self.margin) \(width) \(height)" width="\(width)" \
-            height="\(height)" fill="\(Self.ink)" stroke-width="\(Self.cell.height)" \
+            height="\(height)" fill="\(Self.plainTextColor)" stroke-width="\(Self.cell.height)" \
             shape-rendering="crispEdges" \
             font-size="\(Self.fontSize)" \
             font-family="DejaVu Sans Mono, Menlo, Consolas, monospace">
             <title>\(title.escapedForXML)</title>
             <rect x="\(-Self.margin)" y="\(-Self.margin)" width="\(width)" height="\(height)" \
-            rx="8" shape-rendering="auto" fill="\(Self.background)"/>
+            rx="8" shape-rendering="auto" fill="\(Self.pageColor)"/>
             \(groups.joined(separator: "\n"))
             </svg>
             """
     }
 
-    /// Returns `elements` as a group that only these frames show. A viewer without animations shows
-    /// the last frame.
+    /// Returns `elements` as a group that is visible only during `frames`.
     private func group(_ elements: String, in frames: FrameRange) -> String {
-        let isFirst = frames.first == 0
-        let isLast = frames.end == times.count
-        if isFirst && isLast { return elements }
+        let isVisibleAtStart = frames.first == 0
+        let isVisibleAtEnd = frames.end == times.count
+        if isVisibleAtStart && isVisibleAtEnd { return elements }
 
-        // A key time is a fraction of the loop. The opacity takes the matching value at that time.
+        // The animation has two parallel lists: at each key time, which is a fraction of the loop,
+        // the group takes the matching opacity.
         let duration = times[times.count - 1] - times[0] + Self.lastFrameSeconds
         let keyTime = { (frame: Int) in ((times[frame] - times[0]) / duration).fixed(4) }
-        var values = isFirst ? "1" : "0;1"
-        var keyTimes = isFirst ? "0" : "0;\(keyTime(frames.first))"
-        if !isLast {
-            values += ";0"
+        var opacities = isVisibleAtStart ? "1" : "0;1"
+        var keyTimes = isVisibleAtStart ? "0" : "0;\(keyTime(frames.first))"
+        if !isVisibleAtEnd {
+            opacities += ";0"
             keyTimes += ";\(keyTime(frames.end))"
         }
 
+        // A viewer that cannot animate uses this opacity, and so shows the last frame.
+        let stillOpacity = isVisibleAtEnd ? 1 : 0
         return """
-            <g opacity="\(isLast ? 1 : 0)"><animate attributeName="opacity" values="\(values)" \
+            <g opacity="\(stillOpacity)"><animate attributeName="opacity" values="\(opacities)" \
             keyTimes="\(keyTimes)" calcMode="discrete" dur="\(duration.fixed(2))s" \
             repeatCount="indefinite"/>\(elements)</g>
             """
@@ -76,7 +82,7 @@ extension ScreenSVG {
     private static func elements(of layer: Layer, in look: Appearance) -> String {
         let background =
             layer.backgroundPath.isEmpty
-            ? "" : #"<path stroke="\#(color(of: look))" d="\#(layer.backgroundPath)"/>"#
+            ? "" : #"<path stroke="\#(backgroundColor(of: look))" d="\#(layer.backgroundPath)"/>"#
 
         // Several runs share their attributes through a group.
         let runs = layer.runs
@@ -90,12 +96,13 @@ extension ScreenSVG {
     /// Returns the attributes of text, each after a space: ` fill="#35b779" font-weight="bold"`.
     private static func textAttributes(of look: Appearance) -> String {
         var attributes = ""
-        if let color = look.background {
-            attributes += #" fill="\#(ArrivalColor.hexadecimal(color.ink))""#
+        if let background = look.background {
+            // Each background comes with the colour of the text on it, its `ink`.
+            attributes += #" fill="\#(ArrivalColor.hexadecimal(background.ink))""#
         } else if look.attributes.contains(.reverse) {
-            attributes += #" fill="\#(background)""#
+            attributes += #" fill="\#(pageColor)""#
         } else if look.color != nil {
-            attributes += #" fill="\#(color(of: look))""#
+            attributes += #" fill="\#(foregroundColor(of: look))""#
         }
 
         if look.attributes.contains(.bold) { attributes += #" font-weight="bold""# }
@@ -104,11 +111,15 @@ extension ScreenSVG {
         return attributes
     }
 
-    /// Returns the background colour of `look` if it has one, and otherwise its text colour.
-    private static func color(of look: Appearance) -> String {
-        if let color = look.background { return color.hexadecimal }
-        return switch look.color {
-        case nil: ink
+    /// Returns the colour of a layer's background path. Reversed text and solid blocks have such a
+    /// path without a background colour, and use their foreground colour for it.
+    private static func backgroundColor(of look: Appearance) -> String {
+        look.background?.hexadecimal ?? foregroundColor(of: look)
+    }
+
+    private static func foregroundColor(of look: Appearance) -> String {
+        switch look.color {
+        case nil: plainTextColor
         case .red: "#f0616b"
         case .green: "#35b779"
         case .yellow: "#e0b83c"

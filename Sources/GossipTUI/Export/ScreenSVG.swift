@@ -11,11 +11,17 @@ import Text
 ///     frame    0   1   2   3
 ///     a cell   a   a   b   b      "a" in frames 0..<2, and "b" in frames 2..<4
 ///
-/// A screen goes through three stages. It waits in `pending`, where a later screen may replace it.
-/// Then it becomes the latest frame, `canvas`. When a later frame changes one of its cells, the old
-/// character moves to `pastLayers`. `ScreenSVG+Document.swift` turns the layers into text.
+/// A *screen* is a picture that the caller adds, and a *frame* is a screen that the document shows.
+/// To keep the file small, not every screen becomes a frame. A screen goes through three stages:
+///
+/// 1. It waits in `pending`, where a later screen may replace it.
+/// 2. It becomes the latest frame, `latestCanvas`.
+/// 3. When a later frame changes one of its cells, the old character moves to `pastLayers`.
+///
+/// `ScreenSVG+Document.swift` turns the layers into text.
 struct ScreenSVG {
-    /// The pattern by which our own pictures are recognized, so that they may be replaced.
+    /// The start of our own pictures, in which `%` stands for a number. It tells them from the
+    /// user's other files, which an export must not overwrite.
     static let kind = FileKind(
         start: """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 % %" width="%" height="%" \
@@ -25,13 +31,16 @@ struct ScreenSVG {
     /// The size of a cell, in pixels.
     static let cell = (width: 9, height: 17)
 
-    /// The shortest time between two frames, in seconds.
+    /// The usual time between two frames, in seconds.
     private static let frameSeconds = 0.1
-    /// A screen that is shown for longer than this always gets a frame, however soon it followed
-    /// the previous screen.
+    /// The time after which the next frame is due. It is slightly shorter than `frameSeconds`, so
+    /// that a rounding error does not drop a screen that comes exactly on time.
+    private static let frameDueSeconds = frameSeconds * 0.99
+    /// A pending screen that has been on display for longer than this becomes a frame, even if no
+    /// frame was due or the budget is used up.
     private static let longScreenSeconds = 0.5
-    /// The output budget. Frames are dropped to keep within it, so that fifteen seconds fit into
-    /// 1 MB.
+    /// The budget for the size of the document, per second of the animation. It lets fifteen
+    /// seconds fit into 1 MB. Screens are dropped while the document is over budget.
     private static let bytesPerSecond = 50_000.0
 
     /// The title of the document, which browsers show.
@@ -41,25 +50,25 @@ struct ScreenSVG {
     /// The size of the largest screen.
     private(set) var size: (columns: Int, rows: Int)
 
-    /// The screen after the latest frame, if it came too soon for a frame of its own.
+    /// The newest screen, if it has not become a frame.
     private var pending: (canvas: Canvas, theme: Theme, time: Double)?
-    /// The screen of the latest frame.
-    private var canvas: Canvas
-    private var theme: Theme
-    /// The frame since which each cell of `canvas` has been unchanged, row by row.
+    /// The screen and the theme of the latest frame.
+    private var latestCanvas: Canvas
+    private var latestTheme: Theme
+    /// For each cell of `latestCanvas`, row by row, the frame since which it has been unchanged.
     private var firstFrames: [Int]
     /// The characters that are no longer on the screen.
     private var pastLayers: [LayerKey: Layer] = [:]
 
-    /// The approximate size of the document, without the latest screen.
+    /// The approximate size of `pastLayers` in the document.
     private(set) var byteCount = 0
-    /// The bytes that the latest frame added.
-    private var frameBytes = 0
+    /// The amount by which `byteCount` grew with the latest frame.
+    private var latestFrameBytes = 0
 
     /// Creates the picture of one screen; `time` is in seconds.
     init(_ canvas: Canvas, in theme: Theme, at time: Double = 0) {
-        self.canvas = canvas
-        self.theme = theme
+        latestCanvas = canvas
+        latestTheme = theme
         firstFrames = Array(repeating: 0, count: canvas.columns * canvas.rows)
         times = [time]
         size = (canvas.columns, canvas.rows)
@@ -70,10 +79,11 @@ struct ScreenSVG {
         if let pending, time - pending.time > Self.longScreenSeconds { commitPendingScreen() }
         pending = (canvas, theme, time)
 
-        // The threshold is slightly lower, to allow for rounding.
-        let isFrameDue = time - times[times.count - 1] > Self.frameSeconds * 0.99
-        // The document always ends with two more frames: the latest frame, and `pending`.
-        let budget = Self.bytesPerSecond * (time - times[0]) - Double(2 * frameBytes)
+        let isFrameDue = time - times[times.count - 1] > Self.frameDueSeconds
+        // `byteCount` leaves out two frames that the document will have too: the latest frame, and
+        // the pending screen. Reserve an estimate for each.
+        let reservedBytes = 2 * latestFrameBytes
+        let budget = Self.bytesPerSecond * (time - times[0]) - Double(reservedBytes)
         if isFrameDue && Double(byteCount) <= budget { commitPendingScreen() }
     }
 
@@ -89,32 +99,34 @@ struct ScreenSVG {
         guard let (next, nextTheme, time) = pending else { return }
         pending = nil
         let replacesAllCells =
-            nextTheme != theme || next.columns != canvas.columns || next.rows != canvas.rows
-        guard replacesAllCells || next != canvas else { return }
+            nextTheme != latestTheme || next.columns != latestCanvas.columns
+            || next.rows != latestCanvas.rows
+        guard replacesAllCells || next != latestCanvas else { return }
 
-        // End the characters that the new frame replaces. The dictionary is moved out of `self`
-        // meanwhile, to avoid copying it for each character.
-        let frame = times.count
+        // Move the characters that the new frame replaces to the past layers. The dictionary is
+        // swapped out of `self` meanwhile, to avoid copying it for each character.
+        let newFrame = times.count
         let bytesBefore = byteCount
         var layers: [LayerKey: Layer] = [:]
         swap(&layers, &pastLayers)
-        for row in 0..<canvas.rows {
-            guard replacesAllCells || next.row(row) != canvas.row(row) else { continue }
-            for column in 0..<canvas.columns {
-                guard replacesAllCells || next[column, row] != canvas[column, row] else { continue }
-                byteCount += addCell(column, row, until: frame, to: &layers)
-                firstFrames[row * canvas.columns + column] = frame
+        for row in 0..<latestCanvas.rows {
+            guard replacesAllCells || next.row(row) != latestCanvas.row(row) else { continue }
+            for column in 0..<latestCanvas.columns {
+                let isReplaced = replacesAllCells || next[column, row] != latestCanvas[column, row]
+                guard isReplaced else { continue }
+                byteCount += addCell(column, row, until: newFrame, to: &layers)
+                firstFrames[row * latestCanvas.columns + column] = newFrame
             }
         }
         swap(&layers, &pastLayers)
-        frameBytes = byteCount - bytesBefore
+        latestFrameBytes = byteCount - bytesBefore
 
         // Begin the new frame.
         if replacesAllCells {
-            firstFrames = Array(repeating: frame, count: next.columns * next.rows)
+            firstFrames = Array(repeating: newFrame, count: next.columns * next.rows)
         }
-        canvas = next
-        theme = nextTheme
+        latestCanvas = next
+        latestTheme = nextTheme
         times.append(time)
         size = (max(size.columns, next.columns), max(size.rows, next.rows))
     }
@@ -122,26 +134,27 @@ struct ScreenSVG {
     /// The past layers, and the characters of the latest frame, which stay until the end.
     private var allLayers: [LayerKey: Layer] {
         var layers = pastLayers
-        for row in 0..<canvas.rows {
-            for column in 0..<canvas.columns {
-                _ = addCell(column, row, until: times.count, to: &layers)
+        for row in 0..<latestCanvas.rows {
+            for column in 0..<latestCanvas.columns {
+                addCell(column, row, until: times.count, to: &layers)
             }
         }
         return layers
     }
 
-    /// Adds a cell of `canvas`, which frame `end` does not show any more, to its layer. Returns the
-    /// number of bytes that this takes.
+    /// Adds a cell of `latestCanvas` to its layer in `layers`. `end` is the first frame that no
+    /// longer shows the cell. Returns the number of bytes by which the layer has grown.
+    @discardableResult
     private func addCell(
         _ column: Int, _ row: Int, until end: Int, to layers: inout [LayerKey: Layer]
     ) -> Int {
         // The right half of a double-width character counts as a blank.
-        var cell = canvas[column, row]
+        var cell = latestCanvas[column, row]
         if cell.glyph == Cell.covered { cell.glyph = " " }
-        let look = theme.look(of: cell.style)
+        let look = latestTheme.look(of: cell.style)
         guard cell.glyph != " " || look.showsOnBlanks else { return 0 }
 
-        let frames = FrameRange(first: firstFrames[row * canvas.columns + column], end: end)
+        let frames = FrameRange(first: firstFrames[row * latestCanvas.columns + column], end: end)
         let key = LayerKey(frames: frames, look: look)
         let place = Point(column: column, row: row)
         let bytesBefore = layers[key]?.byteCount ?? 0
@@ -151,9 +164,10 @@ struct ScreenSVG {
             layers[key, default: Layer()].add(cell.glyph, at: place, isUnderlined: isUnderlined)
         }
 
-        // Without a background, a scaled picture has gaps between blocks.
-        let isBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
-        if look.attributes.contains(.reverse) || look.background != nil || isBlock {
+        // When the picture is scaled, gaps appear between neighbouring `█` characters. A background
+        // in the same colour fills the gaps.
+        let isSolidBlock = cell.glyph == "█" && !look.attributes.contains(.dim)
+        if look.attributes.contains(.reverse) || look.background != nil || isSolidBlock {
             layers[key, default: Layer()].addBackground(at: place)
         }
 
@@ -178,6 +192,7 @@ extension ScreenSVG {
 
     /// Characters that appear and disappear together, and have the same colours and attributes.
     struct Layer {
+        /// The characters, in pieces that each become one text element.
         private(set) var runs: [TextRun] = []
         /// The backgrounds of the cells, as an SVG path of horizontal lines that are as thick as a
         /// cell. For the first two cells of the screen, it is `M0 8.5h9h9`.
@@ -185,7 +200,10 @@ extension ScreenSVG {
         /// The cell after the last cell of that path.
         private var backgroundEnd: Point?
         /// The approximate size of the runs, and of the elements around them.
-        private var textBytes = 130
+        private var textBytes = Layer.overheadBytes
+
+        /// An estimate of the size of the elements around a layer, such as its animation.
+        private static let overheadBytes = 130
 
         var byteCount: Int { textBytes + backgroundPath.utf8.count }
 
@@ -193,8 +211,8 @@ extension ScreenSVG {
         mutating func add(_ glyph: Unicode.Scalar, at place: Point, isUnderlined: Bool) {
             if let last = runs.indices.last {
                 let bytesBefore = runs[last].byteCount
-                // Blanks within an underlined run would be underlined too.
-                if runs[last].append(glyph, at: place, skipsBlanks: !isUnderlined) {
+                // An underlined run may have no gap, or the gap would be underlined too.
+                if runs[last].append(glyph, at: place, allowsGap: !isUnderlined) {
                     textBytes += runs[last].byteCount - bytesBefore
                     return
                 }
@@ -204,7 +222,8 @@ extension ScreenSVG {
             textBytes += runs[runs.count - 1].byteCount
         }
 
-        /// Extends the path by one cell, after a move (`M`) unless the path ends at that cell.
+        /// Extends `backgroundPath` with a line (`h`) across the cell at `place`. Unless the path
+        /// already ends at that cell, it first moves there (`M`).
         mutating func addBackground(at place: Point) {
             if backgroundEnd != place {
                 // The height of a cell is odd, so its middle is half a pixel further down.
@@ -223,6 +242,7 @@ extension ScreenSVG {
     /// Creates the final screenshot of a session, with the command that reproduces the run in place
     /// of the footer. The command is also the title, where it can be copied in one piece.
     init(_ screen: Canvas, in theme: Theme, command: String) {
+        // The command has a margin of one column on each side.
         let lines = command.wrapped(to: max(1, screen.columns - 2))
         // The footer is the last row.
         let keptRows = max(0, screen.rows - 1)
@@ -231,9 +251,9 @@ extension ScreenSVG {
         for row in 0..<keptRows {
             for (column, cell) in screen.row(row).enumerated() { picture[column, row] = cell }
         }
-        picture.write(
-            lines.map(StyledText.metric),
-            in: Rect(column: 1, row: keptRows, columns: screen.columns - 1, rows: lines.count))
+        let commandArea = Rect(
+            column: 1, row: keptRows, columns: screen.columns - 1, rows: lines.count)
+        picture.write(lines.map(StyledText.metric), in: commandArea)
 
         self.init(picture, in: theme)
         title = command

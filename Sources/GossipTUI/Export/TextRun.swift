@@ -5,16 +5,18 @@ import Drawing
 ///
 ///     <text x="81" y="13" textLength="45">saved</text>
 ///
-/// Some viewers, such as librsvg, ignore both lists of positions and `textLength`, and leave the
-/// spacing to the font. So a run holds only what any monospaced font sets in cells: ASCII, or one
-/// box-drawing or block character repeated. Every other character has a run of its own.
+/// Each character must land in its own cell of the screen's grid. SVG can enforce that with
+/// `textLength`, or with a position for each character, but some viewers, such as librsvg, ignore
+/// both and leave the spacing to the font. So a run holds only characters that any monospaced font
+/// makes one cell wide: ASCII, or one box-drawing or block character repeated. Every other
+/// character has a run of its own.
 struct TextRun {
     /// The distance from the top of a cell to the baseline, in pixels.
     private static let baseline = 13
     /// The most blanks between two characters of a run; more would take more bytes than a new run.
     private static let maxGap = 12
-    /// A no-break space. Viewers collapse ordinary spaces, except for a single space between two
-    /// words.
+    /// A no-break space. Viewers drop ordinary spaces at the ends of a text, and collapse several
+    /// spaces into one, so an ordinary space is only used alone, between two other characters.
     private static let fixedSpace: Unicode.Scalar = "\u{A0}"
 
     /// The characters for box drawing and the block elements.
@@ -33,19 +35,21 @@ struct TextRun {
         text.unicodeScalars.append(glyph == " " ? Self.fixedSpace : glyph)
     }
 
-    /// Appends a character that lies after the others and returns true, or returns false if it
-    /// cannot join the run. If `skipsBlanks` is true, ASCII text may continue after a few blanks.
-    mutating func append(_ glyph: Unicode.Scalar, at place: Point, skipsBlanks: Bool) -> Bool {
+    /// Appends a character and returns true, or returns false if it cannot join the run. Characters
+    /// must come in reading order. If `allowsGap` is true, ASCII text may continue after a few
+    /// blank cells.
+    mutating func append(_ glyph: Unicode.Scalar, at place: Point, allowsGap: Bool) -> Bool {
         guard place.row == start.row else { return false }
 
+        // The number of blank cells between the end of the run and the new character.
         let gap = place.column - start.column - cellCount
-        if firstGlyph.isASCII && glyph.isASCII {
-            guard gap == 0 || (skipsBlanks && gap <= Self.maxGap) else { return false }
-        } else {
-            guard gap == 0, glyph == firstGlyph, Self.boxesAndBlocks.contains(glyph) else {
-                return false
+        let canJoin =
+            if firstGlyph.isASCII && glyph.isASCII {
+                gap == 0 || (allowsGap && gap <= Self.maxGap)
+            } else {
+                gap == 0 && glyph == firstGlyph && Self.boxesAndBlocks.contains(glyph)
             }
-        }
+        guard canJoin else { return false }
 
         text += gap == 1 ? " " : String(repeating: String(Self.fixedSpace), count: gap)
         text.unicodeScalars.append(glyph == " " ? Self.fixedSpace : glyph)
@@ -53,16 +57,23 @@ struct TextRun {
         return true
     }
 
-    /// The approximate size of the element: its text, and its tags with or without `textLength`.
-    var byteCount: Int { text.utf8.count + (cellCount > 1 ? 46 : 29) }
+    /// True if the element states its width, which keeps several characters on the grid in a font
+    /// of another width.
+    private var hasTextLength: Bool { cellCount > 1 }
+
+    /// The approximate size of the element.
+    var byteCount: Int {
+        let tagBytes = 29
+        let textLengthBytes = 17
+        return text.utf8.count + tagBytes + (hasTextLength ? textLengthBytes : 0)
+    }
 
     /// Returns the element. Each of its further `attributes` begins with a space.
     func element(with attributes: String = "") -> String {
         let cell = ScreenSVG.cell
         let x = start.column * cell.width
         let y = start.row * cell.height + Self.baseline
-        // `textLength` keeps the grid in a font of another width.
-        let length = cellCount > 1 ? #" textLength="\#(cellCount * cell.width)""# : ""
+        let length = hasTextLength ? #" textLength="\#(cellCount * cell.width)""# : ""
         return #"<text\#(attributes) x="\#(x)" y="\#(y)"\#(length)>\#(text.escapedForXML)</text>"#
     }
 }

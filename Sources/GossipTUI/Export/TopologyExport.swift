@@ -7,21 +7,28 @@ import Formats
 /// with the positions that the nodes have on the map.
 struct TopologyExport {
     let snapshot: ClusterSnapshot
-    /// The files that this session saved. Only they are replaced, unless they have changed since.
+    /// The files that the dashboard has written since it started, as they were when written. An
+    /// existing file is overwritten only if it is among them, and has not changed since.
     let ownFiles: Set<FileVersion>
+
+    /// The highest number in a name that `:save` chooses by itself.
+    private static let maxFileNumber = 999
 
     /// Returns true if the name ends like that of a DOT file.
     private static func isDOT(_ path: String) -> Bool {
         path.hasSuffix(".dot") || path.hasSuffix(".gv")
     }
 
+    private static func firstFreePath() -> String? {
+        (1...maxFileNumber).lazy.map { "topology-\($0).dot" }.first { !LineFile.exists(at: $0) }
+    }
+
     /// Writes DOT or JSON, depending on the extension of `path`. If `path` is nil, it writes DOT to
     /// the first free name, such as `topology-1.dot`.
     func write(to path: String?) -> Exports.Receipt {
-        let names = (1...999).lazy.map { "topology-\($0).dot" }
-        guard let path = path ?? names.first(where: { !LineFile.exists(at: $0) }) else {
-            return Exports.Receipt(
-                notice: "topology-1 to topology-999 exist already: use :save with a name")
+        guard let path = path ?? Self.firstFreePath() else {
+            let names = "topology-1 to topology-\(Self.maxFileNumber)"
+            return Exports.Receipt(notice: "\(names) exist already: use :save with a name")
         }
 
         guard Self.isDOT(path) || path.hasSuffix(".json") else {
@@ -31,12 +38,15 @@ struct TopologyExport {
             return Exports.Receipt(
                 notice: "'\(path)' exists already: delete it, or choose another name")
         }
+        // The links of a very large complete graph are implicit: they are not stored as lists.
         guard !snapshot.hasImplicitLinks else {
             return Exports.Receipt(notice: "this complete graph has too many links for a file")
         }
 
-        var graph = snapshot.overlay.placedGraph(nodeCount: snapshot.neighbors.count)
-        // Real nodes may have names of their own.
+        let nodeCount = snapshot.neighbors.count
+        var graph = snapshot.overlay.placedGraph(nodeCount: nodeCount)
+        // If the topology does not name its nodes, use the names in the run. The user's own node
+        // programs may run under other names than n0, n1 and so on.
         if graph.names.isEmpty { graph.names = snapshot.names.list }
 
         do throws(SystemFailure) {

@@ -11,7 +11,7 @@ enum Intro {
     /// The time at which the animation ends.
     static let end = Instant.zero + .seconds(16)
 
-    // The times of the cues, from the start.
+    // The times of the cues, from the start. At `gossip`, anti-entropy is switched on.
     private static let firstValue = TimeSpan.milliseconds(800)
     private static let split = TimeSpan.milliseconds(4_500)
     private static let secondValue = TimeSpan.milliseconds(5_000)
@@ -20,13 +20,14 @@ enum Intro {
 
     /// The cluster and the cues of the animation.
     static let scene: Chapter.Scene = {
+        // Only the cues broadcast values, and anti-entropy is off until the last cue.
         var scenario = Scenario.wave
         scenario.workload.rate = 0
         scenario.broadcastProtocol.antiEntropy = nil
 
-        var gossiping = scenario.broadcastProtocol
+        var withAntiEntropy = scenario.broadcastProtocol
         // The interval is long so that individual exchanges can be seen.
-        gossiping.antiEntropy = .push(every: .seconds(40), fanout: 1, relays: true)
+        withAntiEntropy.antiEntropy = .push(every: .seconds(40), fanout: 1, relays: true)
 
         return Chapter.Scene(
             name: "opening", scenario: scenario,
@@ -35,11 +36,12 @@ enum Intro {
                 partition(after: split),
                 .broadcast(at: leftOfPartition, after: secondValue),
                 Chapter.Cue(time: heal, command: .heal),
-                Chapter.Cue(time: gossip, command: .change(.broadcastProtocol(gossiping))),
+                Chapter.Cue(time: gossip, command: .change(.broadcastProtocol(withAntiEntropy))),
             ])
     }()
 
-    /// The same cluster for free play: clients send values, and there is a temporary partition.
+    /// The scene of `gossip-tui wave`: the same grid, which the user controls. Clients keep sending
+    /// values, and there is a temporary partition.
     static let wave = Chapter.Scene(
         name: "wave", scenario: .wave,
         cues: [
@@ -48,14 +50,21 @@ enum Intro {
             Chapter.Cue(time: .seconds(14), command: .heal),
         ])
 
-    /// The number of nodes in a row.
+    /// The number of nodes in a row of the square grid, which is numbered row by row.
     private static let side = 32
-    private static let middle = NodeID(16 * side + 16)
-    private static let leftOfPartition = NodeID(13 * side + 6)
+    /// The number of columns to the left of the partition.
+    private static let leftColumnCount = 19
 
-    /// Returns a cue that partitions the grid after its first 19 columns.
+    // The nodes at which the first and the second value start.
+    private static let middle = node(row: side / 2, column: side / 2)
+    private static let leftOfPartition = node(row: 13, column: 6)
+
+    private static func node(row: Int, column: Int) -> NodeID { NodeID(row * side + column) }
+
+    /// Returns a cue that cuts all links between the left and the right part of the grid.
     private static func partition(after time: TimeSpan) -> Chapter.Cue {
-        let left = NodeSet((0..<side * side).filter { $0 % side < 19 }.map(NodeID.init))
+        let leftIndices = (0..<side * side).filter { $0 % side < leftColumnCount }
+        let left = NodeSet(leftIndices.map(NodeID.init))
         let right = left.complement(nodeCount: side * side)
         let links = LinkGroup(from: .nodes(left), to: .nodes(right), isMutual: true)
         return Chapter.Cue(time: time, command: .strike(.cut(links)))
@@ -65,8 +74,10 @@ enum Intro {
     static func caption(for run: ClusterSnapshot) -> String {
         let now = run.now.sinceStart
         let nodeCount = run.neighbors.count
+        // The number of nodes that have the newest value; 0 before the first value.
         let holderCount = run.recentValues.last?.holderCount ?? 0
         let progress = "\(holderCount.grouped) \(holderCount == 1 ? "has" : "have") it."
+        // The time that a value took to reach every node; empty until one has.
         let latency = run.statistics.propagation.maximum.map { $0.inSeconds.withOneDecimal } ?? ""
 
         switch now {

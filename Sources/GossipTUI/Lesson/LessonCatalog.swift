@@ -1,31 +1,36 @@
 import Lessons
 
 /// The lessons that the user can open, and the user's progress in each. They are the built-in
-/// courses and any lesson files. `ContentsScreen` lists them.
+/// lessons, called *courses*, and any lesson files. `ContentsScreen` lists them.
+///
+/// A *step* (`LessonStep`) is a position in a lesson: a chapter, or the puzzle after a chapter.
 struct LessonCatalog: Hashable {
     var progress = LearnerProgress()
     /// The lessons from files that were opened in this session.
     private var files: [Lesson] = []
     /// The step that was open last; nil before the first.
-    private var latest: LessonStep?
+    private var lastOpenedStep: LessonStep?
 
     /// The files, followed by the courses.
     var lessons: [Lesson] { files + Course.all.map(\.lesson) }
 
-    /// The step that the lesson key opens: the latest step, or else the chapter of the first course
-    /// at which the user left off.
-    var resumption: LessonStep { latest ?? step(in: .first, chapter: nil) }
+    /// The step at which the user resumes the lessons. Before any step was opened in this session,
+    /// that is the chapter of the first course at which the user left off.
+    var resumption: LessonStep { lastOpenedStep ?? step(in: Lesson.first, chapter: nil) }
 
-    /// Returns the chapter with this index, or for nil the chapter at which the user left off.
+    /// Returns the step for the chapter at `index`. If `index` is nil, that is the chapter at which
+    /// the user left off, according to `progress`.
     func step(in lesson: Lesson, chapter index: Int?) -> LessonStep {
         LessonStep(lesson, index: index ?? progress.resumption(of: lesson))
     }
 
-    /// Remembers `step` as the latest step. A lesson from a file moves to the top of the list.
+    /// Remembers `step` for `resumption`. A lesson from a file moves to the top of the list.
     mutating func noteOpening(of step: LessonStep) {
         let lesson = step.lesson
-        latest = step
-        if lesson.path != nil { files = [lesson] + files.filter { $0.id != lesson.id } }
+        lastOpenedStep = step
+
+        let isFromFile = lesson.path != nil
+        if isFromFile { files = [lesson] + files.filter { $0.id != lesson.id } }
     }
 
     func isDone(_ chapter: Chapter, of lesson: Lesson) -> Bool {
@@ -33,10 +38,10 @@ struct LessonCatalog: Hashable {
     }
 }
 
-/// The selection in the list of courses.
+/// The selection on the `ContentsScreen`, where the user first chooses a lesson and then a step.
 struct ContentsSelection: Hashable {
     /// The index in `LessonCatalog.lessons`.
     var lesson: Int
-    /// The index in the lesson's `steps`; nil while the arrows choose a lesson.
+    /// The index in the lesson's `steps`; nil while the user is still choosing the lesson.
     var step: Int?
 }

@@ -4,13 +4,13 @@ import Search
 
 /// The user's attempts at a puzzle: the attempt on the screen, the earlier attempts for undo, and
 /// the best solution. Each is kept as its `Grade`, which has the moves and the result of running
-/// them.
+/// them. Moves are stored as a *line* of text, such as `link n0 n24, link n4 n20`.
 struct PuzzleAttempts: Hashable {
     /// The attempt on the screen.
     @Indirect private(set) var current: Grade
     /// The attempts before it, oldest first.
     private(set) var earlier: [Grade] = []
-    /// The user's best solution, also of earlier sessions; nil if there is none.
+    /// The user's best solution, from this session or an earlier one; nil if there is none.
     @Indirect private(set) var best: Grade?
 
     private static let maxUndoCount = 200
@@ -20,26 +20,33 @@ struct PuzzleAttempts: Hashable {
         self.best = best
     }
 
-    /// Creates the first attempt at the puzzle of `chapter`: the `given` attempt, or else the
-    /// attempt in `record`. If there is none that the puzzle allows, it is the puzzle without any
-    /// move. Nil if the chapter is no puzzle. The `known` grades are not computed again.
+    /// Creates the attempts with which the puzzle of `chapter` opens; nil if the chapter is no
+    /// puzzle.
+    ///
+    /// The current attempt is the `given` attempt or, if that is nil, the attempt that `record` has
+    /// stored. If neither exists, or the puzzle does not allow those moves, it has no moves. Moves
+    /// whose grade is in `known` or in `result` are not run again.
     init?(
         at chapter: Chapter, _ result: ChapterResult, from given: Attempt?,
         _ record: LearnerProgress.Record, known: [Grade], within budget: WorkBudget
     ) {
-        guard let start = result.start else { return nil }
-        let known = known + [start, result.sample].compactMap(\.self)
+        // Only the result of a puzzle has a grade for the start, before any move.
+        guard let gradeWithoutMoves = result.start else { return nil }
+        let known = known + [gradeWithoutMoves, result.sample].compactMap(\.self)
 
         // Grade the attempt and the stored best solution in parallel, or once if they are the same.
+        // Either way, the first grade is that of the attempt, and the last that of the solution.
         let moves = given?.line ?? record.attempt
         let movesToGrade: [String?] = moves == record.best ? [moves] : [moves, record.best]
         let grades = movesToGrade.concurrentMap(chunkSize: 1) {
             Grade.of($0, in: chapter, known: known, within: budget)
         }
-
         let attempt = grades[0]
         let storedBest = grades[grades.count - 1]
-        self.init(attempt ?? start, best: storedBest?.isSolved == true ? storedBest : nil)
+
+        // The puzzle may have changed since the best solution was stored.
+        let isStillSolution = storedBest?.isSolved ?? false
+        self.init(attempt ?? gradeWithoutMoves, best: isStillSolution ? storedBest : nil)
     }
 
     /// Makes `grade` the current attempt, and keeps the previous attempt for `undo`.
@@ -58,8 +65,8 @@ struct PuzzleAttempts: Hashable {
 }
 
 extension Grade {
-    /// Returns the grade of stored moves, from `known` if it is there. Nil if there are no moves,
-    /// or if the puzzle no longer allows them.
+    /// Returns the grade of stored moves, from `known` if it is there. Nil if `moves` is nil, if
+    /// the chapter is no puzzle, or if the moves cannot be played, as after a change of the puzzle.
     static func of(
         _ moves: String?, in chapter: Chapter, known: [Grade],
         within budget: WorkBudget = WorkBudget()
