@@ -3,13 +3,15 @@ import Formats
 
 /// A command that must be the first argument, such as `race` in `gossip-tui race grid heap`.
 ///
-/// As an ordinary subcommand, it would lose the options that it shares with `gossip-tui`, because
-/// the parent parses them first. So `GossipTUI.main` runs it as a root command of its own, and the
-/// parent's list of subcommands has a `MisplacedCommand` in its place.
+/// It cannot be an ordinary subcommand. The argument parser lets the parent command take its
+/// options first, so the subcommand would never get an option that `gossip-tui` has too, such as
+/// `--speed`. Instead, `GossipTUI.main` looks at the first argument, and runs the command as a root
+/// command of its own. In the parent's list of subcommands, a `MisplacedCommand` takes its place.
 protocol FirstWordCommand: ParsableCommand {
     /// The command's name after `gossip-tui`.
     static var word: String { get }
-    /// Returns the configuration of the command with this name in its help.
+    /// Returns the command's configuration, in which it is called `name`: `gossip-tui race` as a
+    /// root command, or `race` as a subcommand.
     static func command(called name: String) -> CommandConfiguration
 }
 
@@ -18,43 +20,47 @@ extension FirstWordCommand {
         command(called: LeadingCommands.name(of: word))
     }
 
-    /// The placeholder for this command.
-    fileprivate static var misplaced: any ParsableCommand.Type { MisplacedCommand<Self>.self }
+    /// The stand-in for this command in the parent's list of subcommands.
+    fileprivate static var placeholder: any ParsableCommand.Type { MisplacedCommand<Self>.self }
 }
 
 /// The commands that may be the first word after `gossip-tui`.
 enum LeadingCommands {
-    /// The tester that the program is built with.
+    /// The tester that the program is built with, which supplies the command `test`.
+    /// `runGossipTUI` binds it before `commands` is first read.
     @TaskLocal static var tester: any NodeTester.Type = MissingTester.self
 
     static let commands: [any FirstWordCommand.Type] = [
         WaveCommand.self, tester.command, WatchRaceCommand.self, PlayLessonCommand.self,
     ]
 
-    /// The subcommands of `gossip-tui`: placeholders, except in the manual and the completions.
-    static let subcommands: [any ParsableCommand.Type] = commands.map {
-        isGeneratingDocumentation ? $0 : $0.misplaced
+    /// The parent's list of subcommands. It has placeholders, unless the parser is generating
+    /// documentation: that needs the real commands, with all their options.
+    static let subcommands: [any ParsableCommand.Type] = commands.map { command in
+        isGeneratingDocumentation ? command : command.placeholder
     }
 
-    /// True if the program was started to generate its manual or shell completions, which need all
-    /// options.
+    /// True if the program's first argument asks the parser for the data of the manual, or for
+    /// shell completions.
     private static let isGeneratingDocumentation = [
         "--experimental-dump-help", "--generate-completion-script",
     ].contains(Swift.CommandLine.arguments.dropFirst().first)
 
-    /// Returns the name of the command that `word` begins, as its help shows it.
+    /// Returns the name for the help of the command `word`. A root command must include the
+    /// program's name. In generated documentation it is a subcommand, so the parser adds that.
     static func name(of word: String) -> String {
         isGeneratingDocumentation ? word : "gossip-tui \(word)"
     }
 }
 
 /// A placeholder subcommand that lists a `FirstWordCommand` in the help, and reports a clear error
-/// if it is not the first argument.
+/// if it is not the first argument, as in `gossip-tui --speed 2 race grid heap`.
 struct MisplacedCommand<Command: FirstWordCommand>: ParsableCommand {
     static var configuration: CommandConfiguration { Command.command(called: Command.word) }
 
     @OptionGroup(title: "Screen") var screen: ScreenOptions
 
+    /// Any other arguments. Accepting them lets parsing get as far as `validate`.
     @Argument(parsing: .allUnrecognized, help: .hidden) var arguments: [String] = []
 
     func validate() throws {

@@ -1,7 +1,8 @@
 // The examples and the most common options of each command, which `--help` shows.
 //
-// Each `ShortHelp` has example command lines, and the names of the options to list. `summaries` and
-// `defaults` replace the text or the default of an option where it differs for this command.
+// Each `ShortHelp` has example command lines, and the names of the options to list. The commands
+// share many options, and with them their help. Where an option has another meaning or default in
+// one command, `summaries` or `defaults` has the text to show instead, by the option's name.
 
 import Formats
 

@@ -5,6 +5,7 @@ import Formats
 
 /// Runs the program `gossip-tui`. Without a `tester`, it refuses `test` and `--replay`.
 package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
+    // A debug build can be slow to start, and then advises the user to run an optimized build.
     UnoptimizedBuild.adviseIfSlowToStart()
     LeadingCommands.$tester.withValue(tester ?? MissingTester.self) { GossipTUI.main() }
 }
@@ -12,9 +13,9 @@ package func runGossipTUI(tester: (any NodeTester.Type)? = nil) {
 /// The dashboard's command line, `gossip-tui` without a subcommand.
 ///
 /// It opens one of three things: a *session*, which is a scenario with the commands that a user
-/// gave; a stored run of real nodes, with `--replay`; or a new scenario. With `--print`, the screen
-/// is written to standard output instead. `main` hands `wave`, `test`, `race` and `lesson` to their
-/// own commands, which `LeadingCommands` lists.
+/// gave; a stored run of the user's own node programs, with `--replay`; or a new scenario. With
+/// `--print`, the screen is written to standard output instead. `main` hands `wave`, `test`, `race`
+/// and `lesson` to their own commands, which `LeadingCommands` lists.
 struct GossipTUI: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gossip-tui",
@@ -29,12 +30,12 @@ struct GossipTUI: ParsableCommand {
 
     /// The properties that are parsed from arguments, which are all but `session`.
     private enum CodingKeys: CodingKey {
-        case options, repetition, replay, screen, intro, output
+        case options, sessionOptions, replay, screen, intro, output
     }
 
     @OptionGroup(title: "Scenario") var options: ScenarioOptions
 
-    @OptionGroup(title: "Repeat a run") var repetition: SessionOptions
+    @OptionGroup(title: "Repeat a run") var sessionOptions: SessionOptions
 
     @Option(
         help: ArgumentHelp(
@@ -43,7 +44,7 @@ struct GossipTUI: ParsableCommand {
     var replay: String?
 
     /// The session that the options describe. `validate` keeps it for `run`, because its file may
-    /// be readable only once.
+    /// be a pipe, which can be read only once.
     private var session: Session?
 
     @OptionGroup(title: "Screen") var screen: ScreenOptions
@@ -57,16 +58,19 @@ struct GossipTUI: ParsableCommand {
     var output: PrintOptions
 
     mutating func validate() throws {
-        if let word = repetition.words.first,
+        // `words` are the arguments without an option's name, such as `heap`. If the first is a
+        // command, then options came before it, or `main` would have run that command.
+        if let word = sessionOptions.words.first,
             LeadingCommands.commands.contains(where: { $0.word == word })
         {
             throw ValidationError(
-                "'\(word)' comes before its options: gossip-tui \(repetition.words.shellCommand) ..."
+                "'\(word)' comes before its options: gossip-tui \(sessionOptions.words.shellCommand) ..."
             )
         }
 
-        options = try repetition.movingWords(to: options)
-        let describesRun = repetition.areGiven || !options.given.isEmpty
+        // Turn the words into the options that they stand for: `heap` into `--topology heap`.
+        options = try sessionOptions.movingWords(to: options)
+        let describesRun = sessionOptions.areGiven || !options.given.isEmpty
         if let replay, describesRun {
             throw ValidationError(
                 "'--replay \(replay)' describes the whole run: leave the other scenario options out."
@@ -77,105 +81,141 @@ struct GossipTUI: ParsableCommand {
                 "'--intro' ends in the default cluster: leave it out to open another scenario.")
         }
 
-        session = try repetition.session(with: options)
+        session = try sessionOptions.session(with: options)
     }
 
     func run() throws {
         // `--print` ignores the default configuration file, so that its output is the same for
         // everybody.
-        var configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        var configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         configuration.challenge = options.given.challenge ?? session?.challenge
 
-        if let session { return try open(session, configuration) }
-        if let replay {
-            let run = ClusterRun(try LeadingCommands.tester.replay(replay))
-            if try output.write(run, at: .distantFuture, speed: .real, configuration) { return }
-            return try screen.openDashboard(on: run, speed: .real, configuration)
+        if let session {
+            try openSession(session, configuration)
+        } else if let replay {
+            try openReplay(of: replay, configuration)
+        } else {
+            try openScenario(configuration)
         }
-        try openScenario(configuration)
+    }
+
+    /// Opens the stored run of real nodes at `path`. `--print` shows its end by default.
+    private func openReplay(of path: String, _ configuration: Configuration) throws {
+        let run = ClusterRun(try LeadingCommands.tester.replay(path))
+        if try output.printIfRequested(
+            run, defaultMoment: .distantFuture, speed: .real, configuration)
+        {
+            return
+        }
+        try screen.openDashboard(on: run, speed: .real, configuration)
     }
 
     /// Opens the default scenario, changed by the options.
     private func openScenario(_ configuration: Configuration) throws {
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
-        // An unoptimized build may restart here as an optimized program.
+        // For a large cluster, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.handOver(ifLarge: [scenario])
 
-        // Deferred anti-entropy is off until the first fault that loses values.
+        // Deferred anti-entropy is off at the start; the dashboard switches it on at a fault.
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
 
         let warnings = scenario.warnings + options.given.warnings(in: [scenario])
-        if output.print != nil {
+        if output.isRequested {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }
 
         // A preset runs at normal speed, the opening scenario slowly.
         let speed = options.presetWasGiven ? .real : opening.speed
-        let isUsualStart =
-            configuration.scenario == nil && options.given.isEmpty && configuration.speed == nil
-            && configuration.view == nil
-        let hasIntro = intro ?? (configuration.hasIntro && isUsualStart)
+        let hasIntro = beginsWithIntro(configuration)
 
-        let isWritten =
+        let isPrinted =
             if hasIntro {
-                try output.write(ClusterRun(Intro.scene), speed: .real, configuration) { state in
-                    state.run.mode = .intro(IntroMode())
+                try output.printIfRequested(ClusterRun(Intro.scene), speed: .real, configuration) {
+                    $0.run.mode = .intro(IntroMode())
                 }
             } else {
-                try output.write(run, speed: speed, configuration)
+                try output.printIfRequested(run, speed: speed, configuration)
             }
-        if isWritten { return }
+        if isPrinted { return }
 
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             if let warning = warnings.last { model.announce(Notice(warning)) }
             model.state.run.exploration.defersAntiEntropy = defersAntiEntropy
             model.state.run.exploration.hasChosenPace = scenario.hasChosenPace(with: options)
+            // Remember these settings for `:reset`.
             model.noteOpening()
             if hasIntro { model.begin(with: .run(.intro), speed: .real) }
         }
     }
 
-    /// Opens a session. An *exported* session, which has a digest of its events, opens paused at
-    /// its end. Other sessions play from the start.
-    private func open(_ session: Session, _ configuration: Configuration) throws {
+    /// Returns true if the opening animation plays first. `--intro` and `--no-intro` decide that.
+    /// Without them, the configuration file's wish holds unless the user has chosen what to see.
+    private func beginsWithIntro(_ configuration: Configuration) -> Bool {
+        if let intro { return intro }
+
+        let hasChosenScenario = configuration.scenario != nil || !options.given.isEmpty
+        let hasChosenDisplay = configuration.speed != nil || configuration.view != nil
+        return configuration.hasIntro && !hasChosenScenario && !hasChosenDisplay
+    }
+
+    /// Opens a session.
+    ///
+    /// An *exported* session has a digest, a checksum of its events. It is simulated to its end and
+    /// checked against the digest, and opens paused there. Any other session plays from the start.
+    ///
+    /// A session is *recorded* if it has more than a scenario, such as commands or an end.
+    private func openSession(_ session: Session, _ configuration: Configuration) throws {
         UnoptimizedBuild.handOver(ifLarge: [session.scenario])
 
-        // Only an exported session is simulated to its end now; others get there as they play.
+        // `ClusterRun` simulates a session up to its end. A session that is not exported gets there
+        // as it plays, so it is passed without its end.
         let isExported = session.digest != nil
         let simulated =
             isExported ? session : Session(scenario: session.scenario, entries: session.entries)
         var run = session.isRecorded ? ClusterRun(simulated) : ClusterRun(session.scenario)
 
-        // If the digests differ, the session is refused, unless another version may be the cause.
-        // Its commands are then repeated by their times alone.
+        // If the run has another digest than the session, `substitute` throws. But if another
+        // version of the program may be the cause, it returns the same commands, placed by their
+        // times alone.
         if isExported,
-            let substitute = try repetition.substitute(for: session, endingWith: run.session.digest)
+            let substitute = try sessionOptions.substitute(
+                for: session, endingWith: run.session.digest)
         {
-            return try open(substitute, configuration)
+            return try openSession(substitute, configuration)
         }
 
         let playsInRealTime = isExported || !session.isRecorded || options.presetWasGiven
         let speed: Speed = playsInRealTime ? .real : .opening
         let endToPlayTo = isExported ? nil : session.end?.instant
 
-        if output.print != nil {
+        if output.isRequested {
             for note in session.notes { StandardError.writeLine("gossip-tui: \(note)") }
         }
-        // Without a moment, the run is printed as it stands. An exported session needs that,
-        // because it may end between two events of the same instant.
-        let moment = endToPlayTo ?? (session.isRecorded ? nil : PrintOptions.defaultMoment)
-        if try output.write(run, at: moment, speed: speed, configuration) { return }
+        let moment: Instant? =
+            if let endToPlayTo {
+                endToPlayTo
+            } else if session.isRecorded {
+                // Print the run as it stands. An exported session may end between two events of
+                // the same instant, so no time would describe its end.
+                nil
+            } else {
+                PrintOptions.usualMoment
+            }
+        if try output.printIfRequested(run, defaultMoment: moment, speed: speed, configuration) {
+            return
+        }
 
         if !isExported { run.seek(to: .zero) }
         try screen.openDashboard(on: run, speed: speed, configuration) { model in
             model.state.run.clock.playback = isExported ? .paused : .playing
             model.state.run.clock.sessionEnd = endToPlayTo
-            // The options do not show whether the user chose the clients' pace, because a printed
-            // command spells out the opening pace too.
-            model.state.run.exploration.hasChosenPace =
-                session.scenario.workload.valueInterval != nil
+            // A command line that the dashboard has printed names the clients' pace even if the
+            // user never chose it, so the options prove nothing. A value interval does, because the
+            // built-in opening scenario has none.
+            let hasValueInterval = session.scenario.workload.valueInterval != nil
+            model.state.run.exploration.hasChosenPace = hasValueInterval
             model.noteOpening()
             model.hint(session.notes)
         }
@@ -194,8 +234,8 @@ struct GossipTUI: ParsableCommand {
         // `help race` means `race --help`.
         if words.first == "help", words.count > 1 { words = words.dropFirst() + ["--help"] }
 
-        // `gossip-tui test` without any option.
-        if words == [LeadingCommands.tester.command.word] {
+        let isTestWithoutOptions = words == [LeadingCommands.tester.command.word]
+        if isTestWithoutOptions {
             StandardError.writeLine(testIntroduction)
             exit(withError: ExitCode.usageError)
         }

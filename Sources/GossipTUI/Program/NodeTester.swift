@@ -7,12 +7,14 @@ import Files
 /// This module does not depend on the tester's modules. A program with the tester passes a
 /// conforming type to `runGossipTUI`, and any other gets `MissingTester`.
 package protocol NodeTester: ParsableArguments {
-    /// Remarks on options that have no effect.
+    /// Remarks for the user about given options that have no effect.
     var notes: [String] { get }
 
     /// Throws a `ValidationError` if the options describe no test.
     func check() throws
-    /// Starts the nodes. Their results go to a folder inside `store`.
+    /// Starts the nodes, and returns the handle by which the dashboard watches and controls them.
+    /// Their results go to a folder inside `store`. If `inRealTime` is true, the nodes run in real
+    /// time, whatever the playback speed.
     func start(storingIn store: String, inRealTime: Bool) throws -> any RealRun
     /// Reads the recorded run in the folder or the log at `path`.
     static func replay(_ path: String) throws -> any RealRun
@@ -23,7 +25,8 @@ extension NodeTester {
     static var command: any FirstWordCommand.Type { WatchTestCommand<Self>.self }
 }
 
-/// The tester of a program that is built without one.
+/// The stand-in for the tester in a program that is built without it. It accepts any arguments, so
+/// that the user gets the `refusal`, and not an error about an unknown option.
 struct MissingTester: NodeTester {
     @Argument(parsing: .allUnrecognized, help: .hidden) var arguments: [String] = []
 

@@ -48,15 +48,22 @@ struct PlayLessonCommand: FirstWordCommand {
     @OptionGroup(title: "Output without a terminal") var output: PrintOptions
 
     func run() throws {
-        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let (lesson, index) = try findLessonAndChapter()
         let namedChapter = index.map { lesson.chapters[$0] }
         let attempt = try solution.map { try Self.attempt($0, at: namedChapter) }
 
-        if try output.write(lesson, chapter: index ?? 0, attempt, configuration) { return }
+        // If no chapter is named, `--print` shows the first.
+        if try output.printIfRequested(lesson, chapter: index ?? 0, attempt, configuration) {
+            return
+        }
 
-        let run = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
-        try screen.openDashboard(on: run, speed: .opening, configuration) { model in
+        // The dashboard needs a run to open on, which `teach` replaces with the chapter's run. If
+        // no chapter is named, `teach` opens the chapter at which the user left off.
+        let initialRun = ClusterRun(lesson.chapters[index ?? 0].scenes[0])
+        try screen.openDashboard(on: initialRun, speed: .opening, configuration) { model in
+            // Running a chapter may take long. It is deferred until the dashboard reads keys, so
+            // that the user can quit meanwhile.
             model.teach(
                 lesson, chapter: index, attempt: attempt, playsItself: auto, speed: screen.speed,
                 isDeferred: true)
@@ -65,7 +72,7 @@ struct PlayLessonCommand: FirstWordCommand {
 
     /// Returns the lesson, and the index of the chapter if one is named.
     private func findLessonAndChapter() throws -> (lesson: Lesson, index: Int?) {
-        guard let lesson else { return (.first, nil) }
+        guard let lesson else { return (Lesson.first, nil) }
 
         do {
             return try Lesson.find(lesson, chapter: chapter)
@@ -73,6 +80,7 @@ struct PlayLessonCommand: FirstWordCommand {
             for error in invalid.errors { StandardError.writeLine(error.text(in: invalid.file)) }
             throw ExitCode.usageError
         } catch let error as ValidationError {
+            // End the message with a full stop, unless it is a question.
             let message = "\(error)"
             let isQuestion = message.last == "?"
             throw ValidationError(isQuestion ? message : message + ".")

@@ -5,52 +5,63 @@ import Lessons
 
 /// The output of `gossip-tui lesson --print`: a picture or a recording of one chapter.
 extension PrintOptions {
-    /// Writes a chapter at the time of `--at`; by default at its question, or else at its end. A
-    /// recording of a puzzle types the moves of `attempt` one by one. Returns false if `--print`
-    /// was not given.
-    func write(
+    /// The frames per second at which a chapter is played for a picture. Only the last frame is
+    /// drawn, so a higher rate would only take more steps.
+    private static let stillRate: Int64 = 4
+    /// The time for which a recording rests on its last screen.
+    private static let finalPauseSeconds: Int64 = 3
+
+    /// Prints a chapter at the time of `--at`; by default at its question, or else at its end.
+    /// Returns false, and does nothing, if `--print` was not given.
+    ///
+    /// `attempt` has the moves for a chapter that is a puzzle. A picture shows their result, and a
+    /// recording types them one by one.
+    func printIfRequested(
         _ lesson: Lesson, chapter index: Int, _ attempt: Attempt?, _ configuration: Configuration
-    )
-        throws -> Bool
-    {
+    ) throws -> Bool {
         guard let size = print else { return false }
 
         let run = ClusterRun(lesson.chapters[index].scenes[0])
         let state = configuration.state(
             showing: run, size: (size.columns, size.rows), glyphs: configuration.glyphs ?? .braille,
             speed: .opening)
-        func player(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
+
+        func makePlayer(from attempt: Attempt?, rate: Int64) -> LessonPlayer {
             var model = DashboardModel(run, state)
             model.teach(lesson, chapter: index, attempt: attempt, speed: configuration.speed)
             return LessonPlayer(model: model, rate: rate, end: requestedMoment)
         }
 
-        let still = {
-            var player = player(from: attempt, rate: 4)
-            player.play { _, _ in }
-            return render(player.model.state)
-        }
-        // A recording first plays the chapter without moves, and then again after each move.
-        let text = text(in: state.preferences.theme, still: still) { rate, body in
-            var player = player(from: nil, rate: rate)
-            let record = { (state: DashboardState, time: Double) in body(render(state), time) }
-            player.play(record)
-            for move in attempt?.moves ?? [] {
-                player.type(move, record)
+        let text = encode(
+            in: state.preferences.theme,
+            still: {
+                var player = makePlayer(from: attempt, rate: Self.stillRate)
+                player.play { _, _ in }
+                return render(player.model.state)
+            },
+            recording: { rate, receive in
+                // Play the chapter without moves first, and then again after each move.
+                var player = makePlayer(from: nil, rate: rate)
+                let record = { (state: DashboardState, time: Double) in
+                    receive(render(state), time)
+                }
                 player.play(record)
-            }
-            player.wait(seconds: 3, record)
-        }
+                for move in attempt?.moves ?? [] {
+                    player.type(move, record)
+                    player.play(record)
+                }
+                player.wait(seconds: Self.finalPauseSeconds, record)
+            })
 
         try StandardOutput.writeData(text)
         return true
     }
 }
 
-/// Plays a chapter frame by frame, without a clock.
+/// Plays a chapter frame by frame, without waiting for the wall clock.
 private struct LessonPlayer {
     /// The receiver of each frame, with its time in the recording.
-    typealias Frame = (_ state: DashboardState, _ seconds: Double) -> Void
+    typealias FrameReceiver = (_ state: DashboardState, _ seconds: Double) -> Void
 
     var model: DashboardModel
     /// The frames per second.
@@ -58,48 +69,53 @@ private struct LessonPlayer {
     /// The time at which to stop; nil for the question, or else the end.
     let end: Instant?
     /// The number of the next frame, which determines its time in the recording.
-    var frameCount: Int64 = 0
+    var nextFrameNumber: Int64 = 0
 
-    /// Plays the chapter's run up to `end`, or to the chapter's next stop if that is earlier.
-    mutating func play(_ body: Frame) {
+    /// Plays the chapter's run up to `end`, or to the chapter's `stop` if that is earlier. The
+    /// `stop` is the time of the open question, or else the end of the run.
+    mutating func play(_ receive: FrameReceiver) {
         guard case .lesson(var lesson) = model.state.run.mode else { return }
 
-        // Nobody presses keys, so pass the introduction, and skip a question that is before `end`.
-        if let end, end > lesson.shown.stop, lesson.shown.chapter.question != nil {
+        // Nobody presses keys, so skip a question that is before `end`, and do not wait for the
+        // introduction to be read.
+        let hasQuestion = lesson.shown.chapter.question != nil
+        if let end, end > lesson.shown.stop, hasQuestion {
             lesson.shown.answer(nil)
         }
         lesson.shown.hasReadIntroduction = true
         model.state.run.mode = .lesson(lesson)
 
         let stop = min(end ?? .distantFuture, lesson.shown.stop)
+        // The simulated time that passes in one frame.
         let step = model.state.run.clock.speed.clusterTime(of: .microseconds(1_000_000 / rate))
-        emit(body)
+        emit(receive)
         while model.clusters.now < stop, !model.clusters.isOver {
             model.clusters.advance(to: min(stop, model.clusters.now + step))
+            // A control run, with which the screen compares a change, gets no time limit (nil).
             model.updateState(runningControlFor: nil)
-            emit(body)
+            emit(receive)
         }
     }
 
     /// Types `move` into the command line, and enters it.
-    mutating func type(_ move: String, _ body: Frame) {
-        wait(seconds: 1, body)
+    mutating func type(_ move: String, _ receive: FrameReceiver) {
+        wait(seconds: 1, receive)
         for count in 0...move.count {
             model.perform(.input(.type(String(move.prefix(count)))))
-            emit(body)
+            emit(receive)
         }
-        wait(seconds: 1, body)
+        wait(seconds: 1, receive)
         model.perform(.input(.runLine))
     }
 
     /// Leaves the previous frame on the screen for `seconds` longer, and then emits a frame.
-    mutating func wait(seconds: Int64, _ body: Frame) {
-        frameCount += seconds * rate
-        emit(body)
+    mutating func wait(seconds: Int64, _ receive: FrameReceiver) {
+        nextFrameNumber += seconds * rate
+        emit(receive)
     }
 
-    private mutating func emit(_ body: Frame) {
-        body(model.state, Double(frameCount) / Double(rate))
-        frameCount += 1
+    private mutating func emit(_ receive: FrameReceiver) {
+        receive(model.state, Double(nextFrameNumber) / Double(rate))
+        nextFrameNumber += 1
     }
 }

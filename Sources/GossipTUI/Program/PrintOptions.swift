@@ -8,8 +8,8 @@ import Formats
 ///
 ///     gossip-tui --print 120x40 --at 2s --format svg
 ///
-/// A command first calls one of the `write` methods, and opens the dashboard only if that returns
-/// false. `RunPlayer` produces the screens, and `text(in:still:frames:)` encodes them.
+/// A command first calls one of the `printIfRequested` methods, and opens the dashboard only if
+/// that returns false. `RunPlayer` produces the screens, and `encode` turns them into text.
 struct PrintOptions: ParsableArguments {
     enum Format: String, CaseIterable, ExpressibleByArgument {
         case text
@@ -54,29 +54,33 @@ struct PrintOptions: ParsableArguments {
         }
     }
 
+    /// True if `--print` was given.
+    var isRequested: Bool { print != nil }
+
     /// The default of `--at`, unless a run has an end.
-    static let defaultMoment = Instant.zero + .seconds(5)
+    static let usualMoment = Instant.zero + .seconds(5)
 
     /// The time of `--at`; nil if it was not given.
     var requestedMoment: Instant? { at.map { .zero + $0 } }
 
-    /// Writes the screen of `run` at the time of `--at`, or else at `usual`; if both are nil, at
-    /// the run's current time. Returns false if `--print` was not given.
+    /// Prints `run` at the time of `--at`, or else at `defaultMoment`; if both are nil, at the
+    /// run's current time. Returns false, and does nothing, if `--print` was not given.
     ///
     /// `prepare` may change the state with which playback begins.
-    func write(
-        _ run: ClusterRun, at usual: Instant? = defaultMoment, speed: Speed,
+    func printIfRequested(
+        _ run: ClusterRun, defaultMoment: Instant? = usualMoment, speed: Speed,
         _ configuration: Configuration, prepare: (inout DashboardState) -> Void = { _ in }
     ) throws -> Bool {
         guard let size = print else { return false }
 
         // Seeking stays within the part that has been simulated, and advancing simulates the rest.
         var run = run
-        if let moment = requestedMoment ?? usual {
+        if let moment = requestedMoment ?? defaultMoment {
             run.seek(to: moment)
             run.advance(to: moment)
         }
 
+        // Playback begins with a copy of the run that is rewound to time 0.
         var start = run
         start.seek(to: .zero)
         var state = configuration.state(
@@ -85,31 +89,37 @@ struct PrintOptions: ParsableArguments {
         prepare(&state)
 
         let player = RunPlayer(initial: state)
-        let text = text(
+        let text = encode(
             in: state.preferences.theme, still: { player.screen(following: run) },
-            frames: { rate, body in player.forEachScreen(from: start, to: run, rate: rate, body) })
+            recording: { rate, receive in
+                player.forEachScreen(from: start, to: run, rate: rate, receive)
+            })
 
         for warning in run.history.run.warnings { StandardError.writeLine(warning) }
-        try finish(with: text, after: run.failure)
+        try write(text, thenReport: run.failure)
         return true
     }
 
-    /// Writes `text`. Throws an `InputFailure` if a protocol file has failed in its run.
-    private func finish(with text: String, after failure: ProtocolFailure?) throws {
+    /// Writes `text` to standard output. It then throws if there is a `failure`, which means that a
+    /// protocol written in Python has failed during the run.
+    private func write(_ text: String, thenReport failure: ProtocolFailure?) throws {
         try StandardOutput.writeData(text)
         if let failure { throw InputFailure("\(failure)") }
     }
 
-    /// Writes the screen of a race at the time of `--at`. Returns false if `--print` was not given.
-    func write(race scenarios: [Scenario], names: [String], _ configuration: Configuration) throws
-        -> Bool
-    {
+    /// Prints a race, in which a cluster for each scenario runs side by side with the others, at
+    /// the time of `--at`. Returns false, and does nothing, if `--print` was not given.
+    func printIfRequested(
+        race scenarios: [Scenario], names: [String], _ configuration: Configuration
+    ) throws -> Bool {
         guard let size = print else { return false }
 
         let runs = scenarios.map { ClusterRun($0.forRace) }
         var state = configuration.state(
             showing: runs[0], size: (size.columns, size.rows),
             glyphs: configuration.glyphs ?? .braille, speed: .real)
+        // This puts the state into race mode. Its result is a request to create the clusters, which
+        // is not needed: they are the `runs`.
         _ = state.start(race: scenarios, names: names)
         state.run.clock.speed = configuration.speed ?? state.run.clock.speed
         state.run.views.open(configuration.view ?? .map)
@@ -124,40 +134,48 @@ struct PrintOptions: ParsableArguments {
             clusters.trial = trial
         }
 
-        let end = requestedMoment ?? Self.defaultMoment
+        // A still picture needs the whole race to be played too, because the player starts the
+        // values.
+        let end = requestedMoment ?? Self.usualMoment
         let player = RunPlayer(initial: state)
         var finalState = state
-        let text = text(
+        let text = encode(
             in: state.preferences.theme,
             still: {
                 finalState = player.race(clusters, until: end, rate: Self.animationRate) { _, _ in }
                 return render(finalState)
             },
-            frames: { rate, body in
-                finalState = player.race(clusters, until: end, rate: rate) { body(render($0), $1) }
+            recording: { rate, receive in
+                finalState = player.race(clusters, until: end, rate: rate) { state, time in
+                    receive(render(state), time)
+                }
             })
-        try finish(with: text, after: finalState.run.cluster.fileStatus.failure)
+        try write(text, thenReport: finalState.run.cluster.fileStatus.failure)
         return true
     }
 
-    /// Frames per second of a recording, and of an animation.
+    // The frames per second of the formats `cast` and `animation`.
     private static let castRate: Int64 = 15
     private static let animationRate: Int64 = 10
 
+    /// The receiver of each screen of a recording, with its time in seconds.
+    typealias ScreenReceiver = (_ screen: Canvas, _ time: Double) -> Void
+
     /// Returns the output in the chosen format, without the last line break.
     ///
-    /// Only one of the closures is called. `still` returns the screen for a picture. For a
-    /// recording, `frames` takes the frame rate, and calls its closure with each screen and its
-    /// time in seconds.
-    func text(
-        in theme: Theme, still: () -> Canvas, frames: (Int64, (Canvas, Double) -> Void) -> Void
+    /// The format decides which of the two closures is called. `still` returns the screen for a
+    /// picture. `recording` plays the run at `rate` frames a second, and passes each screen to
+    /// `receive`.
+    func encode(
+        in theme: Theme, still: () -> Canvas,
+        recording: (_ rate: Int64, _ receive: ScreenReceiver) -> Void
     ) -> String {
         switch format ?? .text {
         case .text: return still().text
         case .svg: return ScreenSVG(still(), in: theme).text
         case .animation:
             var picture: ScreenSVG?
-            frames(Self.animationRate) { screen, time in
+            recording(Self.animationRate) { screen, time in
                 if picture == nil {
                     picture = ScreenSVG(screen, in: theme, at: time)
                 } else {
@@ -168,7 +186,7 @@ struct PrintOptions: ParsableArguments {
         case .cast:
             var encoder = Asciicast()
             var lines: [String] = []
-            frames(Self.castRate) { screen, time in
+            recording(Self.castRate) { screen, time in
                 lines += encoder.lines(showing: screen, in: theme, at: time)
             }
             return lines.joined(separator: "\n")
@@ -183,8 +201,8 @@ struct FrameSize: Hashable {
 
     /// Reads a size such as `120x40`; both numbers are in 1...1000.
     init(text: String) throws {
-        let numbers = text.split(separator: "x", omittingEmptySubsequences: false).map(
-            Int.init(digits:))
+        let parts = text.split(separator: "x", omittingEmptySubsequences: false)
+        let numbers = parts.map(Int.init(digits:))
         let validRange = 1...1_000
         guard numbers.count == 2, let columns = numbers[0], let rows = numbers[1],
             validRange.contains(columns), validRange.contains(rows)

@@ -1,15 +1,19 @@
 import Drawing
 import Engine
 
-/// Plays a run or a race frame by frame for `--print`, without a terminal or a clock.
+/// Plays a run or a race frame by frame for `--print`, without a terminal or a clock. In a race,
+/// several clusters run side by side.
 ///
 /// Frame n of a recording has the playback time n / rate, and the speed converts that to simulated
 /// time: at 10 frames a second and a speed of 0.25, each frame is 25 ms later in the cluster.
+///
+/// To show the effect of a change, the dashboard may also simulate the cluster without it, in a
+/// *control run*. The closure `runningControlWhile` says for how long that may go on in an update.
 struct RunPlayer {
     /// The state with which playback begins.
     let initial: DashboardState
 
-    private var speed: Speed { initial.run.clock.speed }
+    private var initialSpeed: Speed { initial.run.clock.speed }
 
     /// The largest cluster whose last moments are replayed for a still picture. Larger clusters
     /// would take too long.
@@ -17,8 +21,11 @@ struct RunPlayer {
     private static let replayStep = TimeSpan.milliseconds(250)
     private static let replayStepCount: Int64 = 10
 
-    /// Returns the screen of `run` as a terminal would show it. The last 2.5 s are replayed, so
-    /// that the map follows a value that has been spreading, and not the newest value.
+    /// Returns the screen of `run` as a terminal would show it.
+    ///
+    /// The map follows one value, and stays with that value from frame to frame while it spreads. A
+    /// state without earlier frames would pick the newest value instead. So the state first sees
+    /// the last 2.5 s of the run, in steps.
     func screen(following run: ClusterRun) -> Canvas {
         var state = initial
         if run.scenario.nodeCount <= Self.maxReplayedNodeCount {
@@ -46,10 +53,15 @@ struct RunPlayer {
         var now = Instant.zero
         repeat {
             let elapsedMicroseconds = frame * 1_000_000 / rate
-            now = min(end, .zero + speed.clusterTime(of: .microseconds(elapsedMicroseconds)))
-            if now < end { clusters.advance(to: now) } else { clusters = Clusters(last) }
+            now = min(end, simulatedTime(ofFrame: frame, rate: rate))
+            if now < end {
+                clusters.advance(to: now)
+            } else {
+                // The final screen shows `last` itself, which may end between two events of the
+                // same instant.
+                clusters = Clusters(last)
+            }
 
-            // The state keeps the value in focus from frame to frame.
             state.updateState(from: &clusters, runningControlWhile: { true })
             body(render(state), Double(elapsedMicroseconds) / 1e6)
             frame += 1
@@ -59,7 +71,8 @@ struct RunPlayer {
     /// Plays a race up to `end` or the end of its first lap, at `rate` frames a second, and calls
     /// `body` with each state and its time in seconds. Returns the last state.
     ///
-    /// A lap is over when each running node has been the origin of a value.
+    /// A race starts one value after another, each at the same node in all clusters. A lap is over
+    /// when each running node has been the origin of a value, and the race then pauses.
     func race(
         _ clusters: Clusters, until end: Instant, rate: Int64,
         _ body: (_ state: DashboardState, _ time: Double) -> Void
@@ -68,18 +81,14 @@ struct RunPlayer {
         var clusters = clusters
         state.updateState(from: clusters)
 
-        // The race speeds up as it goes, but is always simulated in steps of one frame at its first
-        // speed, so that the run stays the same. At twice that speed, a step is half a frame.
+        // The race speeds up as it goes. It is still simulated in steps of one frame at the initial
+        // speed, so that the run does not depend on the later speeds. At twice the initial speed,
+        // a step counts as half a frame, and only every second step is passed to `body`.
         var elapsedFrames = 0.0
         var nextFrame = 0.0
         for step in Int64(0)... {
-            let now = min(
-                end, .zero + speed.clusterTime(of: .microseconds(step * 1_000_000 / rate)))
-            clusters.advance(to: now)
-            if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
-            state.updateState(from: clusters)
-            state.run.clock.speed =
-                state.run.mode.behavior.speed(in: state) ?? state.run.clock.speed
+            let now = min(end, simulatedTime(ofFrame: step, rate: rate))
+            advanceRace(&clusters, &state, to: now)
 
             let isLast = now == end || !state.run.isMoving
             if elapsedFrames >= nextFrame || isLast {
@@ -87,8 +96,29 @@ struct RunPlayer {
                 nextFrame += 1
             }
             if isLast { break }
-            elapsedFrames += Double(speed.thousandths) / Double(state.run.clock.speed.thousandths)
+
+            let currentSpeed = state.run.clock.speed
+            elapsedFrames += Double(initialSpeed.thousandths) / Double(currentSpeed.thousandths)
         }
         return state
+    }
+
+    /// Simulates a race up to `now`, starts its next value if that is due, and updates `state`,
+    /// including its speed.
+    private func advanceRace(
+        _ clusters: inout Clusters, _ state: inout DashboardState, to now: Instant
+    ) {
+        clusters.advance(to: now)
+        // A heat is the race for one value. At the end of a lap, there is a notice instead.
+        if let notice = clusters.beginHeat(in: &state) { state.notice.show(notice, at: .now) }
+        state.updateState(from: clusters)
+        if let automaticSpeed = state.run.mode.behavior.speed(in: state) {
+            state.run.clock.speed = automaticSpeed
+        }
+    }
+
+    /// Returns the simulated time that `frame` shows at the initial speed.
+    private func simulatedTime(ofFrame frame: Int64, rate: Int64) -> Instant {
+        .zero + initialSpeed.clusterTime(of: .microseconds(frame * 1_000_000 / rate))
     }
 }

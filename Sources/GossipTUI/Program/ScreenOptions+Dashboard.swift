@@ -13,7 +13,8 @@ extension ScreenOptions {
     /// Opens the dashboard and runs it until the user quits, at `speed` unless the user has chosen
     /// another.
     ///
-    /// `prepare` may start a race or a lesson instead of the run.
+    /// `prepare` may change the model before the first frame, such as to start a race or a lesson
+    /// in place of `run`.
     func openDashboard(
         on run: ClusterRun, speed: Speed, _ configuration: Configuration,
         prepare: (inout DashboardModel) -> Void = { _ in }
@@ -25,6 +26,7 @@ extension ScreenOptions {
                 try Recorder(path: record)
             }
         }
+        // From here on, a debug build must not print its advice about a slow start.
         UnoptimizedBuild.noteStart()
         let terminal = try openTerminal(with: configuration)
 
@@ -38,6 +40,7 @@ extension ScreenOptions {
         var model = DashboardModel(
             run, state,
             framesPerSecond: configuration.framesPerSecond ?? Self.defaultFramesPerSecond)
+        // The user's progress in the lessons is kept between sessions.
         if let folder = UserFolder.state.path() {
             model.keepProgress(at: "\(folder)/progress.ndjson")
         }
@@ -56,18 +59,22 @@ extension ScreenOptions {
     }
 
     private func openTerminal(with configuration: Configuration) throws -> Terminal {
-        // One binary is several programs, and a copy under an unknown name is the dashboard. A user
-        // who meant it to be the node gets an explanation before the error about the terminal.
+        // One binary contains several programs, and its file's name selects one. Under an unknown
+        // name it is the dashboard, although the user may have meant that copy to be a Maelstrom
+        // node. A node has no terminal, so the error about the terminal explains this first.
         let name = (Swift.CommandLine.arguments.first ?? "").pathParts.name
+        let hasUsualName = name.hasPrefix("gossip")
         let explanation =
-            name.hasPrefix("gossip")
+            hasUsualName
             ? ""
             : "the file's name selects the program, so '\(name)' is the dashboard; call it maelstrom-broadcast for the node. For the dashboard, "
 
+        // The option `--theme` asks for colour even if NO_COLOR is set.
+        let wantsColor = theme != nil
         return try orExit(explanation) {
             try Terminal(
                 glyphs: configuration.glyphs, theme: configuration.theme ?? .terminal,
-                wantsColor: theme != nil)
+                wantsColor: wantsColor)
         }
     }
 
@@ -76,7 +83,7 @@ extension ScreenOptions {
     private func shutDown(_ dashboard: inout Dashboard, on terminal: Terminal, after signal: Int32?)
         throws
     {
-        // Release the terminal first: the remaining work may be slow in a large cluster.
+        // Give the user the normal screen back first: the rest may be slow in a large cluster.
         terminal.leave()
 
         // After a signal there is little time left, so the recording is saved first.
@@ -85,17 +92,23 @@ extension ScreenOptions {
             StandardError.writeLine("gossip-tui: '--record \(record ?? "")' \(recordingError)")
         }
 
-        // Stopping waits for the model, which would never end if a protocol file's code hangs.
+        // Stopping waits for the model's current work. That would never end if the model hangs in
+        // the code of a protocol written in Python, so such a model is not stopped.
         let isStuck = dashboard.isStuckInProtocolFile()
+        // If these steps take more than a second, the user is told why.
         let lines = Dashboard.announcingDelay {
             guard !isStuck else {
                 terminal.close()
                 return dashboard.stuckMessage
             }
-            let results = dashboard.lastLines { try $0.stop() }
-            // From here on, Ctrl-C ends the program.
+
+            // Stop the user's node programs, if any run, and collect the results of their test.
+            let results = dashboard.lastLines { model in try model.stop() }
+            // Once the terminal is closed, Ctrl-C ends the program.
             terminal.close()
-            return results + (signal == nil ? dashboard.exitMessage() : [])
+
+            let hasUserQuit = signal == nil
+            return hasUserQuit ? results + dashboard.exitMessage() : results
         }
         for line in lines { StandardError.writeLine(line) }
 

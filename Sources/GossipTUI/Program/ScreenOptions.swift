@@ -80,18 +80,20 @@ struct ScreenOptions: ParsableArguments {
         }
     }
 
-    /// Returns the configuration, overridden by these options. The default file is read only if
-    /// `readsDefaultFile` is true.
+    /// Returns the settings of the configuration file, overridden by these options.
+    ///
+    /// The file is that of `--config`. Without that option, it is the default file if
+    /// `readsDefaultFile` is true and `--no-config` was not given, and otherwise there is none.
     func configuration(readsDefaultFile: Bool) throws -> Configuration {
         var configuration = Configuration()
-        let mayReadDefaultFile = readsDefaultFile && !noConfig
-        if let path = config ?? (mayReadDefaultFile ? Configuration.defaultPath() : nil) {
-            configuration = try orExit {
-                try Configuration(path: path, mayBeMissing: config == nil)
-            }
+        if let config {
+            configuration = try orExit { try Configuration(path: config, mayBeMissing: false) }
+        } else if readsDefaultFile, !noConfig, let path = Configuration.defaultPath() {
+            configuration = try orExit { try Configuration(path: path, mayBeMissing: true) }
         }
 
-        configuration.glyphs = ascii ? .ascii : glyphs ?? configuration.glyphs
+        let chosenGlyphs: GlyphSet? = ascii ? .ascii : glyphs
+        configuration.glyphs = chosenGlyphs ?? configuration.glyphs
         configuration.theme = theme ?? configuration.theme
         configuration.speed = speed ?? configuration.speed
         configuration.framesPerSecond = fps ?? configuration.framesPerSecond
@@ -100,8 +102,8 @@ struct ScreenOptions: ParsableArguments {
         return configuration
     }
 
-    /// Returns the result of `body`. If it throws, prints `prefix` and the error, without the
-    /// usage, and throws the exit code.
+    /// Returns the result of `body`. If `body` throws, this prints `prefix` and the error, and
+    /// throws an `ExitCode`, with which the argument parser exits without printing anything more.
     func orExit<Value: ~Copyable>(
         _ prefix: String = "", _ body: () throws -> Value
     ) throws -> Value {
@@ -112,22 +114,24 @@ struct ScreenOptions: ParsableArguments {
             throw ExitCode.usageError
         }
     }
-
 }
 
 extension Configuration {
-    /// Returns the screen on which `run` begins, at `speed` unless the user has chosen another.
+    /// Returns the dashboard's first state for `run`, with the user's preferences. It plays at
+    /// `defaultSpeed` unless the user has chosen a speed.
     func state(
-        showing run: ClusterRun, size: (columns: Int, rows: Int), glyphs: GlyphSet, speed: Speed
+        showing run: ClusterRun, size: (columns: Int, rows: Int), glyphs: GlyphSet,
+        speed defaultSpeed: Speed
     ) -> DashboardState {
         var state = DashboardState(
-            snapshot: run.snapshot(columns: size.columns), speed: self.speed ?? speed,
+            snapshot: run.snapshot(columns: size.columns), speed: speed ?? defaultSpeed,
             glyphs: glyphs, columns: size.columns, rows: size.rows)
         state.preferences.theme = theme ?? .terminal
         state.preferences.keys = keys
         state.preferences.isForProjector = isForProjector
         state.preferences.challenge = challenge
-        state.preferences.hasAutomaticSpeed = self.speed == nil
+        // The dashboard may vary the speed by itself, unless the user has chosen a speed.
+        state.preferences.hasAutomaticSpeed = speed == nil
         if let view { state.run.views.open(view) }
         return state
     }

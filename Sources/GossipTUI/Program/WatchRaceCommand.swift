@@ -44,7 +44,7 @@ struct WatchRaceCommand: FirstWordCommand {
     var arguments: [String] = []
 
     /// The contenders from the arguments. `validate` keeps them for `run`, because a file may be
-    /// readable only once.
+    /// a pipe, which can be read only once.
     private var contenders: Contenders?
 
     mutating func validate() throws {
@@ -58,19 +58,21 @@ struct WatchRaceCommand: FirstWordCommand {
 
     func run() throws {
         guard let contenders else { throw ExitCode.internalError }
-        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let scenarios = contenders.scenarios
+        // For large clusters, a debug build may replace itself here with an optimized build.
         UnoptimizedBuild.handOver(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
         let topologyRemark = unusedTopologyRemark(about: contenders)
 
-        if try output.write(race: scenarios, names: names, configuration) {
+        if try output.printIfRequested(race: scenarios, names: names, configuration) {
             if let topologyRemark { StandardError.writeLine("gossip-tui: \(topologyRemark)") }
             return
         }
 
-        let run = ClusterRun(scenarios[0].forRace)
-        try screen.openDashboard(on: run, speed: .real, configuration) { model in
+        // The dashboard needs a run to open on, which `begin` replaces with the race.
+        let initialRun = ClusterRun(scenarios[0].forRace)
+        try screen.openDashboard(on: initialRun, speed: .real, configuration) { model in
             model.begin(with: .run(.race(scenarios, names: names)), speed: configuration.speed)
             model.state.run.views.open(configuration.view ?? .map)
 
@@ -82,15 +84,19 @@ struct WatchRaceCommand: FirstWordCommand {
         }
     }
 
-    /// Returns a remark if a contender ignores a topology that the user has chosen for it.
+    /// Returns a remark if the user has chosen a topology for a contender whose protocol ignores
+    /// the topology, such as by gossiping with random peers.
     private func unusedTopologyRemark(about contenders: Contenders) -> String? {
-        // An argument with a space is a contender in quotes. Other options apply to all.
+        // `--topology heap` applies to all contenders. In quotes, it is a contender of its own, and
+        // arrives as a single argument with a space in it.
         let isChosenForAll = arguments.contains { $0.hasPrefix("--topology") && !$0.contains(" ") }
         let isChosenInQuotes = arguments.contains { $0.contains("--topology") && $0.contains(" ") }
 
         for (scenario, name) in zip(contenders.scenarios, contenders.names) {
-            // A contender with a name has its own topology if that name is a graph, such as `grid`.
-            let isChosenForContender = name.map(BareWord.describesGraph) ?? isChosenInQuotes
+            // Only a contender that was given as a word has a name. The word may be a topology,
+            // such as `grid`.
+            let isChosenForContender =
+                if let name { BareWord.describesGraph(name) } else { isChosenInQuotes }
             guard isChosenForAll || isChosenForContender else { continue }
             if let remark = scenario.unusedTopologyRemark { return remark }
         }

@@ -39,11 +39,9 @@ struct WatchTestCommand<Tester: NodeTester>: FirstWordCommand {
     func run() throws {
         let configuration = try screen.configuration(readsDefaultFile: true)
         let nodes = try options.start(storingIn: store, inRealTime: realTime)
-        try screen.openDashboard(
-            on: ClusterRun(nodes), speed: .real, configuration
-        ) {
-            $0.state.run.clock.stopsAtMistake = stopAtMistake
-            $0.hint(options.notes)
+        try screen.openDashboard(on: ClusterRun(nodes), speed: .real, configuration) { model in
+            model.state.run.clock.stopsAtMistake = stopAtMistake
+            model.hint(options.notes)
         }
     }
 }

@@ -18,11 +18,13 @@ struct WaveCommand: FirstWordCommand {
     @OptionGroup(title: "Output without a terminal") var output: PrintOptions
 
     func run() throws {
-        let configuration = try screen.configuration(readsDefaultFile: output.print == nil)
+        let configuration = try screen.configuration(readsDefaultFile: !output.isRequested)
         let run = ClusterRun(Intro.wave)
-        if try output.write(run, speed: .real, configuration) { return }
-        try screen.openDashboard(on: run, speed: .real, configuration) {
-            $0.begin(with: .run(.wave), speed: configuration.speed)
+        if try output.printIfRequested(run, speed: .real, configuration) { return }
+
+        try screen.openDashboard(on: run, speed: .real, configuration) { model in
+            // The dashboard's action for the wave starts the same scene, and adds a notice.
+            model.begin(with: .run(.wave), speed: configuration.speed)
         }
     }
 }

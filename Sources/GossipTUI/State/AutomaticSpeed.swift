@@ -1,21 +1,26 @@
 import Drawing
 import Engine
 
-/// The speed for values at a fixed interval, until the user chooses one: slow motion while a value
-/// spreads, and real time in between. No single speed suits half a second in every six.
+/// The playback speed when clients broadcast values at a fixed interval, until the user chooses a
+/// speed: slow motion while a value spreads, and real time in between.
+///
+/// A value may spread for half a second, with six seconds until the next value. At any single
+/// speed, either the spreading would be too fast to follow, or the wait would be too long.
 ///
 /// `PlaygroundMode` asks it for the speed. Recordings made with `--print` play such values at a
 /// single speed.
 struct AutomaticSpeed {
-    /// The time by which slow motion begins before a value, and outlasts its latest arrival.
-    private static let margin = TimeSpan.milliseconds(20)
+    /// The simulated time before a value at which slow motion begins.
+    private static let leadTime = TimeSpan.milliseconds(20)
 
     private let cluster: ClusterState
     private var snapshot: ClusterSnapshot { cluster.snapshot }
 
-    /// Nil if the speed is not automatic.
+    /// Returns nil if the speed is not automatic: the user has chosen a speed, the nodes are real
+    /// programs, or the values do not come at an interval that is long enough to watch each.
     init?(_ cluster: ClusterState, _ preferences: Preferences) {
-        guard preferences.hasAutomaticSpeed, cluster.realNodes == nil,
+        let isSimulated = cluster.realNodes == nil
+        guard preferences.hasAutomaticSpeed, isSimulated,
             cluster.snapshot.scenario.workload.hasSeparateValues
         else { return nil }
         self.cluster = cluster
@@ -23,23 +28,29 @@ struct AutomaticSpeed {
 
     var speed: Speed {
         guard isValueStarting || isValueSpreading else { return .real }
+
+        // Stretch the time that a value should need to reach every node, but never speed it up.
         let slow = Speed.slowMotion(of: snapshot.scenario.expectedTime())
-        return slow.isReal ? .real : slow
+        return slow.thousandths < Speed.real.thousandths ? slow : .real
     }
 
-    /// The moment at which slow motion begins; nil if there is none ahead.
+    /// The moment at which slow motion begins next, which playback must not step over. Nil if no
+    /// value is scheduled, or if a value is already starting.
     var slowMotionStop: PlaybackStop? {
         guard let next = cluster.details.nextValueTime, !isValueStarting else { return nil }
-        return PlaybackStop(instant: next - Self.margin)
+        return PlaybackStop(instant: next - Self.leadTime)
     }
 
     /// True just before a client's request, and until a node has accepted it.
     private var isValueStarting: Bool {
-        if let next = cluster.details.nextValueTime, next - cluster.now <= Self.margin {
+        if let next = cluster.details.nextValueTime, next - cluster.now <= Self.leadTime {
             return true
         }
-        if cluster.awaitedValue != nil { return true }
+        let isUserValueUnaccepted = cluster.awaitedValue != nil
+        if isUserValueUnaccepted { return true }
 
+        // `valueCount` counts a value as soon as a client sends it. `recentValues` has it only once
+        // a node has accepted it, and values are numbered from 0.
         let acceptedCount = snapshot.recentValues.last.map { $0.value.index + 1 } ?? 0
         return snapshot.valueCount > acceptedCount
     }

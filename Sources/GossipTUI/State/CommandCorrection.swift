@@ -12,7 +12,7 @@ import Formats
 struct CommandCorrection {
     private let context: ActionContext
     private let line: String
-    /// The first word as it was typed.
+    /// The first word as it was typed. Errors quote it, whereas the search uses `verb`.
     private let typedWord: String
     /// The first word in lower case, without the punctuation of other command lines: `latency` for
     /// `--latency=200`.
@@ -45,57 +45,79 @@ struct CommandCorrection {
         "quit": ["exit"],
     ]
 
-    /// The values that users may mean by `on` and `off`.
-    private static let switches = ["off": ["none", "0"], "on": ["push", "50ms"]]
+    /// The values that users may mean by `on` and `off`, such as `gossip-mode push` by `gossip on`,
+    /// and `batch-interval 50ms` by `batching on`.
+    private static let valuesForOnAndOff = ["off": ["none", "0"], "on": ["push", "50ms"]]
+
+    private static let fillerWords = ["set", "and", "to"]
+    /// The fewest characters that are taken for the start of a command's name.
+    private static let minAbbreviationLength = 3
 
     init(of line: String, in context: ActionContext) {
         self.context = context
         self.line = line
         typedWord = Command.words(of: line).first ?? ""
 
-        let plain = String(line.drop { ":- ".contains($0) }).replacing("=", with: " ")
-        let words = CommandWord.split(plain).map(\.text).filter {
-            !["set", "and", "to"].contains($0)
+        let withoutPunctuation = String(line.drop { ":- ".contains($0) }).replacing("=", with: " ")
+        let words = CommandWord.split(withoutPunctuation).map(\.text).filter {
+            !Self.fillerWords.contains($0)
         }
         verb = words.first?.lowercased() ?? ""
         arguments = Array(words.dropFirst())
     }
 
-    /// Returns the notice for `error`, with the first guess or example that `accepts` approves.
+    /// Returns the notice for the `error` of the typed line, with the first guess or example that
+    /// works.
+    ///
+    /// `accepts` tries a line without changing the dashboard. It returns true if the line would do
+    /// something, and throws the error that the line would show. The error `NoChange` means that
+    /// the line asks for what the cluster already has.
     func refusal(after error: any Error, trying accepts: (String) throws -> Bool) -> ActionResult {
-        // The dashboard's command line does not need the dashes before options.
-        let oneLine = "\(error)".replacing("\n", with: " ")
-        let text = oneLine.replacing(/(?<before>^|[ '])--(?=[a-z])/) { $0.output.before }
-        if error is TypedCommand.NoChange { return .notice(text) }
+        let errorText = Self.dashboardText(of: error)
+        if error is TypedCommand.NoChange { return .notice(errorText) }
 
         for guess in guesses {
             do {
                 guard try accepts(guess) else { continue }
-                // The error's own advice might contradict the guess.
+                // Leave out `errorText`, which may have advice that contradicts the guess.
                 let reason = unknownWordReason ?? "'\(line)' does not work"
                 return ActionResult(notice: reason, advice: "try \(context.typing(guess))")
+            } catch let noChange as TypedCommand.NoChange {
+                return .notice("\(noChange)")
             } catch {
-                // The cluster already is as the user wants it. Any other error rules the guess out.
-                if error is TypedCommand.NoChange { return .notice("\(error)") }
+                // Any other error rules this guess out.
+                continue
             }
         }
 
-        guard let example = examples.first(where: { (try? accepts($0)) == true })
-        else { return .notice(text) }
+        guard let example = examples.first(where: { (try? accepts($0)) ?? false })
+        else { return .notice(errorText) }
         return ActionResult(
-            notice: unknownWordReason ?? reason(in: text),
+            notice: unknownWordReason ?? removingEnding(from: errorText),
             advice: "an example is \(context.typing(example))")
     }
 
+    /// Returns the text of `error` on one line, with `latency` in place of `--latency`: the
+    /// dashboard's command line does not need the dashes before options.
+    private static func dashboardText(of error: any Error) -> String {
+        let oneLine = "\(error)".replacing("\n", with: " ")
+        return oneLine.replacing(/(?<before>^|[ '])--(?=[a-z])/) { $0.output.before }
+    }
+
+    /// The reason for the refusal if the first word is no command; otherwise nil.
     private var unknownWordReason: String? {
         TypedCommand.named(typedWord) == nil ? "there is no command '\(typedWord)'" : nil
     }
 
-    /// Returns the `text` of an error without its general advice, which a tried line replaces.
-    private func reason(in text: String) -> String {
-        let advice = CommandSyntax.named(typedWord).map { CommandSyntax.ending(with: $0.example) }
-        let ending = [advice, ".", "?"].compactMap(\.self).first(where: text.hasSuffix)
-        return String(text.dropLast(ending?.count ?? 0))
+    /// Returns `errorText` without its ending, so that our own example can follow. The ending is
+    /// the command's standard example ("; an example is …"), a full stop or a question mark.
+    private func removingEnding(from errorText: String) -> String {
+        let standardExample = CommandSyntax.named(typedWord).map {
+            CommandSyntax.ending(with: $0.example)
+        }
+        let endings = [standardExample, ".", "?"].compactMap(\.self)
+        guard let ending = endings.first(where: errorText.hasSuffix) else { return errorText }
+        return String(errorText.dropLast(ending.count))
     }
 
     /// The commands that the first word may stand for, the most likely first.
@@ -104,10 +126,12 @@ struct CommandCorrection {
         if let known = TypedCommand.named(verb) { return [known.name] + meant }
         guard meant.isEmpty else { return meant }
 
-        // The verb may be misspelt, or abbreviated.
+        // The verb may be a misspelt command or topology, or an abbreviated command.
         let names = TypedCommand.all.map(\.name)
-        let completion = verb.count >= 3 ? names.first { $0.hasPrefix(verb) } : nil
-        return [verb.nearest(among: names + Overlay.choices), completion].compactMap(\.self)
+        let respelling = verb.nearest(among: names + Overlay.choices)
+        let mayBeAbbreviation = verb.count >= Self.minAbbreviationLength
+        let completion = mayBeAbbreviation ? names.first { $0.hasPrefix(verb) } : nil
+        return [respelling, completion].compactMap(\.self)
     }
 
     /// The lines that may mean what was typed, the most likely first.
@@ -116,7 +140,8 @@ struct CommandCorrection {
         if verb == "preset", ["none", "default"].contains(arguments.first) {
             lines.append("reset")
         }
-        // The word may be a value without its command, as `plumtree` is.
+        // A single unknown word may be a value whose command is missing, as in `plumtree` for
+        // `protocol plumtree`.
         if arguments.isEmpty, TypedCommand.named(verb) == nil {
             lines += ["preset", "view", "select"].map { "\($0) \(verb)" }
             if BareWord.names.contains(verb) { lines.append("protocol \(verb)") }
@@ -134,52 +159,66 @@ struct CommandCorrection {
     /// stands for no arguments.
     private func spellings(for command: String) -> [String] {
         let typed = arguments.joined(separator: " ")
-        var spellings = [typed] + (Self.switches[typed] ?? [])
+        var spellings = [typed] + (Self.valuesForOnAndOff[typed] ?? [])
         spellings += nodeSpellings
 
-        // The delay of `clog` stands before its links.
+        // `clog`, which slows links down, wants the delay first, but the user may have put it last.
         if command == "clog", let last = arguments.last {
             spellings.append(([last] + arguments.dropLast()).joined(separator: " "))
         }
         if command == "loss" { spellings.append("\(typed)%") }
+        // The argument may be a misspelling of one of the command's fixed choices.
         if let choice = typed.nearest(among: TypedCommand.named(command)?.choices ?? []) {
             spellings.append(choice)
         }
-        if ["heal", "help", "reset"].contains(command) || typed == "on" { spellings.append("") }
+
+        // Some commands work without arguments, and so does a flag: `durable` for `durable on`.
+        let needsNoArguments = ["heal", "help", "reset"].contains(command)
+        if needsNoArguments || typed == "on" { spellings.append("") }
         return spellings
     }
 
     /// The arguments rewritten as names of nodes: `n3,n4` and `n3 n4` for `3 4`.
     private var nodeSpellings: [String] {
-        // A number may be a node, and `cut off n3` has a word too many.
-        let nodes = arguments.filter { !["off", "node", "nodes"].contains($0) }.map { word in
+        // In `kill 3 nodes`, the number is a count, and not a node.
+        guard arguments.last != "nodes" else { return [] }
+
+        // Drop the words that name no node, as in `cut off node 3`. Then write `3` and `N3` as
+        // `n3`, at the start of a word and after a separator, as in `3,4` or `3-4`.
+        let words = arguments.filter { !["off", "node", "nodes"].contains($0) }
+        let nodes = words.map { word in
             word.replacing(/(?<separator>^|[,|>-])N?(?<number>\d+)/) {
                 "\($0.output.separator)n\($0.output.number)"
             }
         }
-        // In `kill 3 nodes`, the number is a count.
-        guard !nodes.isEmpty, arguments.last != "nodes" else { return [] }
+        guard !nodes.isEmpty else { return [] }
 
-        let list = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
-        // For `cut`, two words are the ends of a link, which is not what `cut off` means.
-        return arguments.first == "off" ? [list] : [list, nodes.joined(separator: " ")]
+        let withCommas = nodes.flatMap { $0.split(separator: ",") }.joined(separator: ",")
+        let withSpaces = nodes.joined(separator: " ")
+        // `cut off 3 4` asks to isolate the nodes. It must not become `cut n3 n4`, which only cuts
+        // the link between them.
+        return arguments.first == "off" ? [withCommas] : [withCommas, withSpaces]
     }
 
-    /// Lines with the command that was typed, whatever their arguments. A guessed command gets none
-    /// if it had arguments, because its example might do the opposite of what they ask for.
+    /// Lines that show how the command is used, without regard to the typed arguments.
     private var examples: [String] {
-        guard TypedCommand.named(verb) != nil || arguments.isEmpty else { return [] }
+        // If the command is only a guess and the user gave arguments, an example might do the
+        // opposite of what those arguments ask for.
+        let isCommandGuessed = TypedCommand.named(verb) == nil
+        if isCommandGuessed && !arguments.isEmpty { return [] }
 
-        // The errors of a race suggest rivals themselves.
+        // `race` needs no example, because its errors already suggest a cluster to race against.
         guard let name = commands.first, name != "race", let command = TypedCommand.named(name)
         else { return [] }
 
-        // The arguments to try, in order. The steps are the values that the menu offers.
+        // The arguments to try, in order: the command's first example, its fixed choices, the
+        // values that the settings menu offers (from the middle on, and then all), and nodes.
         let firstExample = command.example?.split(separator: ", ").first.map(String.init)
-        let steps = Setting.named(name)?.steps ?? []
-        let upperSteps = Array(steps.dropFirst(steps.count / 2))
+        let menuValues = Setting.named(name)?.steps ?? []
+        let laterMenuValues = Array(menuValues.dropFirst(menuValues.count / 2))
         let candidates: [[String]] = [
-            [firstExample].compactMap(\.self), command.choices, upperSteps, steps, ["n1", "n0 n1"],
+            [firstExample].compactMap(\.self), command.choices, laterMenuValues, menuValues,
+            ["n1", "n0 n1"],
         ]
 
         // Trying a line must not read a file.

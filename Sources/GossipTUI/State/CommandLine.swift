@@ -2,6 +2,9 @@ import Text
 
 /// The line that the user types after `:`, with a small editor: the keys of a shell, a history,
 /// and completion with Tab. `TypedCommand` parses the finished line.
+///
+/// `action(for:)` decides what a key means, and `edit(with:)` applies the keys that edit. `Footer`
+/// draws the line, with the `candidates` for completion or an `example` of a value.
 struct CommandLine: Hashable {
     /// The longest text that can be pasted, in characters; commands are much shorter.
     private static let maxPasteLength = 2_000
@@ -11,15 +14,17 @@ struct CommandLine: Hashable {
     private(set) var cursor = 0
     /// Earlier lines, oldest first.
     let history: [String]
-    /// The index of the line in the history; the history's length for a new line.
+    /// The index in `history` of the line being shown; `history.count` for the new line.
     private var historyIndex: Int
     /// The unfinished line, kept while the user browses the history.
     private var draft = ""
     /// The number of times that Tab was pressed on this line.
     private(set) var tabCount = 0
-    /// True if the text is a line with a mistake, which typing replaces and other keys edit.
+    /// True if the whole text is selected, as a line is that has just been refused. As in other
+    /// editors, typing replaces the selected text, whereas an editing key only ends the selection.
     private(set) var isSelected: Bool
-    /// The settings of the protocol file with their values, such as `fanout=3`.
+    /// The settings of a protocol written in Python, with their present values, such as `fanout=3`.
+    /// The command `set` changes them.
     private let assignments: [String]
 
     init(
@@ -56,52 +61,64 @@ struct CommandLine: Hashable {
         }
 
         switch key {
-        // Completion may have added a blank already.
-        case " " where left.hasSuffix(" "): break
-        case .character(let character) where Self.accepts(character):
-            replace(last: 0, with: String(character))
-        case .paste(let new): replace(last: 0, with: Self.line(from: new))
+        // Typing. A second blank is ignored, because completion may have added the first.
+        case " " where textBeforeCursor.hasSuffix(" "): break
+        case .character(let character) where Self.accepts(character): insert(String(character))
+        case .paste(let pasted): insert(Self.line(from: pasted))
+        case Self.tab: complete()
+
+        // Deleting a character, a word, the rest of the line, or the whole line.
         case .backspace: replace(last: min(1, cursor), with: "")
-        case .delete: text = left + text.dropFirst(cursor + 1)
-        case .control("k"): text = left
-        case .control("w"): replace(last: Self.countOfWord(in: left.reversed()), with: "")
-        case .alt("d"): text = left + right.dropFirst(Self.countOfWord(in: right))
-        case .alt("b"): cursor -= Self.countOfWord(in: left.reversed())
-        case .alt("f"): cursor += Self.countOfWord(in: right)
+        case .delete: text = textBeforeCursor + text.dropFirst(cursor + 1)
+        case .control("w"): replace(last: distanceToWordStart, with: "")
+        case .alt("d"): text = textBeforeCursor + textAfterCursor.dropFirst(distanceToWordEnd)
+        case .control("k"): text = textBeforeCursor
         case .control("u"): set("")
+
+        // Moving the cursor.
         case .left: cursor = max(0, cursor - 1)
         case .right: cursor = min(text.count, cursor + 1)
+        case .alt("b"): cursor -= distanceToWordStart
+        case .alt("f"): cursor += distanceToWordEnd
         case .control("a"): cursor = 0
         case .control("e"): cursor = text.count
+
+        // Browsing the history.
         case .up, .control("p"): recall(historyIndex - 1)
         case .down, .control("n"): recall(historyIndex + 1)
-        case Self.tab: complete()
         default: break
         }
     }
 
-    /// Returns true if `key` discards a line with a mistake, rather than edit it.
+    /// Returns true if `key` discards the selected text, rather than edit it.
     private func replacesSelectedText(_ key: Key) -> Bool {
         if case .character = key { return true }
         if case .paste = key { return true }
 
-        // The error for an unknown word promises a list after Tab, which needs an empty line.
+        // The error for an unknown command tells the user to press Tab for a list of commands. That
+        // list needs an empty line, so Tab discards an unknown command that it cannot complete.
         guard key == Self.tab, candidates.isEmpty else { return false }
-        return TypedCommand.named(text.prefix { $0 != " " }) == nil
+        let firstWord = text.prefix { $0 != " " }
+        return TypedCommand.named(firstWord) == nil
     }
 
-    /// Returns the number of characters up to the end of the first word.
-    private static func countOfWord(in characters: some Collection<Character>) -> Int {
+    // The number of characters from the cursor back to the start of a word, and on to the end of a
+    // word.
+    private var distanceToWordStart: Int { Self.countThroughWord(in: textBeforeCursor.reversed()) }
+    private var distanceToWordEnd: Int { Self.countThroughWord(in: textAfterCursor) }
+
+    /// Returns the number of characters in any leading blanks and in the word after them.
+    private static func countThroughWord(in characters: some Collection<Character>) -> Int {
         let rest = characters.drop { $0 == " " }.drop { $0 != " " }
         return characters.count - rest.count
     }
 
-    /// Returns true for printable ASCII, and for the letters that names of nodes may have, as long
-    /// as they take one cell.
+    /// Returns true for printable ASCII, and for other letters that are one cell wide, which names
+    /// of nodes may have.
     private static func accepts(_ character: Character) -> Bool {
-        character.isASCII
-            ? character >= " " && character != "\u{7f}"
-            : character.isLetter && String(character).columns == 1
+        let deleteCharacter: Character = "\u{7f}"
+        if character.isASCII { return character >= " " && character != deleteCharacter }
+        return character.isLetter && String(character).columns == 1
     }
 
     /// Returns pasted text as a single line of accepted characters.
@@ -114,29 +131,36 @@ struct CommandLine: Hashable {
     /// The possible completions of the word at the cursor.
     var candidates: [String] {
         if offersCommonWords { return TypedCommand.commonWords }
-        guard let word = assignmentAtCursor else { return TypedCommand.candidates(after: left) }
+        guard let word = assignmentAtCursor else {
+            return TypedCommand.candidates(after: textBeforeCursor)
+        }
 
         // For `fanout=3`, the candidate is `fanout=`.
         let names = assignments.map { assignment in "\(assignment.prefix { $0 != "=" })=" }
         return names.filter { $0.hasPrefix(word) && $0 != word }
     }
 
-    /// The word at the cursor if it is for a setting of the protocol file; otherwise nil.
+    /// The word being typed after `set`, such as `fan` or `fanout=`. Nil on other lines, and if
+    /// there are no `assignments`.
     private var assignmentAtCursor: String? {
-        guard !assignments.isEmpty, left.hasPrefix("set ") else { return nil }
+        guard !assignments.isEmpty, textBeforeCursor.hasPrefix("set ") else { return nil }
         return wordBeforeCursor
     }
 
-    /// True if the line is empty, and only the common words are offered until Tab is pressed twice.
+    /// True if only the most common commands are offered. That is so on an empty line, where the
+    /// first Tab explains those commands, and the second Tab lists all commands.
     var offersCommonWords: Bool { text.isEmpty && tabCount < 2 }
 
-    /// True if the line begins a race, and the other rivals are left out until Tab is pressed.
+    /// True if the footer offers only the usual rival for the command `race`, which compares the
+    /// cluster with another cluster. Tab then lists the other rivals.
     var offersUsualRace: Bool { text == "race " && tabCount == 0 }
 
     /// An example of the value expected at the cursor, such as `50ms`; nil if there are candidates
     /// or nothing is expected.
     var example: String? {
-        guard let word = assignmentAtCursor else { return TypedCommand.example(after: left) }
+        guard let word = assignmentAtCursor else {
+            return TypedCommand.example(after: textBeforeCursor)
+        }
 
         // After `set fanout=`, show the present value: `now 3`.
         guard word.hasSuffix("="), let assignment = assignments.first(where: { $0.hasPrefix(word) })
@@ -144,12 +168,12 @@ struct CommandLine: Hashable {
         return "now \(assignment.dropFirst(word.count))"
     }
 
-    /// The text before the cursor.
-    private var left: String { String(text.prefix(cursor)) }
-    /// The text from the cursor on.
-    private var right: String { String(text.dropFirst(cursor)) }
+    private var textBeforeCursor: String { String(text.prefix(cursor)) }
+    private var textAfterCursor: String { String(text.dropFirst(cursor)) }
     /// The text between the last blank before the cursor, and the cursor.
-    private var wordBeforeCursor: String { String(left.reversed().prefix { $0 != " " }.reversed()) }
+    private var wordBeforeCursor: String {
+        String(textBeforeCursor.reversed().prefix { $0 != " " }.reversed())
+    }
 
     /// Extends the word at the cursor as far as all candidates agree.
     private mutating func complete() {
@@ -166,13 +190,16 @@ struct CommandLine: Hashable {
         replace(last: wordBeforeCursor.count, with: isFinished ? commonPrefix + " " : commonPrefix)
     }
 
+    private mutating func insert(_ new: String) { replace(last: 0, with: new) }
+
     /// Replaces the `count` characters before the cursor.
     private mutating func replace(last count: Int, with new: String) {
-        let start = left.dropLast(count) + new
-        text = start + right
+        let start = textBeforeCursor.dropLast(count) + new
+        text = start + textAfterCursor
         cursor = start.count
     }
 
+    /// Replaces the whole text, and puts the cursor at its end.
     private mutating func set(_ line: String) {
         text = line
         cursor = line.count
