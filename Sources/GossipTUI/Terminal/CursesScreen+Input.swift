@@ -5,7 +5,8 @@ extension CursesScreen {
         case character(Unicode.Scalar)
         /// A special key that curses has recognized, such as an arrow.
         case key(Key)
-        /// The start of a mouse report, if curses knows it.
+        /// The start of a mouse report, where curses has recognized it. The rest of the report
+        /// follows as characters.
         case mouse
         /// Anything that the dashboard has no use for, such as a function key.
         case other
@@ -30,11 +31,13 @@ extension CursesScreen.Input {
         if case .character("0"..."9") = self { true } else { self == .character(";") }
     }
 
-    /// True for the characters that may stand between the start of a sequence and its end.
+    /// True for the characters that may stand between the start of a sequence and its end: the
+    /// ASCII range with the digits and the semicolon.
     var isPartOfSequence: Bool {
         if case .character(" "..."?") = self { true } else { false }
     }
 
+    /// True for the characters that can be the last of a sequence, such as letters and `~`.
     var endsSequence: Bool {
         if case .character("@"..."~") = self { true } else { false }
     }

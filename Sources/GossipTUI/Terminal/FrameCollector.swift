@@ -28,12 +28,14 @@ struct FrameCollector {
     /// Creates a collector for the descriptor `output`; nil if the system has no place for the
     /// file.
     init?(output: Int32, synchronizes: Bool) {
+        // Only the descriptor of the temporary file is needed, and a copy outlives the stream.
         guard let stream = unsafe tmpfile() else { return nil }
         file = unsafe dup(fileno(stream))
         unsafe fclose(stream)
         terminal = dup(output)
         guard file >= 0, terminal >= 0 else { return nil }
 
+        // Child processes must not inherit the two descriptors.
         for descriptor in [file, terminal] { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         self.output = output
         self.synchronizes = synchronizes
@@ -41,12 +43,14 @@ struct FrameCollector {
 
     /// Calls `draw`, and sends everything that it writes at once.
     func collect(_ draw: () -> Void) {
-        // Let curses draw into the file, and then lead its descriptor back to the terminal.
+        // 1. Point `output` at the file while curses draws. If that fails, draw directly.
         guard dup2(file, output) >= 0 else { return draw() }
         draw()
+        // This points `output` back at the terminal, unless a signal is ending the program.
         terminal_screen_return(terminal)
 
-        // The file's offset is the length of the frame. The next frame overwrites it.
+        // 2. Read the frame back. It began at offset 0, so the file's offset is its length. Rewind
+        // the file, so that the next frame begins there too.
         let count = Int(lseek(file, 0, SEEK_CUR))
         guard count > 0 else { return }
         lseek(file, 0, SEEK_SET)
@@ -54,6 +58,7 @@ struct FrameCollector {
             length = unsafe max(0, pread(file, buffer.baseAddress, count, 0))
         }
 
+        // 3. Send the frame.
         let text = Self.withoutCharacterSets(frame)
         let bytes = synchronizes ? Self.begin + text + Self.end : text
         unsafe send(bytes, bytes.count)
@@ -66,19 +71,23 @@ struct FrameCollector {
         var text: [UInt8] = []
         text.reserveCapacity(frame.count)
         var rest = frame[...]
-        while let escape = rest.firstIndex(of: 0x1b) {
+        while let escape = rest.firstIndex(of: escapeByte) {
             text += rest[..<escape]
             rest = rest[escape...]
-            let selectsDefaultSet = rest.starts(with: defaultSetSequence)
-            if !selectsDefaultSet { text.append(0x1b) }
-            rest = rest.dropFirst(selectsDefaultSet ? defaultSetSequence.count : 1)
+            if rest.starts(with: defaultSetSequence) {
+                rest = rest.dropFirst(defaultSetSequence.count)
+            } else {
+                text.append(escapeByte)
+                rest = rest.dropFirst()
+            }
         }
         return text + rest
     }
 
+    private static var escapeByte: UInt8 { 0x1b }
     private static let defaultSetSequence = Array("\u{1b}(B".utf8)
 
-    /// Writes all of `bytes` to the terminal, unless it is lost.
+    /// Writes all of `bytes` to the terminal, or as much as it can if the terminal has hung up.
     private func send(_ bytes: UnsafeRawPointer, _ count: Int) {
         var sent = 0
         while sent < count {
@@ -86,10 +95,11 @@ struct FrameCollector {
             if written > 0 {
                 sent += written
             } else if errno == EAGAIN {
-                // Another program has made the terminal non-blocking.
-                terminal_wait_for_room(output, -1)
+                // Another program has made the terminal non-blocking, and its buffer is full.
+                let noTimeout: Int32 = -1
+                terminal_wait_for_room(output, noTimeout)
             } else if errno != EINTR {
-                // A lost terminal is noticed when the next key is read.
+                // Give up silently. `Terminal` notices a hang-up when it next waits for keys.
                 return
             }
         }

@@ -13,20 +13,24 @@ extension Key {
         let rest = inputs.dropFirst()
         if rest.isEmpty { return inputs.first.flatMap(key) }
 
-        // A mouse report, whose start curses has or has not recognized.
+        // A mouse report. Its start, `Esc [ <`, arrives as the single input `.mouse` if curses has
+        // recognized it, and otherwise as three characters.
         if inputs.first == .mouse { return Mouse(report: rest).map(Key.mouse) }
         if rest.starts(with: Mouse.start) {
             return Mouse(report: rest.dropFirst(Mouse.start.count)).map(Key.mouse)
         }
 
         // Anything else begins with Esc, and is an Alt key or an escape sequence.
-        guard rest.first?.opensSequence == true else { return key(for: rest)?.withAlt }
+        let isSequence = rest.first?.opensSequence ?? false
+        guard isSequence else { return key(for: rest)?.withAlt }
         let sequence = String(String.UnicodeScalarView(rest.compactMap(\.scalar)))
         return sequences[sequence] ?? overriddenSequences[sequence]
     }
 
-    /// The key with Alt held down; nil if that has no meaning. The arrows and Backspace become
-    /// the keys that move and delete by words in the command line.
+    /// The key with Alt held down; nil if that has no meaning.
+    ///
+    /// As in a shell, the command line moves by words with Alt-b and Alt-f, and deletes a word with
+    /// Ctrl-W. Alt with Left, Right and Backspace are translated to those three keys.
     private var withAlt: Key? {
         switch self {
         case .character(let character): .alt(character)
@@ -37,14 +41,20 @@ extension Key {
         }
     }
 
-    /// Returns true if `start`, which is Esc and two more inputs, is a sequence that terminals
-    /// send, or begins such a sequence.
+    /// Returns true if `start`, which is Esc and two more inputs, is likely to come from the
+    /// terminal as the whole or the start of a sequence, and not from a person who types.
     static func isUsualSequence(_ start: [CursesScreen.Input]) -> Bool {
-        guard start[1].opensSequence else { return false }
-        return switch start[2] {
-        // `O` is missing, because it is a key that people repeat.
-        case .character("0"..."<"), .character("A"..."N"), .character("P"..."Z"): true
-        default: key(for: start[...]) != nil
+        let opener = start[1]
+        let afterOpener = start[2]
+        guard opener.opensSequence else { return false }
+
+        switch afterOpener {
+        // Digits and `: ; <` begin the parameters of a longer sequence.
+        case .character("0"..."<"): return true
+        // Capital letters end a short sequence. `O` is left out, because `Esc O O` is what a person
+        // sends who presses Esc and then repeats the key O.
+        case .character("A"..."N"), .character("P"..."Z"): return true
+        default: return key(for: start[...]) != nil
         }
     }
 
@@ -64,8 +74,8 @@ extension Key {
         }
     }
 
-    /// Sequences that terminals may send even if their terminfo entry lists others. The entry
-    /// covers only one of two keyboard modes, and not all terminals follow it.
+    /// The common sequences for special keys, in case curses does not recognize them. Curses knows
+    /// only those in the terminal's terminfo entry, and a terminal may well send others.
     ///
     /// They are written without their Esc. Home and End count as Ctrl-A and Ctrl-E.
     private static let sequences: [String: Key] = [
@@ -76,9 +86,10 @@ extension Key {
         "[3~": .delete, "[5~": .pageUp, "[6~": .pageDown,
     ]
 
-    /// The sequences that curses must not decode, because terminfo entries disagree about them.
+    /// The sequences that are always decoded here. Terminfo entries disagree about their meaning,
+    /// so `CursesScreen` tells curses to pass them on undecoded.
     static let overriddenSequences: [String: Key] = [
-        // The arrows with Alt, Control and Meta, which move by words.
+        // Left and Right with Alt (3), Control (5) or Meta (9), which move by words.
         "[1;3D": .alt("b"), "[1;5D": .alt("b"), "[1;9D": .alt("b"),
         "[1;3C": .alt("f"), "[1;5C": .alt("f"), "[1;9C": .alt("f"),
         // The numeric keypad in application mode, which curses switches on.

@@ -31,17 +31,26 @@ extension Key: ExpressibleByExtendedGraphemeClusterLiteral {
 }
 
 extension Key {
-    /// The keys with names of their own, in a configuration file and on the screen.
+    /// The keys that have a word for a name. The `name` is for configuration files, and the `label`
+    /// for the screen.
     static let named: [(name: String, key: Key, label: String)] = [
-        ("Space", " ", "space"), ("Tab", .control("i"), "Tab"), ("Enter", .enter, "Enter"),
-        ("Esc", .escape, "Esc"), ("Backspace", .backspace, "Backspace"), ("Up", .up, "↑"),
-        ("Down", .down, "↓"), ("Left", .left, "←"), ("Right", .right, "→"),
-        ("PageUp", .pageUp, "PgUp"), ("PageDown", .pageDown, "PgDn"),
-        ("Shift-Tab", .backTab, "S-Tab"), ("Delete", .delete, "Delete"),
+        (name: "Space", key: " ", label: "space"),
+        (name: "Tab", key: .control("i"), label: "Tab"),
+        (name: "Enter", key: .enter, label: "Enter"),
+        (name: "Esc", key: .escape, label: "Esc"),
+        (name: "Backspace", key: .backspace, label: "Backspace"),
+        (name: "Up", key: .up, label: "↑"),
+        (name: "Down", key: .down, label: "↓"),
+        (name: "Left", key: .left, label: "←"),
+        (name: "Right", key: .right, label: "→"),
+        (name: "PageUp", key: .pageUp, label: "PgUp"),
+        (name: "PageDown", key: .pageDown, label: "PgDn"),
+        (name: "Shift-Tab", key: .backTab, label: "S-Tab"),
+        (name: "Delete", key: .delete, label: "Delete"),
     ]
 
-    /// Creates the key with this name: a single character, a name in any case, or `Ctrl-` and a
-    /// letter; nil if there is none.
+    /// Creates the key with this name: a word of `named` in upper or lower case, `Ctrl-` and a
+    /// letter, or a single character. Nil for any other name.
     init?(name: String) {
         let lowercase = name.lowercased()
         if let named = Self.named.first(where: { $0.name.lowercased() == lowercase }) {
@@ -60,7 +69,8 @@ extension Key {
         self = .character(Character(scalar))
     }
 
-    /// Returns the key for Control and a letter; terminals send some of them as other keys.
+    /// Returns the key for Control and a letter. Terminals send the same byte for Ctrl-H as for
+    /// Backspace, and for Ctrl-J and Ctrl-M as for Enter, so those are the same keys.
     private static func control(with letter: Character) -> Key {
         switch letter {
         case "h": .backspace
@@ -87,7 +97,7 @@ extension Key {
 }
 
 extension Unicode.Scalar {
-    /// True if the character is visible and one column wide, or a blank.
+    /// True for the blank, and for a visible character that stands alone, unlike an accent.
     fileprivate var isPrintable: Bool {
         let unprintable: [Unicode.GeneralCategory] = [
             .modifierLetter, .nonspacingMark, .spacingMark, .enclosingMark, .spaceSeparator,

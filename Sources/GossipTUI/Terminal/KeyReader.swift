@@ -10,17 +10,17 @@
 ///     Esc, and 75 ms later [A     Up
 ///     Esc, and 400 ms later [A    Esc, Up
 ///
-/// A lone Esc is held back for 150 ms, because a slow connection may bring the rest of a sequence
-/// later. If the rest arrives even later, within `maxGap`, it is still read as its key, and not as
-/// letters that would run commands.
+/// A lone Esc is *held*, and not yet reported, for 150 ms, because a slow connection may bring the
+/// rest of a sequence later. After that, Esc is *released* as a key. If the rest of a sequence
+/// still arrives within `maxGap`, it is read as its key, and not as letters that run commands.
 struct KeyReader {
     private typealias Inputs = ArraySlice<CursesScreen.Input>
 
     /// The longest pause within one key or mouse report.
     private static let maxGap = Duration.milliseconds(500)
-    /// The longest pause within which any input continues `Esc [` or `Esc O`. After a longer pause,
-    /// a person may have typed the pieces.
-    private static let maxPromptGap = Duration.milliseconds(50)
+    /// The longest pause after `Esc [` or `Esc O` within which the next input is taken for part of
+    /// the sequence, whatever it is. After a longer pause, a person may have typed that input.
+    private static let maxBurstGap = Duration.milliseconds(50)
     /// The time for which Esc is held back, after the 25 ms that curses waits.
     private static let holdTime = Duration.milliseconds(125)
 
@@ -33,6 +33,8 @@ struct KeyReader {
     private var held: [Key] = []
     /// The text so far while a paste is in progress; otherwise nil.
     private var pasted: String.UnicodeScalarView?
+
+    private var isPasting: Bool { pasted != nil }
 
     /// The time at which `keys(in:at:)` must be called even without input; nil if no key is held.
     var deadline: ContinuousClock.Instant? {
@@ -49,23 +51,28 @@ struct KeyReader {
         let pause = lastArrival.map { now - $0 } ?? .zero
         var keys: [Key] = []
 
-        // 1. If the input does not continue the unfinished key, the held keys were typed.
-        if !isContinued(by: inputs, after: pause) {
-            keys = takeHeld()
+        // 1. If the input continues the unfinished key, the held keys were only its start, and are
+        // dropped. Otherwise a person has typed them, and they are released.
+        var continuesHeldEscape = false
+        if isContinued(by: inputs, after: pause) {
+            continuesHeldEscape = held == [.escape]
+        } else {
+            keys = held
             unfinished = []
         }
-        let continuesHeldEscape = takeHeld() == [.escape]
+        held = []
 
         // 2. Decode all complete keys, and keep the rest for the next call.
         var rest = (unfinished + inputs)[...]
-        if isPasteOver(before: rest, after: pause) { keys += endPaste() }
+        if isPasteAbandoned(before: rest, after: pause) { keys += endPaste() }
         keys += takeKeys(from: &rest)
         unfinished = Array(rest)
         lastArrival = now
 
-        // 3. Hold a rest that a person may have typed: Esc, or Esc and later `[` or `O`.
+        // 3. Hold the rest if a person may have typed it: a lone Esc, or an Esc that was followed
+        // later by a lone `[` or `O`.
         let mayBeTyped = unfinished == [.escape] || (continuesHeldEscape && inputs.count == 1)
-        if pasted == nil, mayBeTyped {
+        if !isPasting, mayBeTyped {
             held = unfinished.compactMap { Key.key(for: [$0]) }
         }
         return keys
@@ -76,34 +83,38 @@ struct KeyReader {
     private mutating func releaseHeldKeys(ifDueAt now: ContinuousClock.Instant) -> [Key] {
         guard let deadline, now >= deadline else { return [] }
 
-        // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive.
-        if held.count > 1 { unfinished = [] }
-        return takeHeld()
-    }
-
-    private mutating func takeHeld() -> [Key] {
-        defer { held = [] }
-        return held
+        // A lone Esc stays in `unfinished`, because the rest of its sequence may still arrive. Esc
+        // with `[` or `O` now counts as two typed keys, which nothing continues.
+        let released = held
+        held = []
+        if released.count > 1 { unfinished = [] }
+        return released
     }
 
     /// Returns true if `inputs`, which follow a `pause`, belong to the unfinished key.
     private func isContinued(by inputs: [CursesScreen.Input], after pause: Duration) -> Bool {
         guard pause <= Self.maxGap else { return false }
 
-        // Only Esc, or Esc and one character, may also be keys that a person has typed.
+        // Only Esc, `Esc [` and `Esc O` may also be keys that a person has typed. Any other
+        // unfinished input comes from the terminal, which will complete it.
         let isAmbiguous = unfinished.first == .escape && unfinished.count <= 2
         guard isAmbiguous else { return true }
 
-        // Esc and a single new input: that must be `[` or `O`, and Esc must not be released yet.
+        // Esc and a single new input. They belong together if that input is `[` or `O`, and Esc has
+        // not been released yet. Within a paste, Esc is neither held nor released.
         let start = Array((unfinished + inputs).prefix(3))
         if start.count < 3 {
-            let isEscapePending = !held.isEmpty || pasted != nil
-            return start[1].opensSequence && isEscapePending
+            let isEscapeUnreleased = !held.isEmpty || isPasting
+            return start[1].opensSequence && isEscapeUnreleased
         }
 
-        // After a pause, a typed key is as likely, so only what terminals send counts.
-        let isPrompt = unfinished.count == 2 && held.isEmpty && pause <= Self.maxPromptGap
-        return isPrompt || Key.isUsualSequence(start)
+        // `Esc [` or `Esc O` that is not held has arrived in one piece, from the terminal. Any
+        // input that follows it at once continues it.
+        let hasOpenerFromTerminal = unfinished.count == 2 && held.isEmpty
+        if hasOpenerFromTerminal && pause <= Self.maxBurstGap { return true }
+
+        // Otherwise a person may be typing, so accept only sequences that terminals usually send.
+        return Key.isUsualSequence(start)
     }
 
     // MARK: Complete keys and pastes
@@ -112,15 +123,15 @@ struct KeyReader {
     /// of a paste, they are added to its text instead.
     private mutating func takeKeys(from inputs: inout Inputs) -> [Key] {
         var keys: [Key] = []
-        while let length = Self.lengthOfFirstKey(in: inputs, isPasted: pasted != nil) {
+        while let length = Self.lengthOfFirstKey(in: inputs, isPasted: isPasting) {
             let first = inputs.prefix(length)
             inputs = inputs.dropFirst(length)
 
             if first.elementsEqual(Paste.start) {
-                pasted = pasted ?? String.UnicodeScalarView()
+                if !isPasting { pasted = String.UnicodeScalarView() }
             } else if first.elementsEqual(Paste.end) {
                 keys += endPaste()
-            } else if pasted != nil {
+            } else if isPasting {
                 pasted?.append(contentsOf: first.compactMap(\.scalar))
             } else if let key = Key.key(for: first) {
                 keys.append(key)
@@ -129,13 +140,13 @@ struct KeyReader {
         return keys
     }
 
-    /// Returns true if `inputs`, which follow a `pause`, were typed rather than pasted, although
-    /// the paste's end marker is missing.
+    /// Returns true if a paste is in progress whose end marker seems to be lost, because `inputs`,
+    /// which follow a `pause`, look typed. Without this test, that paste would swallow all keys.
     ///
-    /// Pasted text arrives in large chunks. A single key after a pause was pressed by a person,
-    /// perhaps repeatedly because nothing happened.
-    private func isPasteOver(before inputs: Inputs, after pause: Duration) -> Bool {
-        if pasted == nil || pause > Paste.maxGap { return true }
+    /// Pasted text arrives in large chunks. A single key after a pause was pressed by a person.
+    private func isPasteAbandoned(before inputs: Inputs, after pause: Duration) -> Bool {
+        guard isPasting else { return false }
+        if pause > Paste.maxGap { return true }
         guard pause > Paste.typingGap, !inputs.elementsEqual(Paste.end) else { return false }
 
         let isSingleKey = inputs.count == 1 || Self.lengthOfFirstKey(in: inputs) == inputs.count
@@ -164,12 +175,15 @@ struct KeyReader {
         let afterEscape = inputs.dropFirst()
         guard let second = afterEscape.first else { return nil }
         if second.opensSequence { return lengthOfSequence(in: inputs) }
+        // Pasted text has no Alt keys, and a mouse report cannot be part of one.
         if isPasted || second == .mouse { return 1 }
         let isAltKey = second != .escape
         if isAltKey { return 2 }
 
-        // Some terminals send Alt and an arrow as Esc and the arrow's sequence.
-        return 1 + (lengthOfArrow(in: afterEscape) ?? 0)
+        // Esc follows Esc. Some terminals send Alt and an arrow as Esc and the arrow's sequence.
+        // Otherwise the first Esc is a key of its own.
+        guard let arrowLength = lengthOfArrow(in: afterEscape) else { return 1 }
+        return 1 + arrowLength
     }
 
     /// Returns the length of the report in `inputs`, which begin with `.mouse`; nil if it is
@@ -178,28 +192,30 @@ struct KeyReader {
         let body = inputs.dropFirst()
         if body.isEmpty { return nil }
 
-        // The body has numbers and a letter, as in `0;12;3M`. The older format has three arbitrary
-        // characters.
+        // The body has numbers and a final letter, as in `0;12;3M`. In the older X10 format, it is
+        // one character each for the button, the column and the row.
+        let olderBodyLength = 3
         let numbers = body.prefix(while: \.isPartOfReport)
-        let bodyLength = numbers.isEmpty ? 3 : numbers.count + 1
+        let bodyLength = numbers.isEmpty ? olderBodyLength : numbers.count + 1
         return body.count < bodyLength ? nil : 1 + bodyLength
     }
 
     /// Returns the length of the escape sequence with which `inputs` begin; nil if it is
     /// incomplete. A sequence is Esc, `[` or `O`, parameters and a final character: `Esc [ 1;5 C`.
     private static func lengthOfSequence(in inputs: Inputs) -> Int? {
-        let parameters = inputs.dropFirst(2).prefix(while: \.isPartOfSequence)
-        let finalOffset = 2 + parameters.count
-        guard finalOffset < inputs.count else { return nil }
+        let openingLength = 2
+        let parameters = inputs.dropFirst(openingLength).prefix(while: \.isPartOfSequence)
+        let lengthWithoutFinal = openingLength + parameters.count
+        guard let final = inputs.dropFirst(lengthWithoutFinal).first else { return nil }
 
-        // A character that cannot be in a sequence ends it early.
-        return inputs[inputs.startIndex + finalOffset].endsSequence ? finalOffset + 1 : finalOffset
+        // An input that cannot end a sequence breaks it off, and belongs to the next key.
+        return final.endsSequence ? lengthWithoutFinal + 1 : lengthWithoutFinal
     }
 
     /// Returns the length of the sequence of an arrow key in `inputs`, which begin with Esc; nil
     /// unless they begin with all of such a sequence.
     private static func lengthOfArrow(in inputs: Inputs) -> Int? {
-        guard inputs.dropFirst().first?.opensSequence == true,
+        guard let second = inputs.dropFirst().first, second.opensSequence,
             let length = lengthOfSequence(in: inputs)
         else { return nil }
 

@@ -4,7 +4,8 @@
 /// and then `M` for a press or `m` for a release. Columns and rows count from 1, so
 /// `Esc [<0;12;3M` is a press of the left button in the dashboard's column 11 and row 2.
 extension Mouse {
-    /// The sequences that switch reports in that format on and off.
+    /// The sequences that switch three modes of the terminal on and off: reports of the buttons
+    /// (1000), reports of drags (1002), and the SGR format (1006).
     static let enableSequence = "\u{1b}[?1000h\u{1b}[?1002h\u{1b}[?1006h"
     static let disableSequence = "\u{1b}[?1006l\u{1b}[?1002l\u{1b}[?1000l"
 
@@ -14,25 +15,27 @@ extension Mouse {
     /// The valid column and row numbers.
     private static let coordinateRange = 1...65_535
 
-    /// Reads a report without its start; nil unless it is about the left button alone or the wheel,
-    /// in the current format.
+    /// Reads a report without its start, such as `0;12;3M`. Nil if it is not in the SGR format, or
+    /// is about anything but the left button or the wheel.
     init?(report: ArraySlice<CursesScreen.Input>) {
-        let numbers = String(String.UnicodeScalarView(report.dropLast().compactMap(\.scalar)))
-            .split(separator: ";").map { Int($0) ?? -1 }
+        let fields = String(String.UnicodeScalarView(report.dropLast().compactMap(\.scalar)))
+            .split(separator: ";")
         let isUp = report.last == .character("m")
         let isDown = report.last == .character("M")
-        guard isUp || isDown, numbers.count == 3 else { return nil }
+        guard isUp || isDown, fields.count == 3,
+            let button = Int(fields[0]), let column = Int(fields[1]), let row = Int(fields[2])
+        else { return nil }
 
-        let button = numbers[0]
-        let column = numbers[1]
-        let row = numbers[2]
         guard Self.coordinateRange.contains(column), Self.coordinateRange.contains(row),
             let action = Self.action(ofButton: button, isUp: isUp)
         else { return nil }
         self.init(action: action, column: column - 1, row: row - 1)
     }
 
-    /// Returns the action of a button without modifiers; nil if the button is not used.
+    /// Returns the action for a report's `button` code; nil if the dashboard does not use it.
+    ///
+    /// The left button is 0, and a move with the button down adds 32. Shift, Alt and Control add to
+    /// the code too, so a click with any of them is ignored.
     private static func action(ofButton button: Int, isUp: Bool) -> Gesture? {
         switch button {
         case 0: isUp ? .release : .press

@@ -11,9 +11,10 @@ enum Paste {
     static let start = inputs("\u{1b}[200~")
     static let end = inputs("\u{1b}[201~")
 
-    /// The pause after which a paste counts as over, even if its end is missing.
+    /// The pause after which a paste counts as over, even if its end mark has not arrived.
     static let maxGap = Duration.seconds(2)
-    /// The pause after which a single key is not part of the text.
+    /// The shorter pause after which a key that arrives alone counts as typed by the user. That
+    /// key, too, ends a paste whose end mark has not arrived.
     static let typingGap = Duration.milliseconds(100)
 
     private static func inputs(_ text: String) -> [CursesScreen.Input] {

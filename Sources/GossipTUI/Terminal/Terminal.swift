@@ -14,12 +14,12 @@ import Platform
 /// Only `kill -9` leaves the terminal as it is.
 final class Terminal {
     private(set) var size: (columns: Int, rows: Int)
-    /// The characters that the terminal can show; others appear as question marks.
+    /// The set of symbols with which the dashboard starts to draw.
     let glyphs: GlyphSet
     /// True if the user may switch to symbols beyond ASCII.
     let hasUnicode: Bool
     private(set) var screen: CursesScreen
-    /// The self-pipe that delivers signals, one byte each.
+    /// The pipe into which the signal handlers write each signal's number, as one byte.
     private let signals: Int32
     /// The picture on the screen; nil if unknown.
     private var shown: Canvas?
@@ -37,23 +37,29 @@ final class Terminal {
         guard isatty(STDOUT_FILENO) == 1 else { throw .notATerminal(stream: "standard output") }
         guard let typeName = Environment.value(of: "TERM") else { throw .typeNotSet }
 
-        // Always needed, because it sets the encoding for curses.
-        let isUTF8 = TerminalEncoding.adoptsUTF8()
-        // The usual fonts of the Linux console lack the blocks of digits and bars.
-        self.glyphs = glyphs ?? (isUTF8 && typeName != "linux" ? .braille : .ascii)
-        hasUnicode = glyphs.map { $0 != .ascii } ?? isUTF8
+        // The locale is set up even if the user has chosen the glyphs, because curses needs it.
+        let isUTF8 = TerminalEncoding.setUpLocale() == .utf8
+        if let glyphs {
+            self.glyphs = glyphs
+            hasUnicode = glyphs != .ascii
+        } else {
+            // The usual fonts of the Linux console lack the blocks of digits and bars.
+            self.glyphs = isUTF8 && typeName != "linux" ? .braille : .ascii
+            hasUnicode = isUTF8
+        }
 
-        // Curses would prefer these variables to the window's size, also after a resize.
+        // Unset the variables that curses would prefer to the window's size, even after a resize.
         if Self.windowSize != nil {
             for name in ["COLUMNS", "LINES"] { Environment.set(name, to: nil) }
         }
 
         // Arm the guard and open the pipe for signals before curses starts, which would otherwise
         // install its own signal handlers.
-        let undo = try CursesScreen.restoreSequence(typeName: typeName)
-        guard unsafe terminal_guard_arm(STDOUT_FILENO, undo, undo.count) == 0 else {
+        let restoreBytes = try CursesScreen.restoreSequence(typeName: typeName)
+        guard unsafe terminal_guard_arm(STDOUT_FILENO, restoreBytes, restoreBytes.count) == 0 else {
             throw .refused
         }
+        // Curses draws on a descriptor of its own, which the guard can cut off from the terminal.
         let output = terminal_screen_open(STDOUT_FILENO)
         signals = terminal_signals_open()
         guard output >= 0, signals >= 0 else { throw .refused }
@@ -70,7 +76,7 @@ final class Terminal {
         }
 
         size = screen.size
-        adoptSize()
+        updateSize()
     }
 
     deinit { close() }
@@ -85,6 +91,7 @@ final class Terminal {
             screen.theme = theme
             shown = nil
         }
+        // After `leave`, this frame takes the terminal again, so the guard must resume too.
         if !screen.isActive { terminal_guard_enter() }
 
         // Send only the cells that have changed, or all if the picture on the screen is unknown.
@@ -105,7 +112,7 @@ final class Terminal {
 
     /// Puts `text` on the clipboard, if the terminal supports it.
     func copy(_ text: String) {
-        // The Linux console would print the request.
+        // The Linux console does not know the escape sequence for that, and would print it as text.
         if isOpen && Environment.value(of: "TERM") != "linux" { screen.copy(text) }
     }
 
@@ -118,9 +125,9 @@ final class Terminal {
         return (Int(window.ws_col), Int(window.ws_row))
     }
 
-    /// Reads the terminal's size; true if it changed.
+    /// Makes the screen as large as the window. Returns true if that has changed its size.
     @discardableResult
-    func adoptSize() -> Bool {
+    func updateSize() -> Bool {
         guard let window = Self.windowSize, window != size else { return false }
         screen.resize(columns: window.columns, rows: window.rows)
         size = screen.size
@@ -158,12 +165,11 @@ final class Terminal {
     func events(waitingAtMost limit: Duration?) -> [TerminalEvent] {
         // Wake up in time to release an Esc that the key reader holds back.
         let timeToRelease = keyReader.deadline.map { $0 - .now }
-        let limit = [limit, timeToRelease].compactMap(\.self).min()
-        // Rounded up, because after a shorter wait the caller would only wait again.
-        let milliseconds = limit.map { Int(max(0, $0 / .milliseconds(1)).rounded(.up)) }
-        // A signal interrupts the call, but its byte is in the pipe by then.
+        let timeout = [limit, timeToRelease].compactMap(\.self).min()
+
+        // The wait ends with a key, a signal or the timeout. A signal's byte is then in the pipe.
         let isConnected = terminal_wait_for_input(
-            STDIN_FILENO, signals, Int32(clamping: milliseconds ?? -1))
+            STDIN_FILENO, signals, Self.milliseconds(of: timeout))
 
         let events = takeSignals()
         guard isConnected else { return events + [.terminated(signal: SIGHUP)] }
@@ -173,13 +179,22 @@ final class Terminal {
         return events + keyReader.keys(in: inputs, at: .now).map(TerminalEvent.key)
     }
 
+    /// Returns `timeout` in whole milliseconds; -1, which means no limit, if it is nil.
+    private static func milliseconds(of timeout: Duration?) -> Int32 {
+        guard let timeout else { return -1 }
+
+        // Round up, because after a wait that is slightly too short, the caller would wait again.
+        return Int32(clamping: Int(max(0, timeout / .milliseconds(1)).rounded(.up)))
+    }
+
     /// Empties the pipe of signals, and returns their events. After Ctrl-Z, the program stops in
     /// here until it is continued.
     private func takeSignals() -> [TerminalEvent] {
         var events: [TerminalEvent] = []
         var hasResumed = false
-        var hasNewSize = false
-        // Pressed twice, Ctrl-Z still stops the program once.
+        var wasResized = false
+        // If Ctrl-Z was pressed twice, the pipe has two SIGTSTP before the SIGCONT that ends the
+        // stop. The second must not stop the program again.
         var hasStopped = false
 
         var byte: UInt8 = 0
@@ -194,19 +209,21 @@ final class Terminal {
                 hasResumed = true
             case SIGCONT:
                 hasStopped = false
-                // Another program may have written to the terminal in the meantime.
+                // Another program may have used the terminal in the meantime. Leaving it makes the
+                // next frame set it up and paint it afresh.
                 leave()
                 hasResumed = true
             case SIGWINCH:
-                // Back at its old size, the terminal may still have lost what was on it.
-                hasNewSize = true
+                // Repaint even if the window is back at its old size by now, because the terminal
+                // may have lost part of the picture in between.
+                wasResized = true
                 shown = nil
             case let number: events.append(.terminated(signal: number))
             }
         }
 
         if hasResumed { events.append(.resumed) }
-        if adoptSize() || hasNewSize {
+        if updateSize() || wasResized {
             events.append(.resized(columns: size.columns, rows: size.rows))
         }
         return events

@@ -5,26 +5,29 @@ import Platform
 ///
 /// The choice follows the user's locale, such as `LANG=de_DE.UTF-8`.
 enum TerminalEncoding {
-    /// Returns true if the terminal takes UTF-8, and sets the process's encoding, which curses
-    /// needs.
-    ///
-    /// Over ssh and in containers, the locale is often not installed, so its name decides. A locale
-    /// without an encoding, such as C, counts as UTF-8 if the system has a UTF-8 locale. Inside
-    /// screen or tmux it does not, because they then garble UTF-8.
-    static func adoptsUTF8() -> Bool {
+    case utf8
+    case ascii
+
+    /// Sets the process's locale, which curses needs, and returns the encoding for the terminal.
+    static func setUpLocale() -> TerminalEncoding {
+        // 1. An installed locale states its encoding. The C locale is the exception: it is also
+        // what a user gets who has chosen none.
         let isLocaleInstalled = unsafe setlocale(LC_CTYPE, "") != nil
         if isLocaleInstalled {
-            if encoding == "UTF-8" { return true }
+            if codeset == "UTF-8" { return .utf8 }
 
             // The names of the C locale's encoding in glibc and on Darwin.
-            let isCLocale = ["ANSI_X3.4-1968", "US-ASCII"].contains(encoding)
-            guard isCLocale else { return false }
+            let isCLocale = ["ANSI_X3.4-1968", "US-ASCII"].contains(codeset)
+            guard isCLocale else { return .ascii }
         }
 
-        // A UTF-8 locale is adopted even if the answer is false, since the user may ask for Unicode
-        // with an option.
-        guard adoptsFallbackLocale() else { return false }
-        return !namesOtherEncoding && !isInASCIIMultiplexer
+        // 2. The locale is C, or it is not installed, as is common over ssh and in containers.
+        // Switch to any UTF-8 locale. That is useful even if step 3 chooses ASCII, because the user
+        // may ask for Unicode with an option.
+        guard switchToUTF8Locale() else { return .ascii }
+
+        // 3. Assume UTF-8, unless the environment speaks against it.
+        return namesOtherEncoding || isInASCIIMultiplexer ? .ascii : .utf8
     }
 
     /// The name of the user's locale in lower case, such as `de_de.iso-8859-15@euro`.
@@ -37,30 +40,31 @@ enum TerminalEncoding {
         localeName.contains(".") && !localeName.contains("utf")
     }
 
-    /// True inside screen or tmux, given a locale without an encoding. For tmux, the name of a
-    /// UTF-8 locale is enough, even if that is not installed.
+    /// True inside screen or tmux if that would garble UTF-8, which both do without a UTF-8 locale.
+    /// Tmux goes by the locale's name, and accepts a UTF-8 locale that is not installed.
     private static var isInASCIIMultiplexer: Bool {
         let isInScreen = Environment.value(of: "STY") != nil
         if isInScreen { return true }
 
         let type = Environment.value(of: "TERM") ?? ""
-        let isInside =
+        let isInMultiplexer =
             Environment.value(of: "TMUX") != nil || type.hasPrefix("screen")
             || type.hasPrefix("tmux")
-        return isInside && !localeName.contains("utf")
+        return isInMultiplexer && !localeName.contains("utf")
     }
 
     /// Sets the process's locale to any UTF-8 locale. Returns false if there is none.
-    private static func adoptsFallbackLocale() -> Bool {
+    private static func switchToUTF8Locale() -> Bool {
         for name in ["C.UTF-8", "en_US.UTF-8", "UTF-8"] {
-            if unsafe setlocale(LC_CTYPE, name) != nil && encoding == "UTF-8" { return true }
+            if unsafe setlocale(LC_CTYPE, name) != nil && codeset == "UTF-8" { return true }
         }
-        return adoptsOwnLocale()
+        return switchToBundledLocale()
     }
 
-    /// Adopts the locale that is installed with the program, for systems that have none at all.
-    private static func adoptsOwnLocale() -> Bool {
-        // Two path components above the program, which is in `bin`.
+    /// Sets the process's locale to the one that is installed with the program, for systems that
+    /// have no UTF-8 locale. Returns false if that fails.
+    private static func switchToBundledLocale() -> Bool {
+        // The program is PREFIX/bin/gossip-tui, and its locale is in PREFIX/share.
         let prefix = FileIdentity.resolved("/proc/self/exe").split(separator: "/").dropLast(2)
         let localeFolder = "/" + (prefix + ["share/gossip-tui/locale"]).joined(separator: "/")
 
@@ -68,11 +72,11 @@ enum TerminalEncoding {
         let previous = Environment.value(of: "LOCPATH")
         Environment.set("LOCPATH", to: localeFolder)
         defer { Environment.set("LOCPATH", to: previous) }
-        return unsafe setlocale(LC_CTYPE, "C.UTF-8") != nil && encoding == "UTF-8"
+        return unsafe setlocale(LC_CTYPE, "C.UTF-8") != nil && codeset == "UTF-8"
     }
 
-    /// The name of the adopted encoding.
-    private static var encoding: String {
+    /// The name of the encoding of the process's present locale.
+    private static var codeset: String {
         unsafe nl_langinfo(nl_item(CODESET)).map { unsafe String(cString: $0) } ?? ""
     }
 }

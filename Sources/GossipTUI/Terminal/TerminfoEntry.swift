@@ -1,5 +1,6 @@
-/// A compiled terminfo entry, in the form that ncurses reads from `TERMINFO`. An entry
-/// describes a type of terminal: the escape sequences that it understands and sends.
+/// A compiled terminfo entry, in the form that ncurses reads from the environment variable
+/// `TERMINFO`. An entry describes a type of terminal: the escape sequences that it understands and
+/// sends.
 ///
 /// Minimal systems have no terminfo database, so entries for common terminals are built in.
 /// `CursesScreen` falls back on them. They are made with `infocmp -0 -Q2 -q NAME`.
@@ -12,8 +13,8 @@ struct TerminfoEntry {
     /// The value for `TERMINFO`.
     var terminfo: String { "b64:" + lines.filter { $0 != "\n" } }
 
-    /// Returns the entry for the terminal type `name`, such as `tmux-256color`; nil if there is
-    /// none.
+    /// Returns the entry for the family to which the terminal type `name` belongs; nil if there is
+    /// none. For example, `tmux-256color` gets the entry of `screen-256color`.
     static func forType(_ name: String) -> TerminfoEntry? {
         let families: [(prefix: String, entry: TerminfoEntry)] = [
             ("xterm", xterm), ("screen", screen), ("tmux", screen), ("linux", linux), ("vt", vt100),
@@ -21,7 +22,8 @@ struct TerminfoEntry {
         return families.first { name.hasPrefix($0.prefix) }?.entry
     }
 
-    /// Returns the bytes of an escape sequence from an entry, without its delay marks (`$<5/>`).
+    /// Returns the bytes of an escape sequence from an entry, without its delay marks. A mark such
+    /// as `$<5>` asks the sender to pause for 5 ms, and is not meant for the terminal.
     static func removingDelays(from sequence: String) -> [UInt8] {
         var bytes: [UInt8] = []
         var rest = sequence.utf8[...]

@@ -8,10 +8,8 @@ enum UserFolder {
     /// in lessons.
     case state
 
-    /// Returns the path; nil if the environment does not determine it. `value` returns the value of
-    /// a variable.
-    ///
-    /// The specification ignores variables with relative paths.
+    /// Returns the path, such as `/home/ada/.config/gossip-tui`; nil if the environment does not
+    /// determine it. `value` looks up an environment variable.
     func path(in value: (String) -> String? = Environment.value(of:)) -> String? {
         let (variable, defaultInHome) =
             switch self {
@@ -19,6 +17,7 @@ enum UserFolder {
             case .state: ("XDG_STATE_HOME", ".local/state")
             }
 
+        // The specification says to ignore the variable unless it has an absolute path.
         if let folder = value(variable), folder.hasPrefix("/") { return "\(folder)/gossip-tui" }
         guard let home = value("HOME"), !home.isEmpty else { return nil }
         return "\(home)/\(defaultInHome)/gossip-tui"

@@ -7,10 +7,10 @@ struct Preferences: Hashable {
     var keys = KeyMap.standard
     var glyphs: GlyphSet
     var theme = Theme.terminal
-    /// True if the dashboard gets mouse events. Otherwise the terminal does, so that text can be
-    /// copied.
+    /// True if the dashboard gets the mouse events. If false, the terminal keeps the mouse, so that
+    /// the user can select and copy text.
     var usesMouse = true
-    /// True if a run's outcome is in large letters wherever they fit.
+    /// True if results are drawn in large letters wherever those fit, to be read from afar.
     var isForProjector = false
     /// The challenge that `--challenge` names; nil for none.
     @Indirect var challenge: BroadcastChallenge?
@@ -19,20 +19,24 @@ struct Preferences: Hashable {
     /// The cluster to which `:reset` returns.
     var opening = OpeningCluster()
     var latencyScale = LatencyScale.linear
-    /// The measure of the histogram; nil until the user chooses one.
+    /// The kind of latency that the user has chosen for the histogram; nil if there is no choice.
+    /// `measure(of:in:)` returns the kind that is really shown.
     var latencyMeasure: LatencyMeasure?
-    /// The length of a step, as the user has chosen it. `stepUnit(in:)` is the unit in force.
+    /// The distance by which the step keys move through time, as the user has chosen it.
+    /// `stepUnit(in:)` returns the unit that is really used.
     var stepUnit = StepUnit.wave
-    /// The experiments that the screen need not suggest any more.
+    /// The steps of the tour, a series of suggested experiments, that the user has seen already.
+    /// They are not suggested again.
     var seenSteps: Set<TourStep> = []
     /// The available lessons, and the user's progress in them.
     @Indirect var catalog = LessonCatalog()
-    /// The speed of all chapters; nil to use each chapter's own.
+    /// The playback speed for all chapters of lessons; nil to use each chapter's own speed.
     var lessonSpeed: Speed?
     /// True if all chapters open with the spread, the view of a value's broadcast tree.
     var opensChaptersWithSpread = false
 
-    /// Applies `action`, unless the terminal, `display`, cannot show the result.
+    /// Applies `action`, unless the terminal, `display`, cannot show the result. An action that
+    /// names no theme, glyph set or measure cycles on to the next one.
     mutating func apply(_ action: DisplayAction, on display: Display, in context: ActionContext)
         -> ActionResult
     {
@@ -59,39 +63,46 @@ struct Preferences: Hashable {
         }
     }
 
-    /// Shows `measure` in the histogram; nil for the next measure.
-    private mutating func showHistogram(of measure: LatencyMeasure?, in context: ActionContext)
+    /// Shows the `requested` measure in the histogram or, if that is nil, the next measure.
+    private mutating func showHistogram(of requested: LatencyMeasure?, in context: ActionContext)
         -> ActionResult
     {
-        // The stable latency is measured by the reads of clients.
+        // The stable latency is estimated from the clients' reads. Without reads, cycling skips it.
         let available = LatencyMeasure.allCases.filter { $0 != .stable || context.cluster.hasReads }
-        let next =
-            measure
-            ?? available.element(1, after: self.measure(of: context.cluster, in: context.mode))
-        latencyMeasure = next
+        let shown = measure(of: context.cluster, in: context.mode)
+        let chosen = requested ?? available.element(1, after: shown)
 
-        guard available.contains(next) else {
+        // The choice is stored even if it is unavailable, and takes effect once clients read.
+        latencyMeasure = chosen
+        guard available.contains(chosen) else {
             return .notice(
                 "stable latency needs reads, which these clients do not send: try :rate 100")
         }
-        return .notice("histogram: \(next.descriptions[0])")
+        let longestDescription = chosen.descriptions[0]
+        return .notice("histogram: \(longestDescription)")
     }
 
     /// Returns the measure that the histogram shows: that of a lesson's question, or else the
     /// user's choice, or else the default for the run.
     func measure(of cluster: ClusterState, in mode: Mode) -> LatencyMeasure {
-        // A challenge's limits do not apply to a partition, whose summary is about deliveries.
+        // The summary of a partition is about the deliveries to single nodes, so those are then the
+        // default, whichever measure the scenario would otherwise get.
         let isAboutPartition = cluster.comparison?.change.isAboutPartition ?? false
-        let asked =
-            mode.traits.latencyMeasure ?? latencyMeasure
+        let measureOfQuestion = mode.traits.latencyMeasure
+        let wanted =
+            measureOfQuestion ?? latencyMeasure
             ?? (isAboutPartition ? .delivery : .standard(for: cluster.snapshot.scenario))
 
-        // Without reads, there is only the latency that the stable latency estimates.
-        return asked == .stable && !cluster.hasReads ? .lastNode : asked
+        // The stable latency estimates the time to the last node from the clients' reads. If there
+        // are no reads, show that time itself.
+        let isUnavailable = wanted == .stable && !cluster.hasReads
+        return isUnavailable ? .lastNode : wanted
     }
 
-    /// Returns the unit of a step. A *wave* ends with the next messages that bring a node a new
-    /// value, so in a protocol without values, a step ends at the next delivery instead.
+    /// Returns the unit by which the step keys move in `cluster`.
+    ///
+    /// A step of one *wave* ends with the next messages that bring a node a new value. Some
+    /// protocols spread no values and thus have no waves, so they step to the next delivery.
     func stepUnit(in cluster: ClusterState) -> StepUnit {
         stepUnit == .wave && !cluster.snapshot.protocolState.hasValues ? .delivery : stepUnit
     }

@@ -2,19 +2,23 @@ import Engine
 
 /// Everything on the screen that belongs to one run. A new run replaces it, and undo restores it.
 ///
-/// Each stored property but `mode` is a *part*, which has a `next` method for a new run. That
-/// method builds the part afresh, so a field is reset unless `next` carries it over.
-/// The exception is `exploration`, which a variation of the same cluster keeps whole.
+/// Each stored property but `mode` is a *part*, with a `next` method that builds the part afresh
+/// for a new run. A field of a part is therefore reset, unless that method carries it over.
 struct RunState: Hashable {
     var mode = Mode.playground(PlaygroundMode())
     var cluster: ClusterState
     var clock: PlaybackClock
     var selection: Selection
     var views = ViewState()
+    /// The user's choices about this cluster, such as the topologies tried so far.
     var exploration = Exploration()
 
-    /// Returns the state for a new run of `scenario`, in the playground. A variation of the same
-    /// cluster continues the exploration.
+    /// Returns the state for a new run of `scenario`, in the playground mode.
+    ///
+    /// - Parameters:
+    ///   - rivals: The other scenarios of a race, which run side by side with `scenario`.
+    ///   - isVariation: True if the user is still varying the same cluster. The `exploration` is
+    ///     then kept whole.
     func next(_ scenario: Scenario, rivals: [Scenario] = [], isVariation: Bool = false) -> RunState
     {
         RunState(
@@ -26,38 +30,48 @@ struct RunState: Hashable {
 
     // MARK: Facts that need several parts
 
+    /// The progress of the value on the map.
     var shownValue: ShownValue { ShownValue(cluster: cluster, selection: selection) }
     var suspicionView: SuspicionView? { SuspicionView(cluster, selection, in: mode) }
 
-    /// True if the clusters change without a key.
+    /// True if time passes by itself: playback is on, the run is not over, and the mode does not
+    /// hold the clock, as a lesson does at a question.
     var isMoving: Bool {
         clock.playback != .paused && !cluster.isOver && !mode.behavior.holdsClock(at: cluster.now)
     }
 
-    /// True in slow motion while no useful message is in flight. Ten frames per second are enough
-    /// then.
+    /// True if a simulation plays in slow motion and no value is moving. The main loop then draws
+    /// fewer frames.
     var isIdle: Bool {
-        guard !clock.speed.isReal, cluster.realNodes == nil, clock.pacing != .fastForward else {
-            return false
-        }
+        let isSlowMotion = !clock.speed.isReal && clock.pacing != .fastForward
+        let isSimulated = cluster.realNodes == nil
+        guard isSlowMotion, isSimulated else { return false }
+
         let isValueMoving = cluster.snapshots.contains { snapshot in
             snapshot.valueStates.incomplete.contains(where: \.state.isMoving)
         }
         return !isValueMoving
     }
 
-    /// The speed of real nodes, in thousandths of real time: 0 while playback is paused or in the
-    /// past, and nil during a step.
+    /// The speed at which *real nodes*, which are programs and not simulated, must run, in
+    /// thousandths of real time.
+    ///
+    /// It is 0 while the screen shows the past or time stands still. It is nil while playback heads
+    /// for the end of a step or a jump; the caller then sets no speed.
     var speedOfNodes: Int? {
         if cluster.isPast { return 0 }
         if case .heading = clock.playback { return nil }
         return isMoving ? clock.speed.thousandths : 0
     }
 
-    /// True if the map has the selected node's uplink, its queue of outgoing messages, beside it.
+    /// True if the pane of the selected node's *uplink*, its queue of outgoing messages, stands
+    /// beside the map.
     var hasUplinkBesideMap: Bool {
-        if views.mainPane == .uplink { return true }
+        let isAskedFor = views.mainPane == .uplink
+        if isAskedFor { return true }
 
+        // The pane also appears by itself once the user has selected a node that has an uplink,
+        // but it gives way to the spread view and to a comparison of topologies.
         let comparesTopologies = cluster.comparison?.change.topologies != nil
         return cluster.hasUplinks && selection.isMarked && !views.showsSpread && !comparesTopologies
     }
@@ -68,29 +82,40 @@ struct RunState: Hashable {
     var messageFilter: MessageFilter {
         switch views.messages.scope {
         case .followedValue:
-            (views.messages.delayedValue ?? diagramValue).map(MessageFilter.value) ?? .all
-        case .all: .all
-        case .nodes(let nodes): .nodes(nodes)
-        case .inFlight: .inFlight
+            guard let value = diagramValue else { return .all }
+            return .value(value)
+        case .all: return .all
+        case .nodes(let nodes): return .nodes(nodes)
+        case .inFlight: return .inFlight
         }
     }
 
-    /// The value that the diagram follows. A protocol with a goal of its own goes on after a value
-    /// has reached all nodes, so its diagram is limited to a value only if the user asks for that.
+    /// The value to whose messages the diagram is limited; nil to show all messages.
     private var diagramValue: ValueID? {
+        // After the user has delayed a message, the diagram stays with that message's value.
+        if let delayed = views.messages.delayedValue { return delayed }
+
+        // Usually the diagram shows the value on the map. But a protocol that works towards a goal
+        // other than spreading values goes on after a value has reached all nodes. Its diagram is
+        // limited to a value only if the user has asked to follow one.
         let hasOwnGoal = cluster.snapshot.scenario.broadcastProtocol.traits.goal != nil
         return hasOwnGoal ? selection.followedValue : selection.value
     }
 
     /// The selected message; nil if there is none, or if it has not been sent by the moment shown.
     var selectedMessage: MessageRecord? {
-        views.messages.selection == nil ? nil : cluster.details.messageWindow.selected
+        let hasSelection = views.messages.selection != nil
+        return hasSelection ? cluster.details.messageWindow.selected : nil
     }
 
-    /// The event of the diagram's first row; nil for the newest messages. While the run plays, the
-    /// diagram follows it, unless a delayed message is selected.
+    /// The number of the event that sent the message in the diagram's first row; nil to show the
+    /// newest messages.
+    ///
+    /// While the run plays, the diagram scrolls with the newest messages. It stays in place if the
+    /// selected message is delayed, so that the user sees the effect of the delay.
     var firstMessageRow: Int? {
-        let isDelayed = (selectedMessage?.delay ?? .zero) > .zero
-        return isMoving && !isDelayed ? nil : views.messages.firstRow
+        let isSelectedMessageDelayed = (selectedMessage?.delay ?? .zero) > .zero
+        let showsNewest = isMoving && !isSelectedMessageDelayed
+        return showsNewest ? nil : views.messages.firstRow
     }
 }

@@ -4,17 +4,19 @@ import Engine
 /// The node and the value that the user looks at, and the link that is being drawn. It is a part
 /// of `RunState`.
 ///
-/// The map shows one broadcast value at a time, `value`. Two sources compete for it:
+/// The map shows one broadcast value at a time, `value`. It is the `followedValue` if the user has
+/// asked to follow a value, and otherwise the `focus`, which the dashboard chooses by itself:
 ///
-/// * The dashboard chooses the `focus`, which moves on as new values spread.
-/// * The user may ask for a `followedValue`, which takes priority. It moves on with the focus,
-///   unless the user has picked a particular value, which is then *pinned*.
+///     the user has               followedValue              isPinned
+///     asked for nothing          nil
+///     switched following on      moves on with the focus    false
+///     picked a certain value     stays that value           true
 struct Selection: Hashable {
     /// A drag with the mouse. All members are nil while the button is up.
     struct Drag: Hashable {
         /// The node on which the button was pressed.
         var node: NodeID?
-        /// The press, if it was in the cluster's picture.
+        /// The event that pressed the button; nil if the press was outside the cluster's picture.
         var start: Mouse?
         /// The pointer's cell in the picture while it is dragged from a node.
         var pointer: Point?
@@ -22,9 +24,10 @@ struct Selection: Hashable {
         var target: NodeID?
     }
 
-    /// The node at which keys broadcast, and which they kill or pause.
+    /// The selected node, on which the keys for broadcasting, killing and pausing act.
     var node: NodeID
-    /// True once the user has selected a node or acted on it. Before that, no node is marked.
+    /// True if pictures highlight `node`. They do so once the user has selected a node or acted on
+    /// it.
     var isMarked = false
     /// The value that the dashboard has chosen for the map; nil for none.
     var focus: ValueID?
@@ -32,7 +35,7 @@ struct Selection: Hashable {
     var followedValue: ValueID?
     /// True if `followedValue` stays, instead of moving on with the focus.
     private(set) var isPinned = false
-    /// The node that a key has marked as one end of a link; nil for none.
+    /// The first end of a link that the user is drawing with keys; nil for none.
     var linkStart: NodeID?
     @Indirect var drag = Drag()
 
@@ -42,8 +45,8 @@ struct Selection: Hashable {
         Selection(node: NodeID(min(node.index, nodeCount - 1)), isMarked: isMarked)
     }
 
-    /// Applies `action`, and makes `views` show the new selection. `neighbor` finds the next node
-    /// on the screen.
+    /// Applies `action`, and makes `views` show the new selection. `neighbor` returns the node that
+    /// is next to a node on the screen, in a direction.
     mutating func apply(
         _ action: SelectionAction, in context: ActionContext, _ views: inout ViewState,
         neighbor: (NodeID, Direction) -> NodeID
@@ -51,8 +54,6 @@ struct Selection: Hashable {
         let snapshot = context.cluster.snapshot
         let newest = snapshot.recentValues.last?.value
 
-        // An action on a node is finished here. Any other chooses the value to follow.
-        let wanted: ValueID?
         switch action {
         case .move(let direction):
             mark(neighbor(node, direction))
@@ -67,31 +68,23 @@ struct Selection: Hashable {
                 followedValue = nil
                 return .notice("no longer following a value")
             }
-            wanted = focus ?? newest
-        case .follow(let value): wanted = value
+            return follow(focus ?? newest, pinned: false, in: context, &views)
+        case .follow(let value): return follow(value, pinned: true, in: context, &views)
         case .slowestValue:
-            wanted = snapshot.statistics.slowestValue
-            if wanted == nil { return .notice("no value has reached every node yet") }
-        case .olderValue: wanted = newest.map { value(after: -1, upTo: $0) }
-        case .newerValue: wanted = newest.map { value(after: 1, upTo: $0) }
+            guard let slowest = snapshot.statistics.slowestValue else {
+                return .notice("no value has reached every node yet")
+            }
+            return follow(slowest, pinned: true, in: context, &views)
+        case .olderValue:
+            return follow(value(atOffset: -1, upTo: newest), pinned: true, in: context, &views)
+        case .newerValue:
+            return follow(value(atOffset: 1, upTo: newest), pinned: true, in: context, &views)
         }
-
-        guard let wanted, let newest else { return .notice("no value yet") }
-        if wanted > newest { return .notice("no value \(wanted) yet: the newest is \(newest)") }
-
-        followedValue = wanted
-        isPinned = action != .toggleValue
-        if views.current == .statistics { views.mainPane = .value }
-
-        let key = context.keys.label(for: .selection(.toggleValue))
-        return isPinned
-            ? .notice("following value \(wanted); \(key) stops following")
-            : .notice("following the value in the picture; \(key) stops")
     }
 
     // MARK: Nodes
 
-    /// The node that pictures mark; nil for none.
+    /// The node that pictures highlight; nil for none.
     var markedNode: NodeID? { isMarked ? node : nil }
 
     mutating func mark(_ node: NodeID) {
@@ -112,42 +105,67 @@ struct Selection: Hashable {
     /// The value that the map and the panes show; nil for none.
     var value: ValueID? { followedValue ?? focus }
 
-    /// Returns the value `step` places after the shown value, limited to the values so far. If no
-    /// value is shown, returns the `newest`.
-    private func value(after step: Int, upTo newest: ValueID) -> ValueID {
-        guard let value else { return newest }
-        return min(ValueID(max(0, value.index + step)), newest)
+    /// Makes `wanted` the followed value, or refuses if there is no such value yet. An open view of
+    /// the statistics turns to the value's own pane.
+    private mutating func follow(
+        _ wanted: ValueID?, pinned: Bool, in context: ActionContext, _ views: inout ViewState
+    ) -> ActionResult {
+        guard let wanted, let newest = context.cluster.snapshot.recentValues.last?.value else {
+            return .notice("no value yet")
+        }
+        if wanted > newest { return .notice("no value \(wanted) yet: the newest is \(newest)") }
+
+        followedValue = wanted
+        isPinned = pinned
+        if views.current == .statistics { views.mainPane = .value }
+
+        let key = context.keys.label(for: .selection(.toggleValue))
+        return isPinned
+            ? .notice("following value \(wanted); \(key) stops following")
+            : .notice("following the value in the picture; \(key) stops")
     }
 
-    /// Lets go of the value on the map, even if the user has pinned it.
+    /// Returns the value `offset` places after the shown value, but none before the first or after
+    /// the `newest`. If no value is shown, returns the `newest`.
+    private func value(atOffset offset: Int, upTo newest: ValueID?) -> ValueID? {
+        guard let value, let newest else { return newest }
+        return min(ValueID(max(0, value.index + offset)), newest)
+    }
+
+    /// Clears the focus and any pinned value, so that the map can turn to a new value.
     mutating func releaseValue() {
         focus = nil
         if isPinned { followedValue = nil }
         isPinned = false
     }
 
-    /// Moves the focus, by the first rule that applies:
+    // MARK: The focus
+
+    /// The wall time for which the focus stays on a value that has reached every node, unless a
+    /// demonstration has a time of its own.
+    private static let usualReadingTime = TimeSpan.seconds(1)
+
+    /// Chooses the `focus` for this update.
     ///
-    /// 1. No value is in focus while playback is too fast to follow one, or while the value that
-    ///    the user has asked for has not started yet.
-    /// 2. The value of a `Demonstration`, which shows the effect of the user's latest command,
-    ///    stays in focus while the cluster repairs a partition.
-    /// 3. Otherwise the focus jumps to a new demonstration, and `Focus` moves it on from there.
-    ///
-    /// `previous` is the demonstration at the previous update.
+    /// A `Demonstration` is a value that is broadcast to show the effect of the user's latest
+    /// command. `previous` is the demonstration of the previous update.
     mutating func moveFocus(
         in context: ActionContext, at speed: Speed, after previous: Demonstration?
     ) {
         let cluster = context.cluster
         let snapshot = cluster.snapshot
 
-        // The final picture of a run has a value in focus at any speed, as has a lesson.
+        // 1. There is no focus while playback is too fast for the eye, except in a lesson and in
+        // the final picture of a run. Nor is there one while a demonstration waits for its value.
         let needsValue = context.mode.traits.isNarrated || snapshot.phase == .finished
-        guard speed.isWatchable || needsValue, cluster.awaitedValue == nil else {
+        let isAwaitingValue = cluster.awaitedValue != nil
+        guard speed.isWatchable || needsValue, !isAwaitingValue else {
             focus = nil
             return
         }
 
+        // 2. A demonstration's value holds the focus while the cluster repairs a partition.
+        // Otherwise it takes the focus only while it is recent.
         if let demonstration = cluster.demonstration,
             let spread = snapshot.spread(of: demonstration.value)
         {
@@ -155,15 +173,16 @@ struct Selection: Hashable {
                 focus = spread.value
                 return
             }
-            let isNew = demonstration != previous || focus == nil
+            let mayTakeFocus = demonstration != previous || focus == nil
             let age = snapshot.now - max(demonstration.start, spread.acceptedAt)
-            if isNew && age < Demonstration.timeout { focus = spread.value }
+            if mayTakeFocus && age < Demonstration.timeout { focus = spread.value }
         }
 
-        // The demonstration and the arrivals count only if they are about the value in focus.
+        // 3. `Focus` decides whether to stay with the value or to move on to a newer value. The
+        // demonstration and the arrivals count only if they are about the value in focus.
         let demonstration = cluster.demonstration?.value == focus ? cluster.demonstration : nil
         let path = cluster.details.arrivals?.value == focus ? cluster.details.arrivals : nil
-        let readingTime = demonstration?.readingTime ?? .seconds(1)
+        let readingTime = demonstration?.readingTime ?? Self.usualReadingTime
         let rule = Focus(
             snapshot: snapshot, lastArrival: path?.arrivals.last?.at,
             rest: speed.clusterTime(of: readingTime), asked: demonstration?.start)

@@ -2,8 +2,8 @@
 /// `DashboardState`.
 struct ShownNotice: Hashable {
     private var notice: Notice?
-    /// The time at which the notice goes away; nil if there is none, or if it stays until the next
-    /// key.
+    /// The time at which the notice goes away; nil if no timer runs, because there is no notice,
+    /// or because the notice stays until the user acts.
     private(set) var deadline: ContinuousClock.Instant?
 
     var text: String? { notice?.text }
@@ -23,16 +23,17 @@ struct ShownNotice: Hashable {
 
     mutating func clear() { self = ShownNotice() }
 
-    /// Keeps the notice for as long as a `Notice.long`.
+    /// Keeps the notice on the screen for `Notice.longDuration`, counted from `now`.
     mutating func prolong(at now: ContinuousClock.Instant) {
         notice?.leastDuration = Notice.longDuration
         restartTimer(at: now)
     }
 
-    /// Stops the timer of a notice that has advice, and clears any other notice. A suggested
-    /// command thus stays in sight while the user types it.
+    /// Clears the notice, unless it has advice, which suggests a command. Such a notice loses its
+    /// deadline instead, so that the command stays in sight while the user types it.
     mutating func keepOnlyAdvice() {
-        if notice?.advice != nil { deadline = nil } else { clear() }
+        let hasAdvice = notice?.advice != nil
+        if hasAdvice { deadline = nil } else { clear() }
     }
 
     /// Clears a notice whose time is over.
@@ -41,14 +42,17 @@ struct ShownNotice: Hashable {
     }
 }
 
-/// A text for the user. An action begins it, and its effect adds what else has happened.
+/// A short answer to an action of the user. The action supplies the first clause, and the code
+/// that performs the action's effect may `add` further clauses.
 ///
 ///     none of these nodes is down; to restart the run, type :again
 ///     └───────── facts ─────────┘  └────────── advice ───────────┘
 struct Notice: Hashable {
     fileprivate static let longDuration = Duration.seconds(12)
+    /// The time that the user is given to read one character.
     private static let timePerCharacter = Duration.milliseconds(40)
 
+    /// The clauses that say what has happened, separated by semicolons.
     private var facts: String
     /// The last clause, with a command that the user may want to type; nil for none.
     var advice: String?
@@ -70,10 +74,12 @@ struct Notice: Hashable {
     var paragraphs: [String] { advice.map { ["\(facts);", $0] } ?? [facts] }
     var text: String { paragraphs.joined(separator: " ") }
 
-    /// The time on the screen, which grows with the text; nil to stay until the next key.
+    /// The time on the screen; nil to stay until the next key. It grows with the text, up to
+    /// `longDuration`. A notice with advice gets all of that time.
     var duration: Duration? {
         guard let leastDuration else { return nil }
-        let readingTime = advice == nil ? Self.timePerCharacter * facts.count : Self.longDuration
+        let hasAdvice = advice != nil
+        let readingTime = hasAdvice ? Self.longDuration : Self.timePerCharacter * facts.count
         return max(leastDuration, min(readingTime, Self.longDuration))
     }
 

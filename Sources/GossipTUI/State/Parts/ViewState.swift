@@ -6,8 +6,12 @@ import Engine
 /// This is a part of `RunState`. A *view* is a tab of the dashboard, and consists of *panes*. Only
 /// the `mainPane` is stored, and the open view follows from it.
 ///
-/// The *spread*, the tree along which a value travelled, is a view of its own to the user. Here it
-/// is the map view with `spread.isShown`: `current` is then `.map`, and `namedView` is `.spread`.
+/// The *spread* is a picture of the tree along which a value travelled. The user sees it as a view
+/// of its own, but it is stored as a variant of the map view:
+///
+///     on the screen    current    spread.isShown    namedView
+///     the map          .map       false             .map
+///     the spread       .map       true              .spread
 struct ViewState: Hashable {
     /// The pane that has priority on the screen. It determines the view.
     var mainPane = PaneKind.cluster
@@ -22,16 +26,19 @@ struct ViewState: Hashable {
     /// The animation after a change of topology; nil if there is none.
     @Indirect var transition: LayoutTransition?
 
-    /// Returns the views for a new run of `nodeCount` nodes, without positions in the old run.
+    /// Returns the views for a new run of `nodeCount` nodes. The same view stays open, but scroll
+    /// positions and selected messages are dropped, because they refer to the old run.
     func next(nodeCount: Int) -> ViewState {
         var next = ViewState(mainPane: mainPane, isZoomed: isZoomed, menuRow: menuRow)
         next.spread.isShown = spread.isShown
         next.log.filter = log.filter
+
+        // The log cannot stay filtered by a node that the new cluster does not have.
         if let node = log.filter.node, node.index >= nodeCount { next.log.filter.node = nil }
         return next
     }
 
-    /// The open view. Setting it shows all its panes.
+    /// The open view. Setting it also ends the zoom, so that all panes of the view are shown.
     var current: ViewKind {
         get { mainPane.view }
         set {
@@ -43,13 +50,15 @@ struct ViewState: Hashable {
     /// True if the screen shows the spread.
     var showsSpread: Bool { current == .map && spread.isShown }
 
-    /// The view as the user calls it, which tells the spread from the map.
+    /// The open view as the user calls it: `current`, except that it is `.spread` for the spread.
     var namedView: ViewKind { showsSpread ? .spread : current }
 
-    /// Opens a view with all its panes. Unlike `current`, this tells the spread from the map.
-    mutating func open(_ named: ViewKind) {
-        if named == .map || named == .spread { spread.isShown = named == .spread }
-        current = named == .spread ? .map : named
+    /// Opens `view` with all its panes. Unlike setting `current`, this also chooses between the map
+    /// and the spread.
+    mutating func open(_ view: ViewKind) {
+        if view == .map { spread.isShown = false }
+        if view == .spread { spread.isShown = true }
+        current = view == .spread ? .map : view
     }
 
     /// Applies `action`. `showsLog` is true if the log is on the screen.
@@ -58,6 +67,7 @@ struct ViewState: Hashable {
     {
         let snapshot = context.cluster.snapshot
         switch action {
+        // Going to the next or previous view keeps the zoom, which setting `current` would end.
         case .next: mainPane = ViewKind.allCases.element(1, after: current).mainPane
         case .previous: mainPane = ViewKind.allCases.element(-1, after: current).mainPane
         case .open(let view): open(view)
@@ -66,13 +76,17 @@ struct ViewState: Hashable {
         case .toggleSpread: if current == .map { spread.isShown.toggle() } else { open(.spread) }
         case .toggleUplink: if mainPane == .uplink { current = .map } else { mainPane = .uplink }
         case .zoom(let wanted):
+            // Without an argument, the action toggles the zoom.
             isZoomed = wanted ?? !isZoomed
             let key = context.keys.label(for: .view(.zoom(nil)))
             if isZoomed { return .notice("\(key) brings the other panes back") }
-        case .scroll(let lines) where showsLog:
-            log.scroll(by: lines, eventCount: context.cluster.details.eventCount)
-        // Without the log, the same keys scroll the table of values sideways.
-        case .scroll(let columns): values.scroll(by: columns, valueCount: snapshot.valueCount)
+        case .scroll(let distance):
+            // The same keys scroll the log if it is shown, and otherwise the table of values.
+            if showsLog {
+                log.scroll(by: distance, eventCount: context.cluster.details.eventCount)
+            } else {
+                values.scroll(by: distance, valueCount: snapshot.valueCount)
+            }
         case .filterLog(let filter):
             mainPane = .log
             log = LogBrowser(filter: filter ?? log.nextFilter(in: snapshot.scenario))

@@ -10,6 +10,7 @@ import Text
 /// (the `price`). The `baseline` side has the old interval, and the `changed` side the present one.
 struct BatchingTrade {
     private let comparison: Comparison
+    /// The kind of latency in which the price is stated.
     private let measure: LatencyMeasure
     @Indirect private var snapshot: ClusterSnapshot
     private let batchings: Pair<Batching>
@@ -33,20 +34,29 @@ struct BatchingTrade {
     var longerSide: ComparisonSide { waitsLonger ? .changed : .baseline }
     var hasUnbatchedSide: Bool { intervals[longerSide.opposite] == .zero }
 
-    /// True if switching batches off has also ended the load. Clients that wait for each value send
-    /// bursts only while the nodes batch, so their values no longer show what batches had done.
-    var hasLoadEnded: Bool { snapshot.scenario.workload.rest != nil && interval == .zero }
+    /// True if the bursts of values have ended together with the batches.
+    ///
+    /// Clients that rest after each value send bursts while the nodes batch, and single values
+    /// otherwise. Single values have nothing to share a message with, so measuring them cannot show
+    /// what the batches had done.
+    var haveBurstsEnded: Bool {
+        let clientsRest = snapshot.scenario.workload.rest != nil
+        return clientsRest && interval == .zero
+    }
 
-    /// True if other settings have changed too, so that the batches alone explain nothing.
+    /// True if other settings have changed too, so that a difference between the sides cannot be
+    /// put down to the batches.
     var hasOtherChanges: Bool {
         comparison.change.difference.names.changed.differsInSeveralSettings
     }
 
-    /// The title while no saving is known.
+    /// The title that only states the present interval, for use while no saving is known.
     var title: String {
         guard interval > .zero else { return "no batches" }
-        return
-            "batches \(broadcastProtocol.hasPoissonBatches ? "about " : "")every \(interval.spaced)"
+
+        // Poisson batches leave at random times, and the interval is only their mean gap.
+        let about = broadcastProtocol.hasPoissonBatches ? "about " : ""
+        return "batches \(about)every \(interval.spaced)"
     }
 
     // MARK: Messages
@@ -86,13 +96,13 @@ struct BatchingTrade {
 
     // MARK: Time
 
-    /// Returns the effect on the latency: the maxima of the histograms once they are known, and
-    /// until then the wait at each hop. `followsGain` is true if the previous sentence is the gain.
+    /// Returns the effect on the latency: the two sides' maximum latencies once they are known, and
+    /// until then the wait at each hop. If the sentence `followsGain`, it begins with "In return".
     func price(followsGain: Bool) -> [String] {
         let clauses: [String]
         if let maxima {
-            let agreesWithIntervals = maxima[longerSide] > maxima[longerSide.opposite]
-            guard agreesWithIntervals else { return luck(of: maxima[longerSide]) }
+            let isLongerIntervalSlower = maxima[longerSide] > maxima[longerSide.opposite]
+            guard isLongerIntervalSlower else { return luckRemark(on: maxima[longerSide]) }
             clauses = measuredPrice(maxima.map(\.wholeMilliseconds))
         } else {
             clauses = waitAtEachHop
@@ -102,10 +112,10 @@ struct BatchingTrade {
         return clauses.map { $0.prefix(1).uppercased() + "\($0.dropFirst())." }
     }
 
-    /// The sides' maximum latencies in whole milliseconds; nil until both are known, and if
-    /// they are not the effect of the batches.
+    /// The sides' maximum latencies, rounded to whole milliseconds. Nil until both are known, and
+    /// nil if they would not show the effect of the batches, as when a fault has disturbed a side.
     private var maxima: Pair<TimeSpan>? {
-        guard let sides = comparison.sides, !hasOtherChanges, !hasLoadEnded, !sides.isDisturbed,
+        guard let sides = comparison.sides, !hasOtherChanges, !haveBurstsEnded, !sides.isDisturbed,
             let maxima = sides.maxima(measure, in: snapshot)
         else { return nil }
         return maxima.map { .milliseconds(Int64($0.inMilliseconds.rounded())) }
@@ -114,7 +124,9 @@ struct BatchingTrade {
     /// Returns the clauses that compare the maxima, whose `times` are in milliseconds.
     private func measuredPrice(_ times: Pair<String>) -> [String] {
         let time = "\(times.changed) ms"
-        guard measure != .stable else {
+
+        // The stable latency is the time for which the clients' reads have missed a value.
+        if measure == .stable {
             return [
                 "a read can miss a value for up to \(time) instead of \(times.baseline)",
                 "reads lag up to \(time), not \(times.baseline)",
@@ -136,8 +148,9 @@ struct BatchingTrade {
         return ["a value waits \(waitsLonger ? "" : "only ")\(wait) at each hop"]
     }
 
-    /// Returns the remark for a longer interval whose `maximum` has not turned out higher.
-    private func luck(of maximum: TimeSpan) -> [String] {
+    /// Returns the remark for the case that the side with the longer interval was no slower than
+    /// the other side. `maximum` is its maximum latency.
+    private func luckRemark(on maximum: TimeSpan) -> [String] {
         let fact = "The \(maximum.wholeMilliseconds) ms is luck"
         let longer = intervals[longerSide].spaced
         return [

@@ -15,52 +15,83 @@ extension ChangeSummary {
         let trade = BatchingTrade(comparison, measure: measure, snapshot: snapshot)
         titles = [trade.title]
 
-        // The bars, and the first sentence: the gain, or a remark on why the bars show none.
-        var remark: [String] = []
-        if comparison.sides != nil, let outcome = comparison.result, !trade.hasLoadEnded {
+        // The bars. They need the result of the control run, which repeats the same values with the
+        // old interval.
+        var hasSavedNothing = false
+        let isCompared = comparison.sides != nil
+        if isCompared, let controlled = comparison.result, !trade.haveBurstsEnded {
             let names = comparison.change.difference.names.map(\.short)
-            let pair = show(outcome.costs, named: names, in: snapshot.scenario)
-            remark = self.remark(on: pair, of: trade)
+            let pair = Self.costBars(controlled.costs, named: names, in: snapshot.scenario)
+            bars = pair.both
+            headings = Self.costHeadings(in: snapshot.scenario)
+            let areCostsKnown = controlled.costs != nil
+            if areCostsKnown {
+                result = (pair.changed.number, "messages, not \(pair.baseline.number)")
+            }
+
+            // Judge the batches by the bars, unless both bars are empty, as for a single node, or
+            // another setting may have caused their difference.
+            let hasMessages = pair.both.contains { $0.length > 0 }
+            if hasMessages, !trade.hasOtherChanges {
+                if Self.showsSaving(pair, on: trade.longerSide) {
+                    let subject = trade.hasUnbatchedSide ? "batches" : "longer batches"
+                    titles = ["\(subject) save messages"]
+                } else {
+                    hasSavedNothing = true
+                }
+            }
         }
-        reason = remark.isEmpty ? trade.gain : remark
+
+        // The first sentence: the gain, or why the bars show none.
+        reason = hasSavedNothing ? trade.lackOfGain : trade.gain
 
         // The second sentence: what the user must do to get a comparison, or else the price.
         let step = comparison.requiredStep(
             to: ["see the effect of batches", "compare"], with: commands)
-        consequence = step.isEmpty ? trade.price(followsGain: remark.isEmpty) : step
+        consequence = step.isEmpty ? trade.price(followsGain: !hasSavedNothing) : step
     }
 
-    /// Shows the `costs` as bars, which are empty while those are nil. Returns the bars.
-    private mutating func show(
+    /// Returns true if the bar of `side` is the shorter one, and by enough that the numbers beside
+    /// the bars differ too.
+    private static func showsSaving(_ bars: Pair<Bar>, on side: ComparisonSide) -> Bool {
+        let own = bars[side]
+        let other = bars[side.opposite]
+        return own.length < other.length && own.number != other.number
+    }
+
+    /// Returns a bar for the messages of each side; empty bars while the `costs` are unknown.
+    ///
+    /// The bars count messages per value. In the scenario of a Fly.io challenge, they count
+    /// messages per client operation, as the challenge's limits do.
+    private static func costBars(
         _ costs: Pair<SpreadingCost>?, named names: Pair<String>, in scenario: Scenario
     ) -> Pair<Bar> {
         let isChallenge = ChallengeLimits.areMeant(for: scenario)
-        headings =
-            isChallenge
-            ? ["messages per operation, under the same load", "msgs/op, under the same load"]
-            : Self.costHeadings(under: scenario.workload)
-
-        let pair = Pair<Bar> { side in
+        return Pair<Bar> { side in
             guard let cost = costs?[side] else {
                 return Bar(label: names[side], length: 0, number: "pending")
             }
             let count = isChallenge ? cost.messagesPerOperation : cost.messagesPerValue
-            // From 9.95 on, a count would round to 10.0, and so goes without its decimal.
-            let number = isChallenge || count < 9.95 ? count.withOneDecimal : count.whole
+            let roundsBelowTen = count < 9.95
+            let number = isChallenge || roundsBelowTen ? count.withOneDecimal : count.whole
             let style: Style = side == .baseline ? .faint : .bar
             return Bar(label: names[side], length: count, number: number, style: style)
         }
-
-        bars = pair.both
-        if costs != nil { result = (pair.changed.number, "messages, not \(pair.baseline.number)") }
-        return pair
     }
 
-    /// Returns the headings of the bars. They name the load if it has bursts, or more than one
-    /// value a second.
-    private static func costHeadings(under workload: Workload) -> [String] {
+    /// Returns the heading of the `costBars`, in several lengths. It names the load if that has
+    /// bursts, or more than one value a second.
+    private static func costHeadings(in scenario: Scenario) -> [String] {
+        if ChallengeLimits.areMeant(for: scenario) {
+            return ["messages per operation, under the same load", "msgs/op, under the same load"]
+        }
+
+        let workload = scenario.workload
         let plain = "messages per value"
-        if workload.rate > 0, workload.rest != nil {
+
+        // While nodes batch, clients that rest between their broadcasts send values in bursts.
+        let clientsSendBursts = workload.rate > 0 && workload.rest != nil
+        if clientsSendBursts {
             return ["\(Workload.burstSize) values at a time", "\(Workload.burstSize) at once"]
                 .map { "\(plain), \($0)" }
         }
@@ -68,22 +99,5 @@ extension ChangeSummary {
 
         let rate = workload.valueRateText
         return ["\(plain), at \(rate) values a second", "\(plain), at \(rate)/s", plain]
-    }
-
-    /// Puts the saving into the title if the bars show one. Returns the remark that must take the
-    /// place of the reason; empty if the bars need none.
-    private mutating func remark(on pair: Pair<Bar>, of trade: BatchingTrade) -> [String] {
-        // A single node sends nothing, so no bar needs explaining.
-        guard pair.both.contains(where: { $0.length > 0 }), !trade.hasOtherChanges else {
-            return []
-        }
-
-        let shorter = pair[trade.longerSide.opposite]
-        let longer = pair[trade.longerSide]
-        let showsSaving = longer.length < shorter.length && longer.number != shorter.number
-        guard showsSaving else { return trade.lackOfGain }
-
-        titles = [trade.hasUnbatchedSide ? "batches save messages" : "longer batches save messages"]
-        return []
     }
 }

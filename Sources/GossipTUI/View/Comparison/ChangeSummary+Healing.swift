@@ -6,6 +6,10 @@ import Text
 /// The summary of a partition that has healed. The title says whether the nodes agree again, and
 /// the sentences how the missing values get across the former cut. The bars compare the slowest
 /// value before the cut with the slowest value since.
+///
+/// The sentences follow one example, `healing.value`, which some nodes lacked at the healing. Its
+/// `crossing` is the arrival with which it got over the former cut. Each `[String]` is one text in
+/// several lengths, longest first.
 extension ChangeSummary {
     /// Shows how the repair goes, and what the cut has cost.
     mutating func explain(
@@ -20,9 +24,10 @@ extension ChangeSummary {
             // Some values from before the healing have not reached every node.
             titles = ["healed \((snapshot.now - healedAt).inSeconds.withOneDecimal) s ago"]
             reason = Self.fate(of: healing.pending)
-            consequence = snapshot.repairAdvice == nil ? story : Self.gossipAdvice(in: context)
+            let needsUsersHelp = snapshot.repairAdvice != nil
+            consequence = needsUsersHelp ? Self.gossipAdvice(in: context) : story
         } else if let end = healing.latestCompletion {
-            // The last of those values has reached its last node.
+            // All values from before the healing have reached every node by now.
             let time = end - healedAt
             let agreed = "agreed \(time.readingText) later"
             titles = [
@@ -36,10 +41,12 @@ extension ChangeSummary {
             reason = ["No node had missed a value."]
         }
 
-        if healing.value != nil { showCost(of: healing, in: comparison, at: snapshot) }
+        let wasAnyValueMissing = healing.value != nil
+        if wasAnyValueMissing { addLatencyBars(of: healing, in: comparison, at: snapshot) }
     }
 
-    /// Returns the state of the values that some node still lacks.
+    /// Returns the sentence on the values that some node still lacks. Values that have stopped
+    /// spreading are reported in preference to those that may still arrive.
     private static func fate(of pending: ValueStates) -> [String] {
         if let lost = pending.groups.first(where: \.state.hasStopped) {
             let pronoun = lost.count == 1 ? "it" : "them"
@@ -54,14 +61,16 @@ extension ChangeSummary {
         ]
     }
 
-    /// Shows the maxima of the two histograms: the slowest values before and since the cut.
-    private mutating func showCost(
+    /// Adds the bars: the time that the slowest value took to reach its last node, before the cut
+    /// and since the cut.
+    private mutating func addLatencyBars(
         of healing: LatestChange.Healing, in comparison: Comparison, at snapshot: ClusterSnapshot
     ) {
         guard let sides = comparison.sides else { return }
         headings = LatencyMeasure.lastNode.maximumHeadings(from: nil)
 
-        // If a setting has changed during the cut, the earlier values say nothing about the cut.
+        // The first bar is left out if a setting has changed since the cut. The bars would then
+        // differ because of that setting too, and not only because of the cut.
         let hasSameSettings = comparison.change.difference.isEmpty
         if hasSameSettings, let usual = sides.baseline.timely(.lastNode).maximum {
             let time = snapshot.shownTime(usual, .lastNode, of: sides.baseline)
@@ -70,13 +79,16 @@ extension ChangeSummary {
 
         let label = "since cut"
         let longest = sides.changed.period.propagation.maximum ?? .zero
-        guard let start = healing.waitingSince else {
+        guard let oldestPendingStart = healing.waitingSince else {
+            // No value is pending any more, so the maximum is final.
             let time = snapshot.shownTime(longest, .lastNode, of: sides.changed)
-            return bars.append(Self.bar(label, time, style: .lagging))
+            bars.append(Self.bar(label, time, style: .lagging))
+            return
         }
 
-        // The bar grows while a value waits.
-        let age = max(longest, snapshot.now - start)
+        // A pending value will take longer than it has waited so far, so the bar grows with its
+        // age, and the number is a lower bound.
+        let age = max(longest, snapshot.now - oldestPendingStart)
         let isLost = healing.pending.incomplete.contains(where: \.state.hasStopped)
         let number = isLost ? "never" : "> \(age.wholeMilliseconds) ms"
         bars.append(Bar(label: label, length: age.inSeconds, number: number, style: .lagging))
@@ -88,39 +100,50 @@ extension ChangeSummary {
             style: style)
     }
 
-    /// Returns the remark that gossip needs no link, if it has brought a value across the cut
-    /// between two nodes without one; otherwise empty. `crossing` is the arrival of that value.
+    /// Returns the remark that gossip picks random peers, if the `crossing` was made by gossip
+    /// (anti-entropy) between two nodes that have no link on the map. Otherwise it is empty.
     private static func gossipRemark(
         on crossing: ValueArrivals.Arrival?, in snapshot: ClusterSnapshot
     ) -> [String] {
-        guard let crossing, let source = crossing.source, crossing.kind != .dissemination,
-            snapshot.followsTopology, snapshot.scenario.broadcastProtocol.repair == .antiEntropy,
-            !snapshot.neighbors[source.index].contains(crossing.node)
-        else { return [] }
+        guard let crossing, let source = crossing.source, snapshot.followsTopology else {
+            return []
+        }
+        guard repair(behind: crossing, in: snapshot) == .antiEntropy else { return [] }
+
+        let areLinked = snapshot.neighbors[source.index].contains(crossing.node)
+        if areLinked { return [] }
         return ["Gossip picks random peers, linked or not.", "Gossip picks random peers."]
     }
 
-    /// Returns how the value got across, or will.
+    /// Returns the protocol's means of repair if that has brought about the `crossing`; nil if the
+    /// value came by the protocol's ordinary dissemination.
+    private static func repair(behind crossing: ValueArrivals.Arrival, in snapshot: ClusterSnapshot)
+        -> Repair?
+    {
+        crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
+    }
+
+    /// Returns the sentence on how the example value got across the former cut, or will get across.
     private static func crossingStory(
         of healing: LatestChange.Healing, in snapshot: ClusterSnapshot
-    )
-        -> [String]
-    {
+    ) -> [String] {
         guard let value = healing.value else { return [] }
         guard let crossing = healing.crossing, let source = crossing.source else {
+            // No crossing is known: either the value has arrived everywhere, or it still waits.
             if healing.pending.state(of: value) == .complete {
                 return ["Value \(value) reached its last node only after the healing."]
             }
-            return snapshot.scenario.broadcastProtocol.repair == .antiEntropy
-                ? [
-                    "Gossip will bring the missing values, once it picks the right peer.",
-                    "Gossip will repair that.",
-                ] : []
+            guard snapshot.scenario.broadcastProtocol.repair == .antiEntropy else { return [] }
+            return [
+                "Gossip will bring the missing values, once it picks the right peer.",
+                "Gossip will repair that.",
+            ]
         }
 
-        let repair =
-            crossing.kind == .dissemination ? nil : snapshot.scenario.broadcastProtocol.repair
-        let means = repair.map { " by \($0 == .antiEntropy ? "gossip" : $0.name)" } ?? ""
+        var means = ""
+        if let repair = repair(behind: crossing, in: snapshot) {
+            means = repair == .antiEntropy ? " by gossip" : " by \(repair.name)"
+        }
         let ends = "\(snapshot.names[source]) to \(snapshot.names[crossing.node])"
         return [
             "Value \(value) had to wait for the healing, and then got across\(means), from \(ends).",

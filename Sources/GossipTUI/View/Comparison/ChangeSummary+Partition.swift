@@ -5,7 +5,8 @@ import Text
 
 /// The summary of a partition that still lasts. The bars show how many nodes on each side of the
 /// cut have the value that the map follows. The first sentence says what the cut does, and the
-/// second what will become of the missing values. `ChangeSummary+Healing.swift` has the sequel.
+/// second what will become of the missing values. Each `[String]` is one text in several lengths,
+/// longest first. `ChangeSummary+Healing.swift` takes over once the cut has healed.
 extension ChangeSummary {
     /// Shows how far the value on the map has got on each side.
     mutating func explainPartition(
@@ -13,12 +14,13 @@ extension ChangeSummary {
         in context: ActionContext
     ) {
         let snapshot = shown.cluster.snapshot
-        guard let changed = comparison.sides?.changed else { return }
-        let duration = snapshot.now - changed.period.start
+        guard let sinceCut = comparison.sides?.changed else { return }
+        let duration = snapshot.now - sinceCut.period.start
         let state = snapshot.isPartitioned ? "partitioned" : "cut one way"
         titles = ["\(state) for \(duration.inSeconds.withOneDecimal) s"]
 
-        // The value is the one that the user has just asked for, or has selected, or the newest.
+        // The bars are about the value that the user has just requested, or else the value on the
+        // map, or else the newest value. If there is none, any node can stand in for the origin.
         let spread =
             shown.cluster.awaitedValue ?? snapshot.spread(of: shown.selection.value)
             ?? snapshot.recentValues.last
@@ -26,11 +28,12 @@ extension ChangeSummary {
         reason = Self.effectOfCut(between: sides, in: snapshot)
 
         let areValuesHeldUp =
-            changed.backlog.isDisturbed
+            sinceCut.backlog.isDisturbed
             || snapshot.valueStates.incomplete.contains(where: \.state.isStranded)
         if areValuesHeldUp { consequence = Self.remedy(in: context) }
-        guard let spread else { return }
 
+        // Each bar is the share of a side's live nodes that have the value.
+        guard let spread else { return }
         headings = ["nodes that have value \(spread.value)"]
         result = (spread.holderCount.grouped, "of \(snapshot.liveCount.grouped) nodes")
         fullLength = 1
@@ -41,18 +44,19 @@ extension ChangeSummary {
                 number: count.grouped, unit: "of \(side.nodes.count.grouped)")
         }
 
-        // If the bars do not simply follow the cut, the first sentence explains them instead.
-        let start = comparison.change.id.start
-        if let exception = Self.exception(for: spread, on: sides, cutAt: start, of: shown) {
-            reason = exception
+        // If the bars would surprise the user, the first sentence explains them instead of the cut.
+        let cutTime = comparison.change.id.start
+        if let surprise = Self.explainSurprise(in: spread, on: sides, cutAt: cutTime, of: shown) {
+            reason = surprise
         }
     }
 
-    /// Returns the sentence on which messages the cut drops.
+    /// Returns the sentence that says which messages the cut drops.
     private static func effectOfCut(between sides: PartitionSides, in snapshot: ClusterSnapshot)
         -> [String]
     {
         if let open = snapshot.openDirection {
+            // A one-way cut drops the messages that go against its open direction.
             let direction = "from \(sides.both[open.to].name) to \(sides.both[open.from].name)"
             return ["The cut drops messages only \(direction).", "Cut only \(direction)."]
         }
@@ -68,56 +72,72 @@ extension ChangeSummary {
         ]
     }
 
-    /// Returns the reason why the value is not simply on the side of its origin; nil if it is.
-    private static func exception(
-        for spread: ValueSpread, on sides: PartitionSides, cutAt start: Instant,
+    /// Returns the sentence that explains unexpected bars; nil if there is nothing to explain.
+    ///
+    /// The user expects a value to reach all nodes on the side of its origin, `sides.home`, and no
+    /// node on the `far` side. That does not hold for a one-way cut, which gets no such sentence.
+    private static func explainSurprise(
+        in spread: ValueSpread, on sides: PartitionSides, cutAt cutTime: Instant,
         of shown: ShownValue
     ) -> [String]? {
         let snapshot = shown.cluster.snapshot
-        guard snapshot.openDirection == nil else { return nil }
-        let entry = snapshot.valueStates.incomplete.first { $0.value == spread.value }
-        let reached = spread.holders.union(entry?.receivers ?? NodeSet())
+        let isOneWayCut = snapshot.openDirection != nil
+        guard !isOneWayCut else { return nil }
 
-        // 1. The value is no younger than the cut, and has reached the far side.
-        if spread.acceptedAt <= start, !sides.far.nodes.intersection(reached).isEmpty {
-            let crossedBeforeCut = shown.arrivals[0]?.arrivals.contains {
-                $0.at <= start && sides.far.nodes.contains($0.node)
+        // The arrays of `shown` have an entry for each cluster of a race; `snapshot` is the first.
+        let firstCluster = 0
+
+        // A node counts as reached if it has the value, or if a message is bringing it.
+        let progress = snapshot.valueStates.incomplete.first { $0.value == spread.value }
+        let reached = spread.holders.union(progress?.receivers ?? NodeSet())
+
+        // 1. The value has reached the far side, because it did not start after the cut.
+        let hasReachedFarSide = !sides.far.nodes.intersection(reached).isEmpty
+        if spread.acceptedAt <= cutTime, hasReachedFarSide {
+            if let path = shown.arrivals[firstCluster] {
+                let hadCrossedBeforeCut = path.arrivals.contains {
+                    $0.at <= cutTime && sides.far.nodes.contains($0.node)
+                }
+                if !hadCrossedBeforeCut {
+                    return [
+                        "The cut drops new messages, but a message already under way still arrives.",
+                        "A message already under way still arrives.",
+                    ]
+                }
             }
-            // If its path is unknown, the more general sentence is used.
-            let crossedInFlight = crossedBeforeCut == false
-            return crossedInFlight
-                ? [
-                    "The cut drops new messages, but a message already under way still arrives.",
-                    "A message already under way still arrives.",
-                ]
-                : [
-                    "Value \(spread.value) was broadcast before the cut, so it got across.",
-                    "Value \(spread.value) is older than the cut.",
-                ]
+            return [
+                "Value \(spread.value) was broadcast before the cut, so it got across.",
+                "Value \(spread.value) is older than the cut.",
+            ]
         }
 
         // 2. A flood has missed nodes on the origin's own side, and only the cut can be to blame.
         let missedCount =
             sides.home.nodes.count - sides.home.nodes.intersection(spread.holders).count
         let isCutTheOnlyFault = snapshot.faults.count == 1 && snapshot.scenario.network.loss == 0
-        guard missedCount > 0, entry?.state.isStranded == true, isCutTheOnlyFault,
-            spread.acceptedAt >= start, snapshot.scenario.broadcastProtocol.rule.floods
+        let hasFloodFailed = progress?.state.isStranded ?? false
+        guard missedCount > 0, hasFloodFailed, isCutTheOnlyFault,
+            spread.acceptedAt >= cutTime, snapshot.scenario.broadcastProtocol.rule.floods
         else { return nil }
 
-        // After a repair, the flood may have missed more nodes than those that are left.
-        let isPartlyRepaired = shown.arrivalMaps[0]?.isRepaired == true
+        // If a repair has already brought the value to some of the missed nodes, `missedCount` is
+        // only the rest, so the sentence says "still".
+        let isPartlyRepaired = shown.arrivalMaps[firstCluster]?.isRepaired ?? false
         let misses = isPartlyRepaired ? "still misses" : "also misses"
         let fact = "The flood \(misses) \(missedCount.grouped("node")) on the origin's side"
         return ["\(fact), because all paths there cross the cut.", "\(fact)."]
     }
 
-    /// Returns what will become of the missing values after the healing.
+    /// Returns the sentence on what will become of the missing values after the healing; empty if
+    /// that is not known for this protocol.
     private static func remedy(in context: ActionContext) -> [String] {
         let broadcastProtocol = context.cluster.snapshot.scenario.broadcastProtocol
         guard let survives = broadcastProtocol.survivesPartitions else { return [] }
         guard survives, let repair = broadcastProtocol.repair else {
             return gossipAdvice(in: context)
         }
+
+        // The screen calls anti-entropy "gossip". Any other repair goes by its own name.
         guard repair == .antiEntropy else {
             return [
                 "After healing, \(repair.name) will bring each side what it has missed.",

@@ -2,9 +2,13 @@ import Drawing
 import Engine
 import Text
 
-/// The summary of a change of topology. The bars are the maxima of the two histograms, and the
-/// title follows from the bars. The graphs only supply the explanation.
+/// The summary of a change of topology. The bars show the maximum latency that was measured on each
+/// topology, and the title names the winner by those bars. The sentences, which come from
+/// `TopologyExplanation`, explain the result by the shapes of the two graphs.
 extension ChangeSummary {
+    /// The largest difference between two times that is put down to the jitter of messages.
+    private static let jitterAllowance = TimeSpan.milliseconds(2)
+
     /// Fills in the summary, as far as the values have been measured. The `baseline` side is the
     /// previous topology, and the `changed` side the present one.
     mutating func compare(
@@ -29,7 +33,8 @@ extension ChangeSummary {
         var pair = Pair { Self.bar(of: sides[$0], names[$0], measure, in: snapshot) }
         pair.baseline.style = .faint
 
-        // 2. A side that misses nodes has no time, because stopping early looks fast.
+        // 2. If a side's values have missed some nodes, its time is not shown. That time covers
+        // only the nodes that were reached, and would make the side look fast.
         guard !sides.isDisturbed else {
             reportMissedNodes(of: sides, in: pair)
             reason = explanation.missedNodes(of: sides)
@@ -39,15 +44,16 @@ extension ChangeSummary {
 
         bars = pair.both
         consequence = explanation.consequence
-        let hasChangedTime = !pair.changed.unit.isEmpty
-        if hasChangedTime { result = (pair.changed.number, "ms, \(names.changed)") }
+        let isPresentTimeKnown = sides.changed.maximum(measure) != nil
+        if isPresentTimeKnown { result = (pair.changed.number, "ms, \(names.changed)") }
 
         // 3. Once both times are known, the title names the winner.
         guard let maxima = sides.maxima(measure, in: snapshot) else { return }
         titles = Self.verdict(on: pair, with: maxima)
         if explanation.isDecidedByGossip(maxima) { titles = titles.map { "\($0), by luck" } }
 
-        // 4. If gossip has distorted a time, saying so matters more than the distances.
+        // 4. Gossip between random peers can make a time longer or shorter than the links explain.
+        // A remark about that comes first, and the distances move to the second sentence.
         let remark = explanation.gossipRemark(on: maxima, measure)
         if !remark.isEmpty {
             reason = remark
@@ -55,15 +61,21 @@ extension ChangeSummary {
         }
     }
 
-    /// Shows the `pair` of bars, with a word in place of the time of each side that misses nodes.
+    /// Shows the `pair` of bars, with a word in place of the time of each side that misses nodes,
+    /// and names those sides in the title. At least one side must miss nodes.
     private mutating func reportMissedNodes(of sides: Pair<ComparedValues>, in pair: Pair<Bar>) {
-        let longest = max(0.001, pair.baseline.length, pair.changed.length)
+        // A failing side gets a bar twice as long as any measured bar. The minimum keeps that bar
+        // visible if no time has been measured at all.
+        let minimumLength = 0.001
+        let failureLength = 2 * max(minimumLength, pair.baseline.length, pair.changed.length)
+
         let failing = sides.sides(where: \.backlog.isDisturbed)
         var pair = pair
         for side in failing {
-            let word = sides[side].backlog.missing.values > 0 ? "never" : sides[side].heldUpWord
+            let hasLostValues = sides[side].backlog.missing.values > 0
+            let word = hasLostValues ? "never" : sides[side].heldUpWord
             pair[side] = Bar(
-                label: pair[side].label, length: 2 * longest, number: word, style: .lagging)
+                label: pair[side].label, length: failureLength, number: word, style: .lagging)
         }
         bars = pair.both
 
@@ -72,7 +84,7 @@ extension ChangeSummary {
     }
 
     /// Returns the titles that say what the `bars` show, whose `times` are known. A winner must
-    /// lead by more than 5 %, as in a race, and by more than the jitter.
+    /// lead by more than 5 %, as in a race, and by more than `jitterAllowance`.
     private static func verdict(on bars: Pair<Bar>, with times: Pair<TimeSpan>) -> [String] {
         let names = bars.map(\.label)
         guard bars.differs(in: \.number) else {
@@ -80,14 +92,14 @@ extension ChangeSummary {
         }
 
         let winner: ComparisonSide = times.baseline < times.changed ? .baseline : .changed
-        let isJitter = times[winner.opposite] - times[winner] <= .milliseconds(2)
+        let isJitter = times[winner.opposite] - times[winner] <= jitterAllowance
         guard !isJitter, !RaceCourse.areTied(times.baseline, times.changed) else {
             return ["\(names.changed) is close to \(names.baseline)", "nearly a tie"]
         }
         return ["\(names[winner]) beats \(names[winner.opposite])", "\(names[winner]) wins"]
     }
 
-    /// Returns the bar of a side's maximum latency; an empty bar without a unit if there is none.
+    /// Returns the bar of a side's maximum latency; an empty bar while there is no maximum.
     private static func bar(
         of side: ComparedValues, _ label: String, _ measure: LatencyMeasure,
         in snapshot: ClusterSnapshot

@@ -16,14 +16,15 @@ import Engine
 /// Each `[String]` holds one text in several lengths, longest first, from which the pane picks what
 /// fits. An extension for each kind of change fills in the fields from a `Comparison`.
 ///
-/// A student must understand each sentence alone, so none is about the way in which a figure was
-/// obtained; the manual has that. If a figure would lead to a wrong conclusion, a remark that names
-/// the figure takes the place of the reason.
+/// A student must understand each sentence on its own. The sentences therefore explain the result,
+/// and leave the method of measuring to the manual. If a figure would mislead, as when batches were
+/// faster by luck, a remark about that figure takes the place of the usual sentence.
 struct ChangeSummary {
     struct Bar {
         let label: String
         /// The measured quantity, in any unit that the bars share.
         let length: Double
+        /// The figure beside the bar, or a word in its place, such as `pending`.
         let number: String
         var unit = ""
         var style = Style.bar
@@ -37,7 +38,7 @@ struct ChangeSummary {
     var bars: [Bar] = []
     /// The length of a full bar; nil for that of the longest bar.
     var fullLength: Double?
-    /// The result for large digits; nil while there is none.
+    /// The main figure, which the pane repeats in large digits if it has room; nil for none.
     var result: (number: String, unit: String)?
     /// The first sentence: why the bars are as they are.
     var reason: [String] = []
@@ -46,8 +47,10 @@ struct ChangeSummary {
 }
 
 extension ChangeSummary {
-    /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none. `map` is
-    /// the frame of the map, after which the sides of a partition are named.
+    /// Creates the summary of the cluster's `Comparison`; an empty summary if it has none.
+    ///
+    /// `map` is the frame of the map on the screen. The sides of a partition are called left and
+    /// right if the map shows them so.
     init(_ shown: ShownValue, measure: LatencyMeasure, map: Rect?, commands: ClusterCommands) {
         self.init()
         guard let comparison = shown.cluster.comparison else { return }
@@ -57,42 +60,56 @@ extension ChangeSummary {
         case .partition: explainPartition(comparison, of: shown, map: map, in: commands.context)
         case .healing(let healing): explain(healing, of: comparison, in: commands.context)
         case .batching: compareBatches(in: comparison, by: measure, with: commands)
+        // Other settings have no summary, only histograms.
         case .settings: break
         }
     }
 }
 
 extension Comparison {
-    /// Returns what the user must do before the setting is compared, once for each of the
-    /// `purposes`, such as "compare heap and grid". Empty if nothing is needed, or nothing helps.
+    /// Returns the sentence that tells the user what to do to get a comparison, such as "End the
+    /// pause with :resume to compare them." Empty if nothing is needed, or nothing helps.
+    ///
+    /// `purposes` are the endings of that sentence, longest first, such as "compare them".
     func requiredStep(to purposes: [String], with commands: ClusterCommands) -> [String] {
-        guard sides == nil, let result, !result.isFull, let step = commands.stepToComparison else {
+        // `result` comes from the control run, which repeats values with the old setting. A new
+        // value helps only if there is such a run, and it has not reached its limit.
+        let isCompared = sides != nil
+        let acceptsMoreValues = result.map { !$0.isFull } ?? false
+        guard !isCompared, acceptsMoreValues, let step = commands.stepToComparison else {
             return []
         }
 
-        // After the healing of a cut, the dashboard first shows the repair.
-        let afterRepair =
-            commands.toggleHeals ? ["\(step) to \(purposes[0]) after the repair."] : []
-        return afterRepair + purposes.map { "\(step) to \($0)." }
+        let sentences = purposes.map { "\(step) to \($0)." }
+        guard commands.toggleHeals else { return sentences }
+
+        // After a cut has healed, the dashboard first shows the repair, and only then the
+        // comparison. The longest sentence says so.
+        return ["\(step) to \(purposes[0]) after the repair."] + sentences
     }
 }
 
 extension ClusterCommands {
-    /// The instruction that leads to a new value that meets no fault; nil if such a value will come
-    /// by itself, or the run is over.
+    /// The user's next step towards a comparison, which needs a new value that meets no fault: end
+    /// a fault if there is one, or else broadcast a value. Nil if the clients will send such a
+    /// value by themselves, or if the run is over.
     fileprivate var stepToComparison: String? {
         guard !context.cluster.isOver else { return nil }
+
+        // Faults of links. `toggleHeals` is true if the key for cuts would now heal a cut.
         if toggleHeals {
             return "Heal the cut with \(context.keys.label(for: .cluster(.toggleCut)))"
         }
         if snapshot.isHealable { return "End the fault with \(context.typing("heal"))" }
         if snapshot.faults.contains(where: \.isOfLinks) { return "Wait for the fault to end" }
 
+        // Faults of nodes.
         if snapshot.nodeStates.contains(.paused) {
             return "End the pause with \(context.typing("resume"))"
         }
         if snapshot.blocksDeliveries { return "End the crash with \(context.typing("restart"))" }
 
+        // Nothing blocks a value any more.
         guard !snapshot.hasActiveClients else { return nil }
         return "Broadcast a value with \(context.keys.label(for: .cluster(.broadcast(at: nil))))"
     }

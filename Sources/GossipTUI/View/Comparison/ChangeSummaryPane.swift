@@ -16,14 +16,18 @@ import Text
 /// │ with each hop.                 │
 /// ```
 struct ChangeSummaryPane: Pane {
+    /// The columns that a long label tries to leave for its bar.
     private static let shortestBarColumns = 8
+    /// The height from which the pane adds the plot and the large digits. In a lower pane, these
+    /// would appear and vanish whenever the sentences change their length.
+    private static let minRowsForExtras = 13
 
     private let content: ChangeSummary
     /// The topologies for the plot of origins; nil if there is no such plot.
     @Indirect private var topologies: TopologyComparison?
     @Indirect private var scenario: Scenario
     private let glyphs: GlyphSet
-    /// True if the large digits matter more than the length of the sentences.
+    /// True if the large digits get their rows before the sentences do, even in a low pane.
     private let prefersLargeDigits: Bool
 
     init(_ summary: ChangeSummary, of cluster: ClusterState, _ preferences: Preferences) {
@@ -31,11 +35,12 @@ struct ChangeSummaryPane: Pane {
         let present = cluster.snapshot.scenario
         scenario = present
 
-        // Where links differ, the plot shows times, which are computed for the present network.
-        // That is fair only if the other side has the same latencies.
+        // If all links have the same latency, the plot counts hops. Otherwise it shows times, which
+        // are computed with the present latencies for both topologies. Those times would be wrong
+        // for the previous topology if the latencies have changed too, so there is no plot then.
         let change = cluster.comparison?.change
-        let isPlotFair =
-            present.network.hasEqualLinks || change?.difference.changesLatencies == false
+        let haveLatenciesChanged = change?.difference.changesLatencies ?? false
+        let isPlotFair = present.network.hasEqualLinks || !haveLatenciesChanged
         topologies = isPlotFair ? change?.topologies : nil
         glyphs = preferences.glyphs
         prefersLargeDigits = preferences.isForProjector
@@ -47,6 +52,7 @@ struct ChangeSummaryPane: Pane {
         content.titles.first { $0.columns <= columns } ?? "comparison"
     }
 
+    /// Returns the content in a single line, for a screen that has no room for the pane.
     func summary(within columns: Int) -> StyledText {
         let bars = content.bars.map { "\($0.label) \($0.text)" }.joined(separator: ", ")
         let parts: [StyledText] = [
@@ -55,51 +61,72 @@ struct ChangeSummaryPane: Pane {
         return .joining(parts, within: columns)
     }
 
+    /// The rows that are still free while the parts of the pane are chosen.
+    private struct RowBudget {
+        var freeRows: Int
+
+        /// Returns the first of the `forms` of a part that fits and leaves `reserve` rows free, and
+        /// deducts its rows. Returns no lines if no form fits.
+        mutating func take(firstOf forms: [[StyledText]], leaving reserve: Int = 0) -> [StyledText]
+        {
+            let lines = forms.first { $0.count + reserve <= freeRows } ?? []
+            freeRows -= lines.count
+            return lines
+        }
+    }
+
     /// Draws the bars, and gives the spare rows to the other parts in the order of importance. Each
     /// part takes the longest of its forms that still fits.
     func draw(on canvas: inout Canvas, in area: Rect) {
         let bars = barLines(columns: area.columns)
-        var spare = area.rows - bars.count
-        /// Returns the first of `choices` that leaves `reserve` rows, and takes its rows; empty if
-        /// none fits.
-        func take(_ choices: [[StyledText]], reserve: Int = 0) -> [StyledText] {
-            let lines = choices.first { $0.count + reserve <= spare } ?? []
-            spare -= lines.count
-            return lines
-        }
+        var budget = RowBudget(freeRows: area.rows - bars.count)
+        let blankLine: [StyledText] = [.empty]
 
-        let large = largeDigits(columns: area.columns)
-        var digits = prefersLargeDigits ? take([large], reserve: 1) : []
+        // 1. The large digits, if they are preferred. They leave a row for a sentence.
+        let largeResult = largeDigits(columns: area.columns)
+        var digits = prefersLargeDigits ? budget.take(firstOf: [largeResult], leaving: 1) : []
+
+        // 2. The two sentences. The reason leaves room for the shortest consequence if it can.
         let reasons = content.reason.map { $0.wrapped(to: area.columns, style: .label) }
         let consequences = content.consequence.map { $0.wrapped(to: area.columns, style: .label) }
+        var sentences = budget.take(firstOf: reasons, leaving: consequences.last?.count ?? 0)
+        if sentences.isEmpty { sentences = budget.take(firstOf: reasons) }
+        sentences += budget.take(firstOf: consequences)
 
-        // The reason leaves room for the shortest consequence, unless both can never fit.
-        var sentences = take(reasons, reserve: consequences.last?.count ?? 0)
-        if sentences.isEmpty { sentences = take(reasons) }
-        sentences += take(consequences)
-        let gap = bars.isEmpty ? [] : take([[.empty]])
+        // 3. A blank line between the bars and the sentences.
+        let gap = bars.isEmpty ? [] : budget.take(firstOf: [blankLine])
 
-        // The extras need a high pane. In a low pane, they would appear and vanish as the sentences
-        // change their length.
-        let isHigh = area.rows > 12
-        let plot = isHigh ? take(originPlots(columns: area.columns)) : []
-        if isHigh, digits.isEmpty { digits = take([[.empty] + large]) }
+        // 4. The extras: the plot, and the large digits unless they have their rows already.
+        var plot: [StyledText] = []
+        if area.rows >= Self.minRowsForExtras {
+            plot = budget.take(firstOf: originPlots(columns: area.columns))
+            if digits.isEmpty { digits = budget.take(firstOf: [blankLine + largeResult]) }
+        }
+
         canvas.write(Array([bars, gap, sentences, plot, digits].joined()), in: area)
     }
 
     /// Returns the heading, and a line for each bar; empty if there are no bars.
+    ///
+    ///     grid ■■■■■■■■■■■■■■■■■■ 800 ms
+    ///     label        bar         text
     private func barLines(columns: Int) -> [StyledText] {
         guard let longest = content.bars.map(\.length).max() else { return [] }
         let textColumns = content.bars.map(\.text.columns).reduce(0, max)
-        // A label that names several settings matters more than the length of its bar.
-        let labelLimit = max(columns * 2 / 5, columns - textColumns - 2 - Self.shortestBarColumns)
+        let gapColumns = 2
+        let labelAndBarColumns = columns - textColumns - gapColumns
+
+        // A label can be long if it names several settings. It may shrink the bar to
+        // `shortestBarColumns`, and may in any case take two fifths of the line.
+        let labelLimit = max(columns * 2 / 5, labelAndBarColumns - Self.shortestBarColumns)
         let labelColumns = min(labelLimit, content.bars.map(\.label.columns).reduce(0, max))
-        let barColumns = max(0, columns - labelColumns - textColumns - 2)
+        let barColumns = max(0, labelAndBarColumns - labelColumns)
 
         let heading =
             content.headings.first { $0.columns <= columns } ?? content.headings.last ?? ""
         let bars = content.bars.map { bar -> StyledText in
             let share = bar.length / (content.fullLength ?? longest)
+            // Any length above zero gets at least one block.
             let count = bar.length > 0 ? max(1, Int((share * Double(barColumns)).rounded())) : 0
             let label = StyledText.label(
                 bar.label.shortened(to: labelColumns).padded(to: labelColumns + 1))
@@ -109,26 +136,29 @@ struct ChangeSummaryPane: Pane {
         return [StyledText(heading, .title)] + bars
     }
 
+    /// Returns the lines of the result in large digits; empty if there is none, or it is too wide.
     private func largeDigits(columns: Int) -> [StyledText] {
         guard let result = content.result else { return [] }
         let large = LargeNumber(number: result.number, unit: result.unit, glyphs: glyphs)
         return large.columns <= columns ? large.lines(style: .metric) : []
     }
 
-    /// Returns the plot of origins with its heading, in several heights.
+    /// Returns the plot of origins with its heading, in a high form and a low form.
     private func originPlots(columns: Int) -> [[StyledText]] {
         guard let topologies,
             let plot = OriginPlot(topologies, in: scenario, glyphs: glyphs, columns: columns)
         else { return [] }
 
-        return [3, 1].map { depth in
-            let star = plot.star(depth: depth).map {
+        let linesPerTopology = [3, 1]
+        return linesPerTopology.map { depth in
+            // A star marks an origin from which the topology that loses overall is the faster one.
+            let starLegend = plot.star(depth: depth).map {
                 $0 + .label(" \(topologies.loser.overlay.title) wins")
             }
             let parts: [StyledText] = [
                 StyledText("\(plot.unit) to the last node", .title),
                 .label("\(plot.dot) an origin"),
-                star ?? .empty,
+                starLegend ?? .empty,
             ]
             return [.empty, .joining(parts, within: columns)] + plot.lines(depth: depth)
         }

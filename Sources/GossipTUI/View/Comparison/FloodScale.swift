@@ -4,23 +4,30 @@ import Text
 /// The unit of the axis of an `OriginPlot`: hops, milliseconds or seconds.
 ///
 /// The plot shows floods that are computed from the graph, and not simulated. A flood's *length* is
-/// its way from the origin to the last node, in hops or in microseconds.
+/// the distance from its origin to the last node that it reaches, in hops or in microseconds.
 struct FloodScale {
     let unit: String
     private let countsHops: Bool
     /// The length that makes one `unit`.
     private let lengthPerUnit: Int64
 
-    /// Creates the scale of `floods`. Hops are certain, whereas a computed time would compete with
-    /// the measured one, so times are used only if the links differ.
-    init(of floods: [FloodProfile.Flood], overEqualLinks areEqual: Bool) {
+    /// The time from which the axis counts seconds instead of milliseconds.
+    private static let minTimeForSeconds = TimeSpan.seconds(100)
+
+    /// Creates the scale for `floods`.
+    ///
+    /// The scale counts hops where it can. A computed time may differ from the measured time that
+    /// the screen also shows, and the user would see two figures for one thing. Times are needed
+    /// only if the links have different latencies, because fewer hops may then take longer.
+    init(of floods: [FloodProfile.Flood], overEqualLinks hasEqualLinks: Bool) {
         let longest = floods.map(\.time).reduce(.zero, max)
-        countsHops = areEqual || longest == .zero
+        let areLinksInstant = longest == .zero
+        countsHops = hasEqualLinks || areLinksInstant
 
         if countsHops {
             unit = "hops"
             lengthPerUnit = 1
-        } else if longest < .seconds(100) {
+        } else if longest < Self.minTimeForSeconds {
             unit = "ms"
             lengthPerUnit = 1_000
         } else {
@@ -34,9 +41,11 @@ struct FloodScale {
         countsHops ? Int64(flood.hopCount) : flood.length
     }
 
-    /// Returns a `length` as a number of units, with a decimal if it is a fraction below 10.
+    /// Returns a `length` as a label in this scale's unit, such as `7`, `2.5` or `120`. Only
+    /// numbers below 10 get a decimal.
     func number(_ length: Int64) -> String {
-        let number = Double(length) / Double(lengthPerUnit)
-        return number < 10 && length % lengthPerUnit != 0 ? number.withOneDecimal : number.whole
+        let units = Double(length) / Double(lengthPerUnit)
+        let isWhole = length % lengthPerUnit == 0
+        return units < 10 && !isWhole ? units.withOneDecimal : units.whole
     }
 }

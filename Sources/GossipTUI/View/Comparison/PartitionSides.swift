@@ -10,39 +10,44 @@ import Text
 struct PartitionSides {
     struct Side {
         var name: String
+        /// The members that are not down.
         let nodes: NodeSet
     }
 
-    /// The number of sides of the partition.
+    /// The number of sides of the partition, which may be more than the two groups.
     let count: Int
     /// The two groups; if there are two sides, in the order of `ClusterSnapshot.sides`.
     private(set) var both: [Side]
     /// The index in `both` of the origin's group.
     private let homeIndex: Int
+    /// True if the map shows `both[0]` to the right of `both[1]`.
     private var isFirstOnTheRight = false
     /// True if the sides are called left and right.
     private(set) var arePlaces = false
 
-    /// The largest cluster whose sides are looked up on the map.
+    /// The largest cluster whose sides may be called left and right. Finding that out takes a
+    /// layout of the map, and compares each node of one side with each node of the other.
     private static let maxPlacedNodes = 400
+    /// The width of the longest list of members that serves as a name.
+    private static let maxListColumns = 10
 
-    /// `map` is the frame of the map; nil if it is not on the screen.
+    /// Groups the nodes. `map` is the frame of the map; nil if the map is not on the screen.
+    /// `origin` is the node at which the value in question was broadcast.
     init(_ snapshot: ClusterSnapshot, map: Rect?, origin: NodeID) {
-        let sides = snapshot.sides
-        count = (sides.max() ?? 0) + 1
-        homeIndex = count == 2 ? sides[origin.index] : 0
+        let sideOfNode = snapshot.sides
+        let sideOfOrigin = sideOfNode[origin.index]
+        count = (sideOfNode.max() ?? 0) + 1
 
-        let sideOfFirstGroup = count == 2 ? 0 : sides[origin.index]
-        both = [true, false].map { isFirst in
-            let members = sides.indices.filter { (sides[$0] == sideOfFirstGroup) == isFirst }.map(
-                NodeID.init)
-            let live = members.filter { snapshot.nodeStates[$0.index] != .down }
-            return Side(name: Self.name(of: members, snapshot.names), nodes: NodeSet(live))
-        }
+        // Two sides keep their order. Otherwise, the origin's side is the first group.
+        let sideOfFirstGroup = count == 2 ? 0 : sideOfOrigin
+        homeIndex = count == 2 ? sideOfOrigin : 0
+        let firstGroup = sideOfNode.indices.filter { sideOfNode[$0] == sideOfFirstGroup }
+        let secondGroup = sideOfNode.indices.filter { sideOfNode[$0] != sideOfFirstGroup }
+        both = [firstGroup, secondGroup].map { Self.side(of: $0.map(NodeID.init), in: snapshot) }
 
         if count > 2 {
             both[1].name = "the others"
-        } else if sides.count <= Self.maxPlacedNodes, let map {
+        } else if sideOfNode.count <= Self.maxPlacedNodes, let map {
             let picture = ClusterPane.pictureArea(in: map.inner)
             let layout = ClusterLayout(snapshot, columns: picture.columns, rows: picture.rows)
             nameByPlace(layout.positions)
@@ -56,14 +61,21 @@ struct PartitionSides {
     var home: Side { both[homeIndex] }
     var far: Side { both[1 - homeIndex] }
 
+    private static func side(of members: [NodeID], in snapshot: ClusterSnapshot) -> Side {
+        let live = members.filter { snapshot.nodeStates[$0.index] != .down }
+        return Side(name: name(of: members, snapshot.names), nodes: NodeSet(live))
+    }
+
+    /// Returns the list of the `members` if it is short, and otherwise a name such as `n0's side`.
     private static func name(of members: [NodeID], _ names: NodeNames) -> String {
         guard let first = members.first else { return "" }
         let list = names.naming("\(NodeGroup.nodes(NodeSet(members)))")
-        return list.columns <= 10 || members.count == 1 ? list : "\(names[first])'s side"
+        let isShort = list.columns <= maxListColumns || members.count == 1
+        return isShort ? list : "\(names[first])'s side"
     }
 
-    /// Calls the sides left and right if the map shows them so. `positions` has the cell of each
-    /// node.
+    /// Calls the sides left and right if the map clearly shows them so, which takes the three
+    /// conditions below. `positions` has the cell of each node.
     private mutating func nameByPlace(_ positions: [Point]) {
         let first = both[0].nodes.map { positions[$0.index] }
         let second = both[1].nodes.map { positions[$0.index] }
@@ -80,8 +92,8 @@ struct PartitionSides {
         let offset = meanColumn(of: first) - meanColumn(of: second)
         guard abs(offset) * 3 > width else { return }
 
-        // 3. Some row has nodes of both sides, and in every such row they are in the same order as
-        // the centres.
+        // 3. The sides stand next to each other, and do not mix: some row has nodes of both sides,
+        // and in each such row, all nodes of the left side come before those of the right side.
         let isFirstOnTheLeft = offset < 0
         var sharesRow = false
         for point in first {
