@@ -1,15 +1,15 @@
 import Engine
 
-/// A square tiling in which each node of a large cluster has an area of about the same size. The
-/// nodes are in rows, as in a grid. It is the `Territory` for a cluster that is too large for
-/// names, unless `TreeLevels` shows it as a tree.
+/// The division of a picture into a tile of about the same size for each node. The nodes are in
+/// rows, as in a square grid. It is the `Territory` for a cluster that is too large for names,
+/// unless `TreeLevels` shows it as a tree.
 ///
 /// For example, 400 nodes form 20 rows of 20. In a picture of 60 by 10 cells, each node is three
 /// cells wide, and two rows of nodes share each row of cells.
 struct TileGrid: Territory {
     let nodeCount: Int
     /// The number of nodes in a row.
-    let side: Int
+    let nodeColumns: Int
     /// The size of the picture in cells.
     let columns: Int
     let rows: Int
@@ -18,43 +18,50 @@ struct TileGrid: Territory {
         self.nodeCount = nodeCount
         self.columns = columns
         self.rows = rows
-        side = Overlay.gridSide(nodeCount: nodeCount)
+        nodeColumns = Overlay.gridSide(nodeCount: nodeCount)
     }
 
-    /// The number of rows of nodes.
-    var sideRows: Int { (nodeCount + side - 1) / side }
+    /// The number of rows of nodes. The last row may be incomplete.
+    var nodeRows: Int { (nodeCount + nodeColumns - 1) / nodeColumns }
 
     /// Returns the nodes in a cell, as a range for each row of nodes.
     func nodes(in cell: Point) -> [Range<Int>] {
-        let across = Self.gridLines(at: cell.column, of: columns, count: side)
-        return Self.gridLines(at: cell.row, of: rows, count: sideRows).compactMap { row in
-            let first = row * side + across.lowerBound
-            return first < nodeCount ? first..<min(first + across.count, nodeCount) : nil
+        let across = Self.indices(inCell: cell.column, of: columns, itemCount: nodeColumns)
+        let down = Self.indices(inCell: cell.row, of: rows, itemCount: nodeRows)
+        return down.compactMap { row in
+            let first = row * nodeColumns + across.lowerBound
+            guard first < nodeCount else { return nil }
+            return first..<min(first + across.count, nodeCount)
         }
     }
 
-    /// Returns the bottom left node of a cell; nil if there is none.
+    /// Returns the node that decides on which side of a partition a cell lies, which is the cell's
+    /// bottom left node; nil if there is none.
     func owner(of cell: Point) -> Int? {
         guard cell.column < columns, cell.row < rows else { return nil }
-        let row = Self.gridLines(at: cell.row, of: rows, count: sideRows).upperBound
-        let index =
-            row * side + Self.gridLines(at: cell.column, of: columns, count: side).lowerBound
-        return index < nodeCount ? index : nil
+        let across = Self.indices(inCell: cell.column, of: columns, itemCount: nodeColumns)
+        let down = Self.indices(inCell: cell.row, of: rows, itemCount: nodeRows)
+        let node = down.upperBound * nodeColumns + across.lowerBound
+        return node < nodeCount ? node : nil
     }
 
-    /// Returns the columns (or rows) of nodes that lie at `position`, if `count` of them are spread
-    /// over `length` cells.
-    private static func gridLines(at position: Int, of length: Int, count: Int) -> ClosedRange<Int>
+    /// Spreads `itemCount` items (columns or rows of nodes) evenly over a line of `cellCount`
+    /// cells, and returns the items that overlap one cell. With 5 items in 2 cells, cell 0 has
+    /// `0...2`, and cell 1 has `2...4`.
+    private static func indices(inCell cell: Int, of cellCount: Int, itemCount: Int)
+        -> ClosedRange<Int>
     {
-        let first = position * count / length
-        return first...max(first, ((position + 1) * count - 1) / length)
+        let first = cell * itemCount / cellCount
+        let last = ((cell + 1) * itemCount - 1) / cellCount
+        return first...max(first, last)
     }
 
     /// Returns the middle cell of a node's tile.
     func middle(of node: Int) -> Point {
-        let (row, column) = node.quotientAndRemainder(dividingBy: side)
+        let (row, column) = node.quotientAndRemainder(dividingBy: nodeColumns)
+        // The middle is `column + ½` tiles from the left. Doubling keeps the arithmetic whole.
         return Point(
-            column: (2 * column + 1) * columns / (2 * side),
-            row: (2 * row + 1) * rows / (2 * sideRows))
+            column: (2 * column + 1) * columns / (2 * nodeColumns),
+            row: (2 * row + 1) * rows / (2 * nodeRows))
     }
 }

@@ -1,9 +1,9 @@
 import Engine
 import Text
 
-/// The division of a picture among the nodes of a tree in heap order that is too large for names.
-/// The top is drawn as a tree. Below that, the nodes merge into a band for each level, whose height
-/// is in proportion to its nodes.
+/// The division of a picture among the nodes of a tree that is too large for names. The top levels
+/// are drawn as a tree. Each lower level is a band: a block of rows, which is taller if the level
+/// has more nodes. The numbers on the left count the nodes of each level.
 ///
 /// ```
 ///   1 node       █
@@ -15,7 +15,7 @@ import Text
 ///        ██████████████
 /// ```
 ///
-/// Heap order numbers the nodes level by level. A slot is a place in a level, counted from the
+/// The nodes are numbered level by level. A slot is a place in a level, counted from the
 /// left; the last level may have empty slots. A fork is the line from a parent to its children.
 /// `TerritoryPicture` fills the cells, and calls `drawOutline` for the forks and the labels.
 struct TreeLevels: Hashable, Sendable {
@@ -29,9 +29,9 @@ struct TreeLevels: Hashable, Sendable {
     private let arity: Int
     /// Entry i holds the nodes of level i. Only the last level may lack some.
     private let levels: [Range<Int>]
-    /// The number of levels whose nodes are single cells with forks between them.
-    private let forkedCount: Int
-    /// All rows with nodes, from the top.
+    /// The number of top levels that are drawn as a tree: single cells with forks between them.
+    private let forkedLevelCount: Int
+    /// All rows with nodes, from the top. Each forked level counts as a band of one row.
     private var bands: [Band] = []
 
     /// The columns for the number of nodes in each level.
@@ -46,43 +46,57 @@ struct TreeLevels: Hashable, Sendable {
             levels.count > 1
         else { return nil }
 
-        // The forks take at most half of the rows, and need a free cell between two nodes.
+        // A forked level needs a free column between two nodes. It takes two rows, one for its
+        // nodes and one for the forks, and these levels get at most half of the rows.
         let field = area.droppingColumns(Self.labelColumns)
-        let sparseCount = levels.dropLast().count { 2 * $0.count <= field.columns }
-        forkedCount = min(sparseCount, (area.rows + 1) / 4)
+        let narrowLevelCount = levels.dropLast().count { 2 * $0.count <= field.columns }
+        forkedLevelCount = min(narrowLevelCount, (area.rows + 1) / 4)
 
-        bands = (0..<forkedCount).map { Band(levels: $0..<$0 + 1, area: field.line(2 * $0)) }
-        addBands(in: field.droppingRows(2 * forkedCount - 1))
+        bands = (0..<forkedLevelCount).map { level in
+            Band(levels: level..<level + 1, area: field.line(2 * level))
+        }
+        let forkedRows = 2 * forkedLevelCount - 1  // The last forked level has no forks below it.
+        addBands(in: field.droppingRows(forkedRows))
     }
 
     /// Adds the levels below the forks, each band below an empty row.
     private mutating func addBands(in area: Rect) {
-        // With four rows for each, the bands have room to grow.
-        let maxBandCount = max(min(3, area.rows / 2), area.rows / 4)
-        let bandCount = min(levels.count - forkedCount, maxBandCount)
+        // A band needs two rows: the empty row and a row of nodes. Allowing four rows per band
+        // leaves some to make the larger levels taller. A low area still gets three bands if they
+        // fit.
+        let tightBandCount = area.rows / 2
+        let roomyBandCount = area.rows / 4
+        let maxBandCount = max(min(3, tightBandCount), roomyBandCount)
+        let bandCount = min(levels.count - forkedLevelCount, maxBandCount)
 
         // The lowest levels get a band each, and the levels above them share the first band.
-        let firstSingle = levels.count - bandCount + 1
-        let groups = [forkedCount..<firstSingle] + (firstSingle..<levels.count).map { $0..<$0 + 1 }
+        let firstUnshared = levels.count - bandCount + 1
+        let sharedLevels = forkedLevelCount..<firstUnshared
+        let levelsOfBands = [sharedLevels] + (firstUnshared..<levels.count).map { $0..<$0 + 1 }
 
-        // A last level that is half empty needs the height of a full one for the same area.
-        let weights = groups.map { group in
-            let level = group.upperBound - 1
-            return min(slotCount(of: level), 2 * levels[level].count)
+        // A band weighs as much as its lowest level has slots. If more than half of these are
+        // empty, it weighs only twice the number of nodes.
+        let weights = levelsOfBands.map { bandLevels in
+            let lowest = bandLevels.upperBound - 1
+            return min(slotCount(of: lowest), 2 * levels[lowest].count)
         }
 
-        // Each band takes an empty row and a row of nodes. The other rows are shared out by weight.
+        // The rows beyond the two that each band needs are shared out by weight.
         let spareRows = area.rows - 2 * bandCount
         var rest = area
-        for (group, extraRows) in zip(groups, weights.apportioning(spareRows)) {
-            let rows = rest.droppingRows(1).highest(1 + extraRows)
-            bands.append(Band(levels: group, area: rows))
-            rest = rest.droppingRows(1 + rows.rows)
+        for (bandLevels, extraRows) in zip(levelsOfBands, weights.apportioning(spareRows)) {
+            let bandArea = rest.droppingRows(1).highest(1 + extraRows)
+            bands.append(Band(levels: bandLevels, area: bandArea))
+            rest = rest.droppingRows(1 + bandArea.rows)
         }
     }
 
-    /// Returns the number of nodes that a level has when it is full.
-    private func slotCount(of level: Int) -> Int { levels[level].lowerBound * (arity - 1) + 1 }
+    /// Returns the number of nodes that a level has when it is full, which is `arity` to the power
+    /// of `level`. The sum of the geometric series gives that from the number of nodes above.
+    private func slotCount(of level: Int) -> Int {
+        let nodesAbove = levels[level].lowerBound
+        return nodesAbove * (arity - 1) + 1
+    }
 
     /// Returns the nodes of `level` at a cell of its band. They fill the band column by column.
     private func nodes(of level: Int, at cell: Point, in band: Band) -> Range<Int> {
@@ -95,9 +109,11 @@ struct TreeLevels: Hashable, Sendable {
         return (first..<first + withinColumn.count).clamped(to: levels[level])
     }
 
-    /// Returns one of `partCount` parts of `0..<count`. If there are fewer elements than parts,
-    /// neighbouring parts have the same element.
+    /// Divides `0..<count` into `partCount` parts, and returns the part at `index`. Five elements
+    /// in two parts are `0..<3` and `3..<5`. If there are fewer elements than parts, neighbouring
+    /// parts have the same element.
     private static func part(_ index: Int, of partCount: Int, in count: Int) -> Range<Int> {
+        // Both divisions round up.
         let end = ((index + 1) * count + partCount - 1) / partCount
         let start = (index * count + partCount - 1) / partCount
         return min(start, end - 1)..<end
@@ -105,7 +121,7 @@ struct TreeLevels: Hashable, Sendable {
 
     /// Returns the middle column of a node in a level that has a column for each.
     private func column(ofSlot slot: Int, in level: Int) -> Int {
-        let area = bands[0].area
+        let area = bands[0].area  // All bands have the same columns.
         let left = slot * area.columns / slotCount(of: level)
         let right = (slot + 1) * area.columns / slotCount(of: level)
         return area.column + (left + right) / 2
@@ -117,13 +133,15 @@ struct TreeLevels: Hashable, Sendable {
             let count = levels[band.levels.upperBound - 1].count
             let label = count.compact.rightAligned(to: Self.labelColumns - 1)
             let row = band.area.row
-            canvas.write(label + (row == 0 ? " node" : ""), column: 0, row: row, style: .label)
+            let unit = row == 0 ? " node" : ""  // The root's label says what the numbers count.
+            canvas.write(label + unit, column: 0, row: row, style: .label)
             if band.levels.count > 1 {
                 canvas[Self.labelColumns - 2, row - 1] = Cell(glyph: "⋮", style: .label)
             }
         }
 
-        for parent in 0..<levels[forkedCount - 1].lowerBound {
+        let lastForkedLevel = levels[forkedLevelCount - 1]
+        for parent in 0..<lastForkedLevel.lowerBound {
             drawFork(below: parent, on: &canvas)
         }
     }
@@ -172,7 +190,7 @@ extension TreeLevels: Territory {
 
             // Only the last level of a band below the forks has nodes wider than a cell. A node of
             // any other level shows only in its middle column.
-            let fillsBand = level >= forkedCount && level == band.levels.upperBound - 1
+            let fillsBand = level >= forkedLevelCount && level == band.levels.upperBound - 1
             return fillsBand || middle(of: first).column == cell.column ? nodes : nil
         }
     }

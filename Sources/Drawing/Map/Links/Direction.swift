@@ -21,14 +21,15 @@ extension Direction {
         }
     }
 
-    /// Creates the direction nearest to the line between two cells, which are twice as high as
-    /// wide.
+    /// Creates the direction nearest to the line between two cells. A row counts as two columns,
+    /// because a cell is twice as high as wide.
     init(from: Point, to: Point) {
         self.init(across: Double(to.column - from.column), down: Double(2 * (to.row - from.row)))
     }
 
     /// The direction's bit in a mask of a cell's sides: 1 for right, 2 down, 4 left and 8 up.
     var bit: UInt8 { 1 << UInt8(rawValue) }
+    /// The reverse direction. `^ 2` swaps the raw values 0 and 2, and 1 and 3.
     var opposite: Direction { Self.all[rawValue ^ 2] }
     var isHorizontal: Bool { self == .right || self == .left }
 }

@@ -11,7 +11,8 @@
 /// ```
 ///
 /// A route is a list of adjacent cells from the first group to the second. The first group is
-/// always the earlier one in reading order.
+/// always the earlier one in reading order. A group's `position` is its place in the grid of
+/// groups, and its `frame` is in cells.
 extension GroupLink {
     /// Returns the candidate routes between two groups, best first. They may be empty or blocked.
     static func candidateRoutes(
@@ -41,10 +42,13 @@ extension GroupLink {
     private static func elbow(from upper: Rect, to lower: Rect) -> [Point]? {
         let bend = Point(column: upper.middle.column, row: lower.middle.row)
         let down = (upper.endRow...bend.row).map { Point(column: bend.column, row: $0) }
+        let leadsRight = bend.column < lower.column
         let columns =
-            bend.column < lower.column
-            ? Array(bend.column + 1..<lower.column)
-            : Array(stride(from: bend.column - 1, through: lower.endColumn, by: -1))
+            if leadsRight {
+                Array(bend.column + 1..<lower.column)
+            } else {
+                Array(stride(from: bend.column - 1, through: lower.endColumn, by: -1))
+            }
         guard !columns.isEmpty else { return nil }
         return down + columns.map { Point(column: $0, row: bend.row) }
     }
@@ -67,6 +71,7 @@ extension GroupLink {
     ) -> [[Point]] {
         guard second.position.row == first.position.row + 1 else { return [] }
 
+        // The exits are spread evenly over the group's width, in the order of the other groups.
         func exitColumn(of group: GroupLayout.Group, to other: GroupLayout.Group) -> Int {
             let exitCount = groups.count { $0.position.row == other.position.row }
             let offset = group.frame.columns * (other.position.column + 1) / (exitCount + 1)
@@ -83,7 +88,9 @@ extension GroupLink {
             let arriving = (row + 1..<gap.upperBound).map { Point(column: end, row: $0) }
             return leaving + across + arriving
         }
-        // Long routes pass below short routes.
-        return abs(start - end) > first.frame.columns ? routes.reversed() : routes
+
+        // A long route tries the lowest row first, which leaves the upper rows to short routes.
+        let isLong = abs(start - end) > first.frame.columns
+        return isLong ? routes.reversed() : routes
     }
 }

@@ -18,10 +18,16 @@ struct GroupLink: Hashable {
     let label: String
     /// The cells of the line, from the first group to the second.
     private(set) var cells: [Point] = []
-    /// The cell of the first frame and the cell of the second frame at which the line ends.
-    private(set) var anchors: [Point] = []
+    /// The cells of the first and the second group's frame that the line touches.
+    private var startAnchor = Point(column: 0, row: 0)
+    private var endAnchor = Point(column: 0, row: 0)
     /// The first cell of the label; nil if there is no room for it.
     private(set) var labelPosition: Point?
+
+    /// The largest number of groups for which there is room for a line between any two.
+    private static let maxFullyLinkedGroups = 4
+    /// The cells of a line that must stay visible on each side of a label that is written on it.
+    private static let inlineLabelMargin = 2
 
     /// Returns a link for each pair of groups, still without a line.
     static func all(between groups: [GroupLayout.Group], in map: LatencyMap) -> [GroupLink] {
@@ -37,14 +43,13 @@ struct GroupLink: Hashable {
         }
     }
 
-    /// Returns the share of the cluster's messages that pass between two groups, in any unit.
+    /// Estimates the traffic between two groups from the number of links between their nodes.
     private static func load(
         between one: NodeSet, _ other: NodeSet, of snapshot: ClusterSnapshot
     ) -> Int {
-        // Here any node may send to any other.
-        if !snapshot.showsLinks || snapshot.drawnOverlay == .total {
-            return one.count * other.count
-        }
+        let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
+        if mayAllPairsTalk { return one.count * other.count }
+
         func arcs(from sources: NodeSet, to destinations: NodeSet) -> Int {
             sources.reduce(0) {
                 $0 + snapshot.drawnLinks[$1.index].count(where: destinations.contains)
@@ -53,13 +58,14 @@ struct GroupLink: Hashable {
         return arcs(from: one, to: other) + arcs(from: other, to: one)
     }
 
-    /// Routes as many of `pairs` as possible without crossing groups or other lines, busiest first.
+    /// Returns those of `unrouted` that get a line, with their cells and labels. The busiest links
+    /// are routed first, and no line may cross a group or an earlier line.
     static func routed(
-        _ pairs: [GroupLink], between groups: [GroupLayout.Group], of snapshot: ClusterSnapshot,
+        _ unrouted: [GroupLink], between groups: [GroupLayout.Group], of snapshot: ClusterSnapshot,
         in screen: Rect
     ) -> [GroupLink] {
-        let ranked = pairs.map { (link: $0, rank: $0.rank(among: groups, of: snapshot)) }
-            .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }
+        let ranked = unrouted.map { (link: $0, key: $0.sortKey(among: groups, of: snapshot)) }
+            .sorted { $0.key.lexicographicallyPrecedes($1.key) }
 
         var links: [GroupLink] = []
         func isFree(_ cell: Point) -> Bool {
@@ -73,7 +79,8 @@ struct GroupLink: Hashable {
                 let first = route.first, let last = route.last
             else { continue }
             link.cells = route
-            link.anchors = [one.frame.nearest(to: first), other.frame.nearest(to: last)]
+            link.startAnchor = one.frame.nearest(to: first)
+            link.endAnchor = other.frame.nearest(to: last)
             links.append(link)
         }
 
@@ -94,23 +101,29 @@ struct GroupLink: Hashable {
         (groups[ends[0]], groups[ends[1]])
     }
 
-    /// Returns the key by which links are sorted for routing. The busiest come first. With equal
-    /// loads, links over fewer rows come first, and links above another group of their row last.
-    private func rank(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot) -> [Int] {
+    /// Returns the key by which links are sorted for routing, lowest first. Its elements are:
+    ///
+    /// 1. The load, negated so that the busiest link comes first. It is ignored if all links fit.
+    /// 2. The number of rows between the groups. A link that must pass above another group of its
+    ///    row counts as longer than any other.
+    /// 3. The indices of the groups, which break ties.
+    private func sortKey(among groups: [GroupLayout.Group], of snapshot: ClusterSnapshot) -> [Int] {
         let (one, other) = endGroups(among: groups)
-        // With up to four groups, all links fit.
-        let load = groups.count > 4 ? Self.load(between: one.nodes, other.nodes, of: snapshot) : 0
+        let doAllLinksFit = groups.count <= Self.maxFullyLinkedGroups
+        let load = doAllLinksFit ? 0 : Self.load(between: one.nodes, other.nodes, of: snapshot)
+
         let rowsApart = other.position.row - one.position.row
         let passesAboveGroup = rowsApart == 0 && other.position.column - one.position.column > 1
-        return [-load, passesAboveGroup ? groups.count : rowsApart] + ends
+        let length = passesAboveGroup ? groups.count : rowsApart
+        return [-load, length] + ends
     }
 
     /// Returns the character for `cells[position]`.
     func glyph(at position: Int) -> Unicode.Scalar {
         let cell = cells[position]
         let adjacent = [
-            position > 0 ? cells[position - 1] : anchors[0],
-            position + 1 < cells.count ? cells[position + 1] : anchors[1],
+            position > 0 ? cells[position - 1] : startAnchor,
+            position + 1 < cells.count ? cells[position + 1] : endAnchor,
         ]
         let leadsUp = adjacent.contains { $0.row < cell.row }
         let leadsDown = adjacent.contains { $0.row > cell.row }
@@ -147,30 +160,36 @@ struct GroupLink: Hashable {
         return true
     }
 
-    /// The position of a label within the longest horizontal segment; nil if that segment is too
-    /// short.
+    /// The position of a label that is written on the line itself, as in `──80 ms──`, in the middle
+    /// of the longest horizontal segment; nil if that segment is too short.
     private var inlineLabelPosition: Point? {
-        let rows = Dictionary(grouping: cells, by: \.row).values
-        guard let segment = rows.max(by: { ($0.count, $0[0].row) < ($1.count, $1[0].row) }),
-            segment.count >= label.columns + 4, let left = segment.map(\.column).min()
+        // Of equally long segments, the lowest wins.
+        let segments = Dictionary(grouping: cells, by: \.row).values
+        let longest = segments.max { ($0.count, $0[0].row) < ($1.count, $1[0].row) }
+        guard let longest, longest.count >= label.columns + 2 * Self.inlineLabelMargin,
+            let left = longest.map(\.column).min()
         else { return nil }
-        return Point(column: left + (segment.count - label.columns) / 2, row: segment[0].row)
+        return Point(column: left + (longest.count - label.columns) / 2, row: longest[0].row)
     }
 
     /// The candidate positions of the label, best first: from the middle of the line outwards,
     /// above or below a horizontal line, and beside any other.
     private var labelPositions: [Point] {
+        let middleIndex = Double(cells.count - 1) / 2
         let middleFirst = cells.indices.sorted { one, other in
-            abs(2 * one - cells.count + 1) < abs(2 * other - cells.count + 1)
+            abs(Double(one) - middleIndex) < abs(Double(other) - middleIndex)
         }
-        let isLevel = cells.first?.row == cells.last?.row
-        return middleFirst.flatMap { index in
+        let isHorizontal = cells.first?.row == cells.last?.row
+        return middleFirst.flatMap { index -> [Point] in
             let cell = cells[index]
-            let middle = cell.column - label.columns / 2
-            let beside = [cell.column - label.columns - 1, cell.column + 2]
-            return isLevel
-                ? [cell.row - 1, cell.row + 1].map { Point(column: middle, row: $0) }
-                : beside.map { Point(column: $0, row: cell.row) }
+            if isHorizontal {
+                let centred = cell.column - label.columns / 2
+                return [cell.row - 1, cell.row + 1].map { Point(column: centred, row: $0) }
+            }
+            // A blank cell stays between the line and the label.
+            let left = cell.column - label.columns - 1
+            let right = cell.column + 2
+            return [left, right].map { Point(column: $0, row: cell.row) }
         }
     }
 }

@@ -17,7 +17,7 @@ struct LabelPlacement {
     /// The labels that have been placed so far.
     private(set) var labels: [LinkLabel] = []
     private let input: LinkPlan.Input
-    /// The source of the cells that nodes, lines and earlier labels have taken.
+    /// The router, which knows the cells that nodes, lines and earlier labels have taken.
     private let router: LinkRouter
     /// True for the cells that this placement has taken.
     private var isLabel: CellMap<Bool>
@@ -37,6 +37,9 @@ struct LabelPlacement {
         case numbers
         /// `6` above `7`
         case bare
+
+        /// True if the form shortens a name such as `n6` to its number.
+        var usesNumbers: Bool { self != .stacked && self != .wide }
     }
 
     init(_ input: LinkPlan.Input, router: LinkRouter) {
@@ -45,17 +48,17 @@ struct LabelPlacement {
         isLabel = CellMap(false, columns: input.bounds.columns, rows: input.bounds.rows)
     }
 
-    /// Places a label for each node i with `targets[i]`. Returns false if some have no room.
+    /// Places a label for each node that has targets. Entry i of `targets` has those of node i.
+    /// Returns false if some labels have no room.
     mutating func place(_ targets: [[NodeID]]) -> Bool {
         var unplaced = targets.indices.filter { !targets[$0].isEmpty }
 
-        // Labels of one form are easier to read, so the form that fits most often comes first.
-        let misfitCounts = Form.allCases.map { form in
-            var trial = self
-            return trial.place(targets, of: unplaced, form).count
+        // Labels are easier to read if they share a form, so the form that fits most often is used
+        // first. The nodes that are left then try each form in turn.
+        let mainForm = formWithFewestMisfits(for: targets, of: unplaced)
+        for form in [mainForm] + Form.allCases {
+            unplaced = placeLabels(of: unplaced, to: targets, in: form)
         }
-        let best = Form.allCases[misfitCounts.firstIndex(of: misfitCounts.min() ?? 0) ?? 0]
-        for form in [best] + Form.allCases { unplaced = place(targets, of: unplaced, form) }
 
         // List all of the remaining nodes or none, because a partial list would look complete.
         var listed = self
@@ -66,7 +69,23 @@ struct LabelPlacement {
         return true
     }
 
-    /// Returns an explanation of `labels` for the upper corners; empty if there is no room.
+    /// Returns the form that leaves the fewest of `nodes` without a label; of several, the first.
+    private func formWithFewestMisfits(for targets: [[NodeID]], of nodes: [Int]) -> Form {
+        var best = Form.stacked
+        var fewestMisfits = Int.max
+        for form in Form.allCases {
+            var trial = self
+            let misfitCount = trial.placeLabels(of: nodes, to: targets, in: form).count
+            if misfitCount < fewestMisfits {
+                best = form
+                fewestMisfits = misfitCount
+            }
+        }
+        return best
+    }
+
+    /// Returns the key: up to two lines in the upper corners that explain `labels`, such as
+    /// `→n6: sends to n6` and `↺: to itself`. It is empty if there is no room.
     func key(to labels: [LinkLabel]) -> [(text: StyledText, area: Rect)] {
         var entries: [StyledText] = []
         let example = labels.first { $0.text.hasPrefix("→") && $0.destinations.count == 1 }
@@ -78,7 +97,8 @@ struct LabelPlacement {
             entries.append(.faint("below: sends to"))
         }
         if labels.contains(where: { $0.text.hasSuffix("↺") }) {
-            entries.append(.faint(example == nil ? "↺: sends to itself" : "↺: to itself"))
+            let followsExample = example != nil
+            entries.append(.faint(followsExample ? "↺: to itself" : "↺: sends to itself"))
         }
 
         let key = place(key: entries)
@@ -86,7 +106,8 @@ struct LabelPlacement {
 
         // Break the entry for bare numbers into two lines, which must be in the same corner.
         let narrow = place(key: [.faint("below:"), .faint("sends to")])
-        return narrow.count == 2 && narrow[0].area.column == narrow[1].area.column ? narrow : []
+        let isInOneCorner = narrow.count == 2 && narrow[0].area.column == narrow[1].area.column
+        return isInOneCorner ? narrow : []
     }
 
     /// Returns the first `entries` that have room, with their areas.
@@ -94,7 +115,9 @@ struct LabelPlacement {
         var placement = self
         var key: [(text: StyledText, area: Rect)] = []
         for entry in entries {
-            let areas = edgeAreas(columns: entry.columns, rows: key.isEmpty ? [0] : [1, 0])
+            // The first entry goes into the top row. The next prefers the row below.
+            let rows = key.isEmpty ? [0] : [1, 0]
+            let areas = edgeAreas(columns: entry.columns, rows: rows)
             let free = areas.first { placement.isFree($0, for: nil) && !hasLineBeside($0) }
             guard let free else { break }
             placement.isLabel.fill(free, with: true)
@@ -111,17 +134,17 @@ struct LabelPlacement {
 
     /// Returns the rows of a node's label in one form.
     private func lines(_ targets: [NodeID], of node: Int, _ form: Form) -> [Line] {
-        // With other glyph sets, a self-loop shows the node's name, like any other target.
+        // Only the braille glyph set shows a self-loop as `↺`. The others show the node's own name,
+        // like that of any other target.
         let hasLoop = input.glyphs == .braille && targets.contains(NodeID(node))
         let loop: [Line] = hasLoop ? [("↺", [NodeID(node)])] : []
         let others = targets.filter { !hasLoop || $0.index != node }
         guard !others.isEmpty else { return loop }
 
-        let usesNumbers = form != .stacked && form != .wide
         let names = others.map { target in
             let name = input.names[target]
             let isNumbered = name.hasPrefix("n") && Int(name.dropFirst()) != nil
-            return isNumbered && usesNumbers ? String(name.dropFirst()) : name
+            return isNumbered && form.usesNumbers ? String(name.dropFirst()) : name
         }
         switch form {
         case .wide: return [("→ " + (names + loop.map(\.text)).joined(separator: " "), targets)]
@@ -133,7 +156,9 @@ struct LabelPlacement {
     }
 
     /// Places the labels of `nodes` in one form, and returns the nodes whose labels have no room.
-    private mutating func place(_ targets: [[NodeID]], of nodes: [Int], _ form: Form) -> [Int] {
+    private mutating func placeLabels(of nodes: [Int], to targets: [[NodeID]], in form: Form)
+        -> [Int]
+    {
         let texts = nodes.map { lines(targets[$0], of: $0, form) }
         let widest = texts.joined().map(\.text.columns).max() ?? 0
 
@@ -151,8 +176,10 @@ struct LabelPlacement {
         return unplaced
     }
 
-    /// Returns the places for a label at a node, best first. Below the nodes, labels up to the
-    /// width `widest` start in the same column.
+    /// Returns the places for a label of `size` at the node in `box`, best first.
+    ///
+    /// `widest` is the width of the widest label of all nodes. A label below its node is centred as
+    /// if it had that width, up to the node's own, so that such labels start equally far in.
     private func areas(of size: Rect, at box: Rect, widest: Int, isLoop: Bool) -> [Rect] {
         let width = max(size.columns, min(widest, box.columns))
         let below = Point(column: box.column + (box.columns - width + 1) / 2, row: box.endRow)
@@ -169,10 +196,13 @@ struct LabelPlacement {
                 Point(column: lastColumn, row: box.row - 1),  // above the right end
             ]
         } else if router.strokes[box.middle.column, box.endRow] != nil {
-            // A line leaves the node there, so the label goes beside that line.
-            corners += [2, 1, -size.columns].map {
-                Point(column: box.middle.column + $0, row: box.endRow)
-            }
+            // A line leaves the middle of the node downwards, so the label may go beside that line.
+            let lineColumn = box.middle.column
+            corners += [
+                Point(column: lineColumn + 2, row: box.endRow),  // to its right, with a gap
+                Point(column: lineColumn + 1, row: box.endRow),  // to its right
+                Point(column: lineColumn - size.columns, row: box.endRow),  // to its left
+            ]
         }
         let fitsOnRight = size.columns > 1 && size.rows <= box.rows
         if fitsOnRight {
@@ -202,7 +232,8 @@ struct LabelPlacement {
         }
     }
 
-    /// True if the area is empty, and no label or node other than `node` is right beside it.
+    /// True if the area is empty, and no label or node is directly to its left or right. The
+    /// label's own `node`, if it has one, may be there.
     private func isFree(_ area: Rect, for node: Int?) -> Bool {
         guard area.column >= 0, area.row >= 0, area.endColumn <= input.bounds.columns,
             area.endRow <= input.bounds.rows

@@ -15,23 +15,27 @@ package struct LinkDraft: Hashable, Sendable {
         self.pointer = pointer
     }
 
-    /// Draws a dotted line that passes behind the nodes, and a bracket on both sides of its ends.
+    /// Draws a dotted line that passes behind the nodes, and brackets around its two end nodes.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, glyphs: ClusterGlyphs) {
         let farEnd = destination ?? source
         let ends = [source.index, farEnd.index]
         guard ends.allSatisfy(layout.positions.indices.contains) else { return }
 
-        // In a territory, the nodes' areas fill the picture, so the line avoids only its ends.
+        // In a territory (the layout of a large cluster), the nodes' areas fill the picture, and
+        // would hide the whole line. There, only the nodes at its two ends cover it.
         var isCovered = CellMap(false, columns: canvas.columns, rows: canvas.rows)
-        for node in layout.isTerritory ? ends : Array(layout.positions.indices) {
+        let coveringNodes = layout.isTerritory ? ends : Array(layout.positions.indices)
+        for node in coveringNodes {
             isCovered.fill(layout.area(of: node), with: true)
         }
 
-        let loosePointer = destination == nil ? pointer : nil
-        let end = loosePointer ?? layout.positions[farEnd.index]
+        // Until a destination is chosen, the line follows the pointer.
+        var end = layout.positions[farEnd.index]
+        if destination == nil, let pointer { end = pointer }
+        let dot = Cell(glyph: glyphs.useful, style: .addedLink)  // `•`
         let path = LinkPath(from: layout.positions[source.index], to: end, resolution: .cell)
         for cell in (0...path.lastStep).map(path.cell) where !isCovered[cell] {
-            canvas[cell] = Cell(glyph: glyphs.useful, style: .addedLink)
+            canvas[cell] = dot
         }
 
         for box in ends.map(layout.area) {
@@ -45,8 +49,8 @@ package struct LinkDraft: Hashable, Sendable {
 }
 
 extension Overlay {
-    /// The arcs that edits have added, by the nodes' present numbers. Later edits may have removed
-    /// some of them.
+    /// The arcs (directions of links) that the user's edits have added, by the nodes' present
+    /// numbers. The set still includes an arc whose link a later edit has taken away.
     var addedArcs: Set<LinkPlan.Arc> {
         var arcs: Set<LinkPlan.Arc> = []
         for case .link(let one, let other, let isOneWay) in edits {

@@ -12,18 +12,20 @@ struct LinkLabel: Sendable {
     /// The cells of the text in the picture.
     let area: Rect
 
-    /// The rows for the labels below a leaf of the heap topology, whose links lead back up.
+    /// The number of rows to keep free for labels below a leaf of the heap topology. A leaf has two
+    /// links, which lead back up the tree, and each takes a row.
     static let rows = 2
 
     /// True if the label is only the sign of a self-loop.
     var isLoop: Bool { text == "↺" }
 
-    /// False for a self-loop, and for a bare number.
+    /// True if the text has a `→`. A lone `↺` has none, nor has the narrowest form, such as `6`.
     var hasArrow: Bool { text.unicodeScalars.contains("→") }
 
     /// The cell of the arrow, or else the first cell. Messages and faults are marked there.
     var markCell: Point {
-        let start = hasArrow ? String(text.unicodeScalars.prefix { $0 != "→" }).columns : 0
-        return Point(column: area.column + start, row: area.row)
+        guard hasArrow else { return Point(column: area.column, row: area.row) }
+        let textBeforeArrow = String(text.unicodeScalars.prefix { $0 != "→" })
+        return Point(column: area.column + textBeforeArrow.columns, row: area.row)
     }
 }

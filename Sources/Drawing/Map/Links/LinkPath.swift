@@ -20,9 +20,10 @@ struct LinkPath {
     private let resolution: Resolution
     /// True if the path is stored in the opposite direction to the one requested.
     private let isReversed: Bool
-    /// The position of step 0 and the length of a step, in dots, as 16.16 fixed-point numbers.
+    /// The position of step 0 and the length of a step, in dots. They are fixed-point numbers,
+    /// whose lowest `fractionBits` bits hold the fraction.
     private let start: (x: Int, y: Int)
-    private let slope: (x: Int, y: Int)
+    private let stride: (x: Int, y: Int)
 
     init(from: Point, to: Point, resolution: Resolution) {
         self.resolution = resolution
@@ -35,14 +36,16 @@ struct LinkPath {
         // Adding half a dot to the start makes `dot(at:)` round to the nearest dot.
         let steps = max(1, lastStep)
         start = (first.x * Self.one + Self.one / 2, first.y * Self.one + Self.one / 2)
-        slope = (distance.x * Self.one / steps, distance.y * Self.one / steps)
+        stride = (distance.x * Self.one / steps, distance.y * Self.one / steps)
     }
 
-    /// The one of the four directions that is nearest to the path; a cell is twice as high as wide.
+    /// The one of the four directions that is nearest to the path.
     var heading: Direction {
+        // In cells, a step is `stride.x / resolution.across` by `stride.y / resolution.down`. Both
+        // are scaled up to avoid the divisions. A cell is twice as high as wide, hence the 2.
         let sign = isReversed ? -1 : 1
-        let across = sign * slope.x * resolution.down
-        let down = sign * slope.y * resolution.across * 2
+        let across = sign * stride.x * resolution.down
+        let down = sign * stride.y * resolution.across * 2
         if abs(across) >= abs(down) { return across >= 0 ? .right : .left }
         return down >= 0 ? .down : .up
     }
@@ -50,7 +53,9 @@ struct LinkPath {
     /// Returns the position after `step` steps, in dots.
     func dot(at step: Int) -> (x: Int, y: Int) {
         let step = isReversed ? lastStep - step : step
-        return ((start.x + step * slope.x) >> 16, (start.y + step * slope.y) >> 16)
+        let x = start.x + step * stride.x
+        let y = start.y + step * stride.y
+        return (x >> Self.fractionBits, y >> Self.fractionBits)
     }
 
     /// Returns the cell that contains the dot after `step` steps.
@@ -59,10 +64,12 @@ struct LinkPath {
         return Point(column: dot.x / resolution.across, row: dot.y / resolution.down)
     }
 
-    /// The number 1 in 16.16 fixed point.
-    private static let one = 1 << 16
+    private static var fractionBits: Int { 16 }
+    /// The number 1 in fixed point.
+    private static var one: Int { 1 << fractionBits }
 
     /// Returns the dot in the middle of a cell, or the nearest dot above and to the left of that.
+    /// No resolution is more than two dots across, so the dot is in the cell's left column.
     private static func middle(of cell: Point, resolution: Resolution) -> (x: Int, y: Int) {
         (cell.column * resolution.across, cell.row * resolution.down + (resolution.down - 1) / 2)
     }

@@ -5,8 +5,9 @@ import Engine
 extension LinkPlan {
     /// Everything that the plan depends on.
     struct Input: Equatable, Sendable {
-        /// Entry i has the cells of node i. The boxes of services follow those of the nodes. If the
-        /// picture shows groups of nodes, their frames take the place of the nodes.
+        /// Entry i has the cells of node i. The boxes of services, such as a key-value store,
+        /// follow those of the nodes. If the picture shows groups of nodes, their frames take the
+        /// place of the nodes.
         var boxes: [Rect]
         /// Entry i holds the nodes that node i sends to; empty to draw no links.
         var neighbors: [[NodeID]]
@@ -17,20 +18,22 @@ extension LinkPlan {
         /// The number of children per node, if the boxes form a tree in heap order: level by
         /// level, each from left to right.
         var arity: Int?
-        /// Entry i is the place of node i in that order; empty if it is i.
+        /// Entry i is the place of node i in heap order, which differs from i after a node has been
+        /// removed. If the array is empty, each node's place is its index.
         var ranks: [Int] = []
         /// True for the heap topology, in which node i sends to (2i+1) mod n and (2i+2) mod n. It
         /// counts as directed even if it is so small that each arc has a reverse.
         var isHeap = false
-        /// True if the boxes form a line that turns at the ends of its rows.
+        /// True if the boxes form a chain that winds through the rows like a snake.
         var isSerpentine = false
         /// The arcs that edits of the topology have added. They are routed last, and get a line
         /// even where other arcs are left out.
         var added: Set<Arc> = []
-        /// True while the nodes move. Then all lines are straight, and may pass behind nodes.
+        /// True while the nodes glide to a new layout. Then all lines are straight, and may pass
+        /// behind nodes.
         var isMoving = false
-        /// True if the links may change from frame to frame. Then no line depends on another, so
-        /// that each stays in its place.
+        /// True if the links may change from frame to frame. The plan then makes no detours, whose
+        /// course depends on the other lines, and would jump as those come and go.
         var isVolatile = false
     }
 

@@ -2,6 +2,9 @@ import Engine
 
 /// The first step of a `LinkPlan`: deciding which arcs (the directions of links) get a line, and
 /// which get a label such as `→n6`. The plan then routes the lines and places the labels.
+///
+/// A branch is an arc from a parent to its child in a tree. An added arc is one that the user has
+/// added by editing the topology.
 extension LinkPlan {
     /// The indices of two nodes that a line or a label is to join.
     struct Pair {
@@ -15,6 +18,7 @@ extension LinkPlan {
     struct ClassifiedArcs {
         /// True if some arc has no reverse arc, or if the graph is the heap topology.
         let isDirected: Bool
+        /// The pairs that get a line, and those that get a label.
         var lines: [Pair] = []
         var labelled: [Pair] = []
     }
@@ -29,6 +33,7 @@ extension LinkPlan {
     /// edit.
     func classifyArcs() -> ClassifiedArcs {
         let nodeCount = input.neighbors.count
+        /// Returns a number that identifies an arc.
         func code(_ source: Int, _ destination: Int) -> Int { source * nodeCount + destination }
 
         // List each arc once.
@@ -60,6 +65,7 @@ extension LinkPlan {
             let mayShareLine =
                 !isDirectedTree || (isAdded && input.added.contains(Arc(destination, source)))
             let isMutual = mayShareLine && hasReverse(arc)
+            // A shared line is listed once, for the arc from the lower index.
             if !isMutual || source < destination {
                 classified.lines.append(
                     Pair(source: source, destination: destination, isMutual: isMutual))
@@ -73,6 +79,7 @@ extension LinkPlan {
         guard let arity = input.arity else { return false }
         let parent = input.ranks.isEmpty ? source : input.ranks[source]
         let child = input.ranks.isEmpty ? destination : input.ranks[destination]
+        // Both are places in heap order, where the root is 0.
         return child > 0 && (child - 1) / arity == parent
     }
 
@@ -99,16 +106,22 @@ extension LinkPlan {
 
     /// True if the lines are too many and too long to be told apart.
     func isDense(_ pairs: [Pair]) -> Bool {
-        // Half a node covers each end of a line.
+        // Half a node covers each end of a line: one node's width in all, at two dots per column.
         let coveredDots = 2 * (input.boxes.first?.columns ?? 0)
         let visibleDots = pairs.reduce(0) { $0 + max(0, length(of: $1) - coveredDots) }
+
+        // A graph with about two links per node, such as a grid, keeps its lines however long.
         let hasManyLinks = pairs.count > 2 * input.boxes.count + 4
         return hasManyLinks
             && Double(visibleDots) > Self.maxDensity * Double(canvas.columns * canvas.rows)
     }
 
-    /// True if a dense graph keeps this link as an example of the hidden links: it joins
-    /// consecutive nodes or, in a complete graph, spans a half or a third of the circle of nodes.
+    /// True if a dense graph keeps this link as an example of the hidden links.
+    ///
+    /// Picture the nodes on a circle, in the order of their indices. The links around the circle
+    /// are kept. A node that is linked to all others also keeps some chords: in a large picture,
+    /// those that span a half or a third of the circle, and in a small one, every second of those
+    /// that span a half.
     func isExample(_ pair: Pair) -> Bool {
         let nodeCount = input.neighbors.count
         let difference = abs(pair.source - pair.destination)
@@ -121,6 +134,7 @@ extension LinkPlan {
         let spansHalf = distanceOnCircle == nodeCount / 2
         let spansThird = distanceOnCircle == nodeCount / 3
         let isLarge = canvas.columns * canvas.rows > Self.largePictureCellCount
-        return isLarge ? (spansHalf || spansThird) : (spansHalf && pair.source % 2 == 0)
+        if isLarge { return spansHalf || spansThird }
+        return spansHalf && pair.source.isMultiple(of: 2)
     }
 }

@@ -6,7 +6,8 @@ import Text
 ///
 /// The plan depends only on its `Input`, chiefly the nodes' boxes and the adjacency lists, so it is
 /// computed once for all frames. `ClusterPicture` draws it, and moves messages along its lines. An
-/// arc is one direction of a link. The plan is made in three steps:
+/// arc is one direction of a link, and an added link is one from the user's edits of the topology.
+/// The plan is made in three steps:
 ///
 /// 1. Choose the pairs of nodes that get a line (`LinkPlan+Pairs.swift`). In a directed tree, these
 ///    are parents and their children; other arcs would cross the whole tree, so they are labels.
@@ -46,14 +47,19 @@ struct LinkPlan: Sendable {
     private static let largestWithAllArrowheads = 9
     /// The number of arcs above which no lines are planned.
     private static let maxArcs = 4_000
-    /// The least `LinkRouter.searchBudget` for the links that edits have added.
+    /// The fewest cells of a line that has room for an arrowhead at each end, and a cell between.
+    private static let shortestWithArrowheads = 3
+    /// The least `LinkRouter.searchBudget` for added links. They are routed last, when the other
+    /// lines may have spent the budget.
     private static let searchBudgetForAddedLinks = 200_000
     /// The distances of a curve's apex from the straight line, in columns, best first. Positive
     /// bulges lead towards the middle of the picture.
     static let bulges: [Double] = [0, 1, 2, 3, 4.5, 6, -1, -2, -3, 9, -4.5, -6, -9]
+    /// The bulges for a slanted line without any curve.
+    private static let noBulge: [Double] = [0]
     private static let cache = Cache<Input, LinkPlan>()
 
-    /// Returns the plan, from the cache if possible.
+    /// Returns the plan. It is cached, except while the nodes move, when each frame has its own.
     static func plan(for input: Input) -> LinkPlan {
         input.isMoving ? LinkPlan(input) : cache.value(for: input) { LinkPlan(input) }
     }
@@ -65,7 +71,8 @@ struct LinkPlan: Sendable {
         canvas = Canvas(columns: input.bounds.columns, rows: input.bounds.rows)
         arcs = Array(repeating: [], count: input.boxes.count)
 
-        guard input.neighbors.reduce(0, { $0 + $1.count }) <= Self.maxArcs else {
+        let arcCount = input.neighbors.reduce(0) { $0 + $1.count }
+        guard arcCount <= Self.maxArcs else {
             omitsLinks = true
             return
         }
@@ -77,7 +84,7 @@ struct LinkPlan: Sendable {
             labelIndices[Arc(pair.source, pair.destination)] = Self.unplacedLabel
         }
         let added = classified.lines.filter(isAdded)
-        let original = omittingClutter(from: classified.lines.filter { !isAdded($0) })
+        let original = thinOut(classified.lines.filter { !isAdded($0) })
 
         // Route and label the topology's own links.
         let labelRows = Set(classified.labelled.map { input.boxes[$0.source].row })
@@ -89,7 +96,7 @@ struct LinkPlan: Sendable {
         if labelsUnroutedPairs { addLabels(for: unroutedAdded) }
 
         // The key takes whatever room is left.
-        if input.arity != nil { key = LabelPlacement(input, router: router).key(to: labels) }
+        if isTree { key = LabelPlacement(input, router: router).key(to: labels) }
         for line in key { router.reserve(line.area) }
         drawLines()
         hasAllArrowheads = isDirected || hasRoomForArrowheads
@@ -101,11 +108,13 @@ struct LinkPlan: Sendable {
         return arcs[source.index].first { $0.destination == destination }?.link
     }
 
-    /// True if a message must not cross the picture, but is shown at its label and its receiver.
-    /// In the heap topology, that holds for all messages outside the lines, with or without a
-    /// label.
+    /// True if a message must not fly across the picture, but is shown at the label of its link and
+    /// at its receiver. That holds for the arcs that are meant to have a label. In the heap
+    /// topology, it holds for any two nodes without a line, with or without a label.
     func isIndirect(from source: NodeID, to destination: NodeID) -> Bool {
-        if input.isHeap && max(source, destination).index < input.neighbors.count {
+        // The indices of services come after those of the nodes.
+        let isBetweenNodes = max(source, destination).index < input.neighbors.count
+        if input.isHeap && isBetweenNodes {
             return link(from: source, to: destination) == nil
         }
         return !labelIndices.isEmpty && labelIndices[Arc(from: source, to: destination)] != nil
@@ -117,8 +126,10 @@ struct LinkPlan: Sendable {
         return index == Self.unplacedLabel ? nil : labels[index]
     }
 
-    /// False if the nodes are single cells, which labels could not name, and which are too close
-    /// for detours.
+    private var isTree: Bool { input.arity != nil }
+
+    /// True if the nodes are wide enough to show their names. Nodes of a single cell get no labels,
+    /// which could not name them, and no detours, for which they are too close.
     private var hasNames: Bool { (input.boxes.first?.columns ?? 0) > 1 }
 
     /// True if a pair for whose line there is no room gets a label instead.
@@ -128,9 +139,9 @@ struct LinkPlan: Sendable {
     /// arrowhead at each end.
     private var hasRoomForArrowheads: Bool {
         let nodeCount = input.neighbors.count
-        guard input.arity == nil, nodeCount <= Self.largestWithAllArrowheads else { return false }
+        guard !isTree, nodeCount <= Self.largestWithAllArrowheads else { return false }
         return links.allSatisfy { link in
-            guard link.route.steps.count >= 3 else { return false }
+            guard link.route.steps.count >= Self.shortestWithArrowheads else { return false }
             if case .box = link.route.steps[0].stroke { return true }
             // Slanted and curved lines qualify only in a graph as sparse as a ring.
             return links.count <= nodeCount
@@ -139,7 +150,7 @@ struct LinkPlan: Sendable {
 
     /// Returns `pairs` without those whose lines would make the picture illegible, and notes in
     /// `omitsLinks` that it has thinned them out.
-    private mutating func omittingClutter(from pairs: [Pair]) -> [Pair] {
+    private mutating func thinOut(_ pairs: [Pair]) -> [Pair] {
         var kept = pairs
         if isDense(kept) {
             kept = kept.filter(isExample)
@@ -148,9 +159,8 @@ struct LinkPlan: Sendable {
 
         // Rows of nodes that touch have no room for lines between them. A few of these links could
         // make detours at the edges, but that would suggest another graph.
-        if hasNames, input.arity == nil, !input.isSerpentine,
-            2 * kept.count(where: isStacked) > input.boxes.count
-        {
+        let mayOmitStacked = hasNames && !isTree && !input.isSerpentine
+        if mayOmitStacked, kept.count(where: isStacked) > input.boxes.count / 2 {
             kept = kept.filter { !isStacked($0) }
             omitsLinks = true
         }
@@ -169,7 +179,8 @@ struct LinkPlan: Sendable {
 
     // MARK: Routing
 
-    // Each function that routes adds the lines that it finds, and returns the remaining pairs.
+    // Each `route…` function adds the lines that it finds, and returns the pairs that still have
+    // none. `tryToAdd` does the adding, so `pairs.filter { !tryToAdd(…) }` does both.
 
     /// Adds the lines, and returns the pairs for which there is no room. The simplest shapes come
     /// first, because each line is an obstacle for later ones. The forks of a tree leave room for
@@ -179,17 +190,15 @@ struct LinkPlan: Sendable {
     {
         var rest = pairs
         if input.isSerpentine && !input.isMoving { rest = routeSerpentine(rest) }
-        if input.isMoving || !hasNames {
-            return rest.filter { !add($0, direct(from: $0.source, to: $0.destination)) }
-        }
+        if input.isMoving || !hasNames { return routeBehindNodes(rest) }
         if input.isVolatile { return routeWithoutDetours(rest) }
 
-        rest = routeBranches(rest, clearingLabelsOf: labelRows)
-        rest = rest.filter { !add($0, router.straight(from: $0.source, to: $0.destination)) }
+        if isTree { rest = routeBranches(rest, clearingLabelsOf: labelRows) }
+        rest = routeStraight(rest)
 
         // Among horizontal and vertical lines, a detour looks better than a curve.
-        let isRectilinear = input.arity != nil || 4 * rest.count < pairs.count
-        return routeAroundNodes(rest, prefersDetours: isRectilinear)
+        let areMostLinesStraight = 4 * rest.count < pairs.count  // more than three quarters
+        return routeAroundNodes(rest, prefersDetours: isTree || areMostLinesStraight)
     }
 
     /// Adds straight lines within the rows of a winding line of nodes, and U-turns between rows
@@ -197,8 +206,18 @@ struct LinkPlan: Sendable {
     private mutating func routeSerpentine(_ pairs: [Pair]) -> [Pair] {
         pairs.filter { pair in
             let turn = isStacked(pair) ? router.turn(from: pair.source, to: pair.destination) : nil
-            return !add(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
+            return !tryToAdd(pair, turn ?? router.straight(from: pair.source, to: pair.destination))
         }
+    }
+
+    /// Adds lines that take the shortest way, whatever they pass.
+    private mutating func routeBehindNodes(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, direct(from: $0.source, to: $0.destination)) }
+    }
+
+    /// Adds horizontal and vertical lines.
+    private mutating func routeStraight(_ pairs: [Pair]) -> [Pair] {
+        pairs.filter { !tryToAdd($0, router.straight(from: $0.source, to: $0.destination)) }
     }
 
     /// Adds straight or curved lines, or else lines that pass behind nodes.
@@ -208,7 +227,7 @@ struct LinkPlan: Sendable {
                 router.straight(from: pair.source, to: pair.destination)
                 ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
                 ?? direct(from: pair.source, to: pair.destination)
-            return !add(pair, route)
+            return !tryToAdd(pair, route)
         }
     }
 
@@ -216,15 +235,14 @@ struct LinkPlan: Sendable {
     private mutating func routeBranches(_ pairs: [Pair], clearingLabelsOf labelRows: Set<Int>)
         -> [Pair]
     {
-        guard input.arity != nil else { return pairs }
-
-        // Parents without room are pushed to the left, so those on the right get the upper rows.
+        // In a crowded tree, the layout pushes parents to the left. Routing from right to left
+        // gives the upper rows between two levels to the forks of the parents on the right.
         let rightToLeft: [Pair] = pairs.reversed()
         return rightToLeft.filter { pair in
             guard isBranch(pair.source, pair.destination) else { return true }
             let stem = labelRows.contains(input.boxes[pair.source].row) ? LinkLabel.rows : 0
             let elbow = router.elbow(from: pair.source, to: pair.destination, stem: stem)
-            return !add(pair, elbow, bundle: pair.source)
+            return !tryToAdd(pair, elbow, bundle: pair.source)
         }
     }
 
@@ -233,10 +251,10 @@ struct LinkPlan: Sendable {
         pairs.sorted { length(of: $0) < length(of: $1) }.filter { pair in
             let areTouching = direct(from: pair.source, to: pair.destination) == nil
             let bulgesBeforeDetour: [Double] =
-                if input.arity != nil || areTouching {
-                    []
+                if isTree || areTouching {
+                    []  // The detour comes first.
                 } else if prefersDetours {
-                    [0]
+                    Self.noBulge
                 } else {
                     Self.bulges
                 }
@@ -244,12 +262,11 @@ struct LinkPlan: Sendable {
                 router.curve(from: pair.source, to: pair.destination, bulges: bulgesBeforeDetour)
                 ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
                 ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
-            return !add(pair, route)
+            return !tryToAdd(pair, route)
         }
     }
 
-    /// Adds the lines of added links around the nodes, without moving any other line. Returns the
-    /// pairs for which there is no room.
+    /// Adds the lines of added links around the nodes, without moving any other line.
     private mutating func route(added pairs: [Pair]) -> [Pair] {
         if input.isMoving || !hasNames { return route(pairs) }
 
@@ -261,16 +278,15 @@ struct LinkPlan: Sendable {
                 ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: false)
                 ?? router.curve(from: pair.source, to: pair.destination, bulges: Self.bulges)
                 ?? router.detour(from: pair.source, to: pair.destination, mayOverlap: true)
-            return !add(pair, route)
+            return !tryToAdd(pair, route)
         }
     }
 
-    /// Returns the slanted line for a pair; nil if it is blocked, or has so few cells of its own
-    /// that it would be a speck that hides another link.
+    /// Returns the slanted line for a pair; nil if it is blocked, or has at most two cells of its
+    /// own, so that it would be a speck that hides another link.
     private func visibleSlantedLine(for pair: Pair) -> LinkRoute? {
-        guard let line = router.curve(from: pair.source, to: pair.destination, bulges: [0]) else {
-            return nil
-        }
+        let line = router.curve(from: pair.source, to: pair.destination, bulges: Self.noBulge)
+        guard let line else { return nil }
         let ownCellCount = line.steps.count { router.strokes[$0.cell] == nil }
         return ownCellCount > 2 ? line : nil
     }
@@ -284,12 +300,14 @@ struct LinkPlan: Sendable {
 
     /// Adds a link, and returns true, unless `route` is nil. Lines with the same `bundle` may join;
     /// by default, a line has a bundle of its own.
-    private mutating func add(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
+    private mutating func tryToAdd(_ pair: Pair, _ route: LinkRoute?, bundle: Int? = nil) -> Bool {
         guard let route else { return false }
 
         let source = NodeID(pair.source)
         let destination = NodeID(pair.destination)
-        router.add(route, bundle: bundle ?? input.boxes.count + links.count)
+        // A fork's bundle is the index of its parent, so the other bundles start above the nodes.
+        let ownBundle = input.boxes.count + links.count
+        router.add(route, bundle: bundle ?? ownBundle)
         arcs[pair.source].append((destination, links.count))
         if pair.isMutual { arcs[pair.destination].append((source, links.count)) }
         links.append(
@@ -301,7 +319,7 @@ struct LinkPlan: Sendable {
 
     // MARK: Labels
 
-    /// Adds labels for both directions of the pairs. Later lines go around the labels.
+    /// Adds labels for the arcs of the pairs. Later lines go around the labels.
     private mutating func addLabels(for pairs: [Pair]) {
         guard !pairs.isEmpty, !input.isMoving else { return }
         guard hasNames else {
@@ -316,7 +334,8 @@ struct LinkPlan: Sendable {
         }
 
         var placement = LabelPlacement(input, router: router)
-        if !placement.place(targets) { omitsLinks = true }
+        let areAllPlaced = placement.place(targets)
+        if !areAllPlaced { omitsLinks = true }
 
         for label in placement.labels {
             for node in label.destinations {

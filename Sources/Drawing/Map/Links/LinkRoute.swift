@@ -13,6 +13,7 @@ struct LinkRoute: Sendable {
         /// A piece of a slanted line on a terminal without braille.
         case slant(Unicode.Scalar)
 
+        /// The character to draw. A braille character is U+2800 plus a bit for each dot.
         var glyph: Unicode.Scalar {
             switch self {
             case .box(let sides): LineWeight.light[Int(sides)]
@@ -27,8 +28,11 @@ struct LinkRoute: Sendable {
         let cell: Point
         var stroke: Stroke
         /// The directions in which the line leaves the cell towards its destination and its source.
-        let forward: Direction
-        let backward: Direction
+        var forward: Direction
+        var backward: Direction
+
+        /// True if the line does not bend in this cell.
+        var isStraight: Bool { forward == backward.opposite }
     }
 
     /// The steps; never empty.
@@ -66,26 +70,26 @@ struct LinkRoute: Sendable {
         var steps = Self.parabola(from: source, to: destination, bulge: bulge)
         guard let first = steps.first, let last = steps.last else { return nil }
 
-        // An arrowhead points at its node, from whichever side the line arrives. The first step may
-        // also be the last, so its `forward` is read again.
-        steps[steps.count - 1] = Step(
-            cell: last.cell, stroke: last.stroke,
-            forward: destination.side(facing: last.cell) ?? last.forward, backward: last.backward)
-        steps[0] = Step(
-            cell: first.cell, stroke: first.stroke, forward: steps[0].forward,
-            backward: source.side(facing: first.cell) ?? first.backward)
+        // Turn both end steps towards their nodes, so that an arrowhead there points at the node.
+        steps[steps.count - 1].forward = destination.side(facing: last.cell) ?? last.forward
+        steps[0].backward = source.side(facing: first.cell) ?? first.backward
         self.steps = hasDots ? steps : Self.slanted(steps)
     }
 
     /// Plots a parabola dot by dot, and returns its cells outside both nodes.
     private static func parabola(from source: Rect, to destination: Rect, bulge: Double) -> [Step] {
-        // Lengths are in braille dots, which are about as wide as high.
+        // Lengths are in braille dots, which are about as wide as high. The line starts in the
+        // middle of a cell's dots, which are numbered 0...1 across and 0...3 down.
         let startX = Double(2 * source.middle.column) + 0.5
         let startY = Double(4 * source.middle.row) + 1.5
         let across = Double(2 * (destination.middle.column - source.middle.column))
         let down = Double(4 * (destination.middle.row - source.middle.row))
-        // The apex is at `bend / 4` times the line's length, which is `2 * bulge` dots.
-        let bend = 8 * bulge / max(1, (across * across + down * down).squareRoot())
+        let length = max(1, (across * across + down * down).squareRoot())
+
+        // Halfway, the curve is `bend / 4 * length` dots from the straight line. That must be
+        // `bulge` columns, or `2 * bulge` dots.
+        let bend = 8 * bulge / length
+        // There is a sample for each dot of the straight line, and more for the longer curve.
         let lastSample = max(1, Int(max(abs(across), abs(down)) + 6 * abs(bulge)))
 
         var steps: [Step] = []
@@ -95,6 +99,7 @@ struct LinkRoute: Sendable {
             let offset = bend * share * (1 - share)
             let dotX = Int((startX + across * share - down * offset).rounded(.down))
             let dotY = Int((startY + down * share + across * offset).rounded(.down))
+            // The low bits number the dot within its cell, and the other bits number the cell.
             let cell = Point(column: dotX >> 1, row: dotY >> 2)
             if source.contains(cell) || destination.contains(cell) { continue }
 
@@ -133,9 +138,11 @@ struct LinkRoute: Sendable {
 
         // Each step points at the next one; the last step continues the previous direction.
         for index in thin.indices {
-            let from = thin[max(0, min(index, thin.count - 2))].cell
-            let to = thin[min(index + 1, thin.count - 1)].cell
+            let toIndex = min(index + 1, thin.count - 1)
+            let from = thin[max(0, toIndex - 1)].cell
+            let to = thin[toIndex].cell
             let slope = (to.column - from.column) * (to.row - from.row)
+            // A line of a single cell has only its heading to go by.
             let isLevel = from == to ? thin[index].forward.isHorizontal : from.row == to.row
             let glyph: Unicode.Scalar =
                 switch slope.signum() {
@@ -156,7 +163,10 @@ extension Range<Int> {
     /// Returns the numbers by their distance from `start`; of two equally distant, the higher
     /// first. For `0..<5` and a start of 2, that is 2, 3, 1, 4, 0.
     func ordered(from start: Int) -> some Sequence<Int> {
-        (0...2 * count).lazy.map { $0.isMultiple(of: 2) ? start - $0 / 2 : start + $0 / 2 + 1 }
-            .filter { contains($0) }
+        (0...2 * count).lazy.map { turn in
+            // The turns 0, 1, 2, 3, 4 have the offsets 0, +1, -1, +2, -2.
+            turn.isMultiple(of: 2) ? start - turn / 2 : start + turn / 2 + 1
+        }
+        .filter { contains($0) }
     }
 }

@@ -6,11 +6,17 @@
 ///
 /// A state of the search is a cell together with the heading in which the line enters it. It has
 /// the number `4 * (row * columns + column) + heading`. One more state stands for the destination.
+/// A port is a cell on the edge of a box at which the line begins or ends.
 extension LinkRouter {
     private static let bendCost = 5
     private static let crossingCost = 6
     /// The cost of a cell in which the line runs along another line, or bends on it.
     private static let overlapCost = 12
+    /// The extra cost of meeting another line right at a node, where a crossing would look like a
+    /// junction.
+    private static let crossingAtNodeCost = 4 * crossingCost
+    /// The number of array entries whose setup is charged to `searchBudget` as one visited state.
+    private static let entriesPerVisit = 64
     /// The parent of a state at which a line starts, or which has not been reached.
     private static let noParent = -1
 
@@ -25,13 +31,14 @@ extension LinkRouter {
         // The cost of the cheapest known way to each state, and the previous state on that way.
         var costs = [Int32](repeating: .max, count: goalState + 1)
         var parents = [Int32](repeating: Int32(Self.noParent), count: goalState + 1)
-        // An entry has the estimated total cost in its upper 32 bits, and the state in the lower.
+        // An entry has the estimated total cost in its upper 32 bits, and the state in the lower,
+        // so the least entry is the most promising state.
         var queue = MinHeap()
-        // Setting up the arrays takes time too.
-        searchBudget -= goalState / 64
+        searchBudget -= goalState / Self.entriesPerVisit
 
         /// Records a way into `cell`, unless the cell is blocked or a way as cheap is known.
         func reach(_ cell: Point, _ heading: Direction, cost: Int, from parent: Int) {
+            // A step straight from the source into the goal would leave no cell for the line.
             let isGoal = owners[cell] == destination && parent != Self.noParent
             guard isGoal || (bounds.contains(cell) && !isCovered(cell)) else { return }
             let state = isGoal ? goalState : self.state(entering: cell, heading)
@@ -60,7 +67,8 @@ extension LinkRouter {
             if state == goalState { break }
             let here = cell(of: state)
             // An entry is out of date if a cheaper way to its state has been found since.
-            let isCurrent = entry >> 32 == Int(costs[state]) + leastCost(from: here, to: goal)
+            let estimate = entry >> 32
+            let isCurrent = estimate == Int(costs[state]) + leastCost(from: here, to: goal)
             guard isCurrent else { continue }
 
             searchBudget -= 1
@@ -111,18 +119,22 @@ extension LinkRouter {
         -> Int?
     {
         var cost = (next.isHorizontal ? 1 : 2) + (heading == next ? 0 : Self.bendCost)
+
+        // The line enters and leaves through two sides of the cell. Boxes at the others are close.
         let usedSides = heading.opposite.bit | next.bit
         for side in Direction.all where usedSides & side.bit == 0 {
             if isCovered(cell.moved(side)) { cost += closenessCost }
         }
-        // An arrowhead is easier to read after a straight piece.
+
+        // A bend right before a node costs double, because an arrowhead is easier to read after a
+        // straight piece.
         if heading != next && isCovered(cell.moved(next)) { cost += Self.bendCost }
         if isLineEnd[cell] { cost += Self.crossingCost }
         guard let stroke = strokes[cell] else { return cost }
 
-        // Another line passes through the cell. At a node, a crossing would look like a junction.
+        // Another line passes through the cell.
         if isCovered(cell.moved(next)) || isCovered(cell.moved(heading.opposite)) {
-            cost += 4 * Self.crossingCost
+            cost += Self.crossingAtNodeCost
         }
         guard case .box(let takenSides) = stroke else { return cost + Self.crossingCost }
         let crossesAtRightAngle = heading == next && takenSides & usedSides == 0
@@ -132,7 +144,7 @@ extension LinkRouter {
 
     /// True if a box or a label covers the cell.
     @inline(__always)
-    private func isCovered(_ cell: Point) -> Bool { owners[cell] >= 0 }
+    private func isCovered(_ cell: Point) -> Bool { owners[cell] != Self.noOwner }
 }
 
 extension Rect {
@@ -141,15 +153,20 @@ extension Rect {
         let across = abs(cell.column - middle.column)
         let down = abs(cell.row - middle.row)
         let isCorner = rows > 2 && down == rows / 2 && across == columns / 2
-        return (heading.isHorizontal ? 2 * down : across) + (isCorner ? 8 : 0)
+        let cornerCost = 8
+
+        // A horizontal line attaches at the left or right side, where each row counts twice.
+        let distanceFromMiddle = heading.isHorizontal ? 2 * down : across
+        return isCorner ? distanceFromMiddle + cornerCost : distanceFromMiddle
     }
 }
 
-/// A binary heap of integers.
+/// A binary heap of integers. The children of the item at index i are at 2i+1 and 2i+2.
 private struct MinHeap {
     private var items: [Int] = []
 
     mutating func insert(_ item: Int) {
+        // Sift the new item up from the end.
         var index = items.count
         items.append(item)
         while index > 0 && items[(index - 1) / 2] > item {

@@ -17,6 +17,10 @@ struct LinkRouter {
     static let noOwner = -1
     /// The entry in `owners` for a cell of a label.
     private static let labelOwner = Int.max
+    /// The entry in `bundles` for a cell without a line.
+    private static let noBundle = -1
+    /// The largest number of cells of a curve that may graze a box without being put last.
+    private static let longestShortCurve = 4
 
     let boxes: [Rect]
     /// The area of the picture.
@@ -27,14 +31,15 @@ struct LinkRouter {
     private(set) var owners: CellMap<Int>
     /// The lines so far.
     private(set) var strokes: CellMap<LinkRoute.Stroke?>
-    /// The bundle of the line in a cell; -1 for none.
+    /// The bundle of the first line through a cell, or else `noBundle`.
     private var bundles: CellMap<Int>
     /// True for cells that a detour should avoid: the ends of lines.
     private(set) var isLineEnd: CellMap<Bool>
-    /// The number of states that the searches for detours may still visit, which bounds the
-    /// time for any graph.
+    /// The number of states that the searches for detours (`LinkRouter+Detour.swift`) may still
+    /// visit. Once it is spent, no new search begins, which bounds the time for a large graph.
     var searchBudget = 400_000
-    /// The cost for a detour of each cell beside a box.
+    /// The extra cost for a detour of passing a cell beside a box. A higher cost keeps it further
+    /// from the nodes.
     var closenessCost = 2
 
     init(boxes: [Rect], bounds: Rect, hasDots: Bool) {
@@ -42,7 +47,7 @@ struct LinkRouter {
         self.bounds = bounds
         self.hasDots = hasDots
         owners = CellMap(Self.noOwner, columns: bounds.columns, rows: bounds.rows)
-        bundles = owners
+        bundles = CellMap(Self.noBundle, columns: bounds.columns, rows: bounds.rows)
         strokes = CellMap(nil, columns: bounds.columns, rows: bounds.rows)
         isLineEnd = CellMap(false, columns: bounds.columns, rows: bounds.rows)
         for (index, box) in boxes.enumerated() { owners.fill(box, with: index) }
@@ -51,7 +56,8 @@ struct LinkRouter {
     /// Keeps all later lines out of the cells of a label.
     mutating func reserve(_ area: Rect) { owners.fill(area, with: Self.labelOwner) }
 
-    /// Adds a line. Where it crosses an earlier line, it passes below, so that no junction appears.
+    /// Adds a line. Braille dots merge, and so do box-drawing lines of one bundle. Otherwise the
+    /// earlier line keeps a shared cell, so that a crossing does not look like a junction.
     mutating func add(_ route: LinkRoute, bundle: Int) {
         for step in route.steps {
             switch (strokes[step.cell], step.stroke) {
@@ -107,11 +113,16 @@ struct LinkRouter {
             return line(top.middle, bend, bottom.middle)
         }
 
+        // An offset moves an end of the line from the middle of its box, but not off the box.
         let towardsDestination = (bottom.middle.column - top.middle.column).signum()
         let maxOffset = (top.columns - 1) / 2
+
+        // The line best runs across halfway between the boxes, but below the stem.
         let rowsBetween = top.endRow..<bottom.row
-        let highestRow = top.endRow + (top.endRow + stem < bottom.row ? stem : 0)
-        let bestRow = max(highestRow, (top.endRow + bottom.row - 1) / 2)
+        let hasRoomForStem = top.endRow + stem < bottom.row
+        let highestRow = hasRoomForStem ? top.endRow + stem : top.endRow
+        let halfwayRow = (top.endRow + bottom.row - 1) / 2
+        let bestRow = max(highestRow, halfwayRow)
 
         // Try the middles of both boxes and the best row first, then move each of them by a cell.
         let endOffsets = [0, -towardsDestination, towardsDestination]
@@ -132,9 +143,10 @@ struct LinkRouter {
 
     /// Returns the line with the first of `bulges` that passes no other box; nil if there is none.
     /// A bulge is the distance of the apex from the straight line, in columns, and is positive
-    /// towards the middle of the picture. A long line that grazes another box is the last resort.
+    /// towards the middle of the picture. A long line that grazes, that is, touches, another box or
+    /// a label is the last resort.
     func curve(from source: Int, to destination: Int, bulges: [Double]) -> LinkRoute? {
-        func isFree(_ cell: Point) -> Bool {
+        func isFreeOrOwnBox(_ cell: Point) -> Bool {
             let owner = owners[cell]
             return owner == Self.noOwner || owner == source || owner == destination
         }
@@ -152,23 +164,23 @@ struct LinkRouter {
         for bulge in signedBulges {
             let route = LinkRoute(
                 from: boxes[source], to: boxes[destination], bulge: bulge, hasDots: hasDots)
-            guard let route,
-                route.steps.allSatisfy({
-                    bounds.contains($0.cell) && owners[$0.cell] == Self.noOwner
-                })
-            else { continue }
+            guard let route else { continue }
+            let isUnblocked = route.steps.allSatisfy { step in
+                bounds.contains(step.cell) && owners[step.cell] == Self.noOwner
+            }
+            guard isUnblocked else { continue }
 
             let keepsDistance = route.steps.dropFirst().dropLast().allSatisfy { step in
-                Direction.all.allSatisfy { isFree(step.cell.moved($0)) }
+                Direction.all.allSatisfy { isFreeOrOwnBox(step.cell.moved($0)) }
             }
-            if keepsDistance || route.steps.count <= 4 { return route }
+            if keepsDistance || route.steps.count <= Self.longestShortCurve { return route }
             firstGrazing = firstGrazing ?? route
         }
         return firstGrazing
     }
 
-    /// Returns the line through `corners`; nil if it meets another box, or a line of another
-    /// bundle.
+    /// Returns the line through `corners`; nil if it meets another box or a label, or a line of
+    /// another bundle that it may not cross.
     private func route(
         through corners: [Point], from source: Int, to destination: Int, bundle: Int? = nil
     ) -> LinkRoute? {
@@ -190,12 +202,13 @@ struct LinkRouter {
 
                 // A line of another bundle is in the way. Only a straight line may cross it, and
                 // only at a right angle.
+                let isStraight = corners.count == 2
                 let isHorizontal = corners[0].row == corner.row
                 let perpendicular =
                     isHorizontal
                     ? Direction.up.bit | Direction.down.bit
                     : Direction.left.bit | Direction.right.bit
-                guard corners.count == 2, stroke == .box(perpendicular) else { return nil }
+                guard isStraight, stroke == .box(perpendicular) else { return nil }
             }
         }
         return nil

@@ -4,6 +4,10 @@ package import Engine
 ///
 /// Terminals differ in the characters that they can show, so each symbol has three forms, one for
 /// each `GlyphSet`: `pick(braille, blocks, ascii)`.
+///
+/// A message in flight is drawn as a head with a tail, such as `·•▶`. It is useful if it has a
+/// value that its receiver lacks, and otherwise redundant. The value in focus is the value whose
+/// spread the map shows in colour.
 package struct ClusterGlyphs {
     private let glyphs: GlyphSet
 
@@ -17,13 +21,16 @@ package struct ClusterGlyphs {
     package var paused: Unicode.Scalar { pick("‖", "║", "\"") }
     /// A value that a node lacks.
     package var missingValue: Unicode.Scalar { pick("·", "·", ".") }
-    /// A real node that made a mistake.
+    /// A real node (the user's own program) that made a mistake.
     package var mistake: Unicode.Scalar { pick("!", "?", "?") }
-    /// The symbols for messages with one new value and with several.
+    /// The symbols for a useful message with one value and with several.
     package var useful: Unicode.Scalar { pick("•", "•", "*") }
     package var batch: Unicode.Scalar { pick("■", "■", "#") }
+    /// A batch that was sent without any values.
     package var emptyBatch: Unicode.Scalar { pick("•", "•", "o") }
+    /// A redundant message in lists and charts. The map itself uses `hollow`.
     package var redundant: Unicode.Scalar { pick("◦", "·", ".") }
+    /// A message that brings a node values which it has missed, as anti-entropy does.
     package var repair: Unicode.Scalar { pick("◆", "♦", "+") }
     /// A message that steers the protocol, and carries no values.
     package var control: Unicode.Scalar { pick("▫", ",", ",") }
@@ -35,7 +42,8 @@ package struct ClusterGlyphs {
     package var clog: Unicode.Scalar { pick("≈", "≈", "~") }
     /// A message that the network has just lost.
     package var lost: Unicode.Scalar { pick("✗", "×", "x") }
-    /// The head of a redundant message on the map, which differs from a tail in every set.
+    /// The head of a redundant message on the map. Without braille, `redundant` would look the
+    /// same as `tail`.
     package var hollow: Unicode.Scalar { pick("◦", "°", "o") }
     /// The tail of a message, and the thicker part of a long tail.
     package var tail: Unicode.Scalar { pick("·", "·", ".") }
@@ -52,8 +60,9 @@ package struct ClusterGlyphs {
     private static let heads = Array("▶▼◀▲".unicodeScalars)
     private static let hollowHeads = Array("▷▽◁△".unicodeScalars)
 
-    /// Returns the head of a message that delivers the value in focus. Only the braille set has
-    /// two sizes of triangles; in the others, the links use the arrows, and messages another sign.
+    /// Returns the head of a message that delivers the value in focus. With braille, it is a
+    /// large triangle. The other sets have only one size of arrows, which the links already use, so
+    /// there the head is a sign without a direction.
     package func head(_ heading: Direction) -> Unicode.Scalar {
         pick(Self.heads[heading.rawValue], "☼", "@")
     }

@@ -3,9 +3,10 @@ import Text
 
 /// The batches in flight: messages with several values, which are drawn as their size.
 ///
-/// A link shows one batch for each direction. That is the batch with the value in focus, in colour,
-/// or else the leading batch, in grey. More would cover the links. In a busy picture (`isBusy`),
-/// grey batches stay at their receivers, so that only the value in focus moves.
+/// A link shows one batch for each direction, because more would cover it. That is the batch with
+/// the value in focus (the value that the picture is about), in colour, or else the leading batch,
+/// in grey. In a picture with many messages (`isBusy`), grey batches are drawn at the receiving end
+/// of their link, so that only the value in focus moves. An arc is one direction of a link.
 ///
 /// ```
 /// ──[5]──▸   one-way      ◂[2]──[5]▸   two-way      ◂2──5▸   short
@@ -17,6 +18,7 @@ extension ClusterPicture {
         let size: Int
         let style: Style
 
+        /// True if the batch is in colour: it has the value in focus, or the user has selected it.
         var standsOut: Bool { style == .batch || style == .selected }
     }
 
@@ -38,18 +40,20 @@ extension ClusterPicture {
         var shownArcs = Set<LinkPlan.Arc>()
         var rest: [Int] = []
         let hasFocus = pane.focus != nil
+        // If the protocol sends batches, even a single value is drawn as a batch.
+        let smallestBatchSize = sendsBatches ? 1 : 2
 
         for index in order {
             let message = messages[index]
             let size = message.content.valueCount
-            // If the protocol sends batches, even a single value is drawn as one.
-            let isBatch = message.content.kind == .dissemination && size > (sendsBatches ? 0 : 1)
+            let isBatch = message.content.kind == .dissemination && size >= smallestBatchSize
             guard isBatch, message.fate != .cut else {
                 rest.append(index)
                 continue
             }
             let arc = LinkPlan.Arc(from: message.source, to: message.destination)
-            guard shownArcs.insert(arc).inserted else { continue }
+            let isFirstOnArc = shownArcs.insert(arc).inserted
+            guard isFirstOnArc else { continue }
 
             let style: Style =
                 switch ranks[index] {
@@ -58,7 +62,8 @@ extension ClusterPicture {
                 case .repair, .useful, .redundant: .label
                 case .lost: .faint
                 }
-            if !draw(Batch(index: index, size: size, style: style)) { rest.append(index) }
+            let isDrawn = draw(Batch(index: index, size: size, style: style))
+            if !isDrawn { rest.append(index) }
         }
         return rest
     }
@@ -74,8 +79,10 @@ extension ClusterPicture {
             return true
         }
 
-        // Without lines, many sizes would fill the picture.
-        guard batch.size > 1, !isBusy || (batch.standsOut && message.role == .useful),
+        // The batch has neither a line nor a label, so it flies straight across the picture. Many
+        // such sizes would fill a busy picture, which therefore shows only the important ones.
+        let isImportant = batch.standsOut && message.role == .useful
+        guard batch.size > 1, !isBusy || isImportant,
             !plan.isIndirect(from: message.source, to: message.destination),
             let place = place(of: message, isProminent: true)
         else { return false }
@@ -86,7 +93,7 @@ extension ClusterPicture {
     // MARK: Empty batches
 
     /// Returns true for an empty batch that the user has not selected.
-    func isQuietBatch(_ message: InFlightMessage) -> Bool {
+    func isUnselectedEmptyBatch(_ message: InFlightMessage) -> Bool {
         sendsBatches && message.content.isEmptyBatch && message.number != pane.selectedMessage
     }
 
@@ -94,24 +101,25 @@ extension ClusterPicture {
     mutating func drawEmptyBatches() {
         let arcs = messages.map { LinkPlan.Arc(from: $0.source, to: $0.destination) }
         var takenArcs = Set<LinkPlan.Arc>()
-        for (arc, message) in zip(arcs, messages) where !isQuietBatch(message) {
+        for (arc, message) in zip(arcs, messages) where !isUnselectedEmptyBatch(message) {
             takenArcs.insert(arc)
         }
 
+        // Only an empty batch can still find its arc free.
         for (index, message) in messages.enumerated() where message.fate != .cut {
-            guard takenArcs.insert(arcs[index]).inserted, let cell = cell(forEmptyBatch: message)
-            else { continue }
+            let isFirstOnArc = takenArcs.insert(arcs[index]).inserted
+            guard isFirstOnArc, let cell = cell(forEmptyBatch: message) else { continue }
             put(Cell(glyph: glyphs.emptyBatch, style: .label), at: cell, for: index)
         }
     }
 
-    /// Returns the free cell of a batch's line that is nearest to it; nil if there is none, or if
-    /// its link is a label.
+    /// Returns the free cell of a batch's line that is nearest to the batch's true place; nil if
+    /// there is none, or if its link is a label. Without a line, only the true place will do.
     private func cell(forEmptyBatch message: InFlightMessage) -> Point? {
         guard plan.label(from: message.source, to: message.destination) == nil else { return nil }
         guard let link = plan.link(from: message.source, to: message.destination) else {
-            let cell = place(of: message, isProminent: false)?.head
-            return cell.flatMap { leavesLineVisible($0) ? $0 : nil }
+            guard let cell = place(of: message, isProminent: false)?.head else { return nil }
+            return leavesLineVisible(cell) ? cell : nil
         }
 
         let steps = plan.links[link].route(from: message.source).steps
@@ -126,9 +134,9 @@ extension ClusterPicture {
     private mutating func draw(_ batch: Batch, on link: LinkPlan.Link) -> Bool {
         let message = messages[batch.index]
         var steps = link.route(from: message.source).steps[...]
-        // A one-way link keeps its arrowhead, unless that is a part of a fork.
-        let end = steps[steps.count - 1]
-        let endsStraight = end.forward == end.backward.opposite
+        // The last cell of a one-way link is left to its arrowhead, unless the line bends there, as
+        // at the end of a tree's fork.
+        let endsStraight = steps[steps.count - 1].isStraight
         if !link.isMutual, steps.count > 1, endsStraight { steps.removeLast() }
 
         let staysAtReceiver = isBusy && !batch.standsOut
@@ -136,6 +144,7 @@ extension ClusterPicture {
         let wanted = Self.position(at: share, count: steps.count)
 
         for form in forms(of: batch, on: link) {
+            // On a two-way link, the batch needs its own arrowhead to show its direction.
             let hasHead = link.isMutual && form != .oneCell
             for position in steps.indices.ordered(from: wanted) {
                 let step = steps[position]
@@ -167,7 +176,7 @@ extension ClusterPicture {
             || (GlyphSet.digits.contains(shape.text[shape.text.count - 1]) && isCovered(after))
     }
 
-    /// Returns the forms that leave a part of the line visible.
+    /// Returns the forms that leave a part of the line visible, widest first.
     private func forms(of batch: Batch, on link: LinkPlan.Link) -> [Form] {
         guard layout.size != .dot else { return [.oneCell] }
 
@@ -176,14 +185,23 @@ extension ClusterPicture {
             steps[0].cell.row == steps[steps.count - 1].cell.row && steps[0].forward.isHorizontal
         let isSharedByTwoBatches = link.isMutual && isBusy
 
-        // The cells for the size, without its head. On a horizontal line, the line's length limits
-        // them. Across any other line, the size is kept small if the nodes are.
-        var room = isSharedByTwoBatches && layout.size.rows == 1 ? 2 : Int.max
-        if isHorizontal { room = (steps.count - 1) / (isSharedByTwoBatches ? 2 : 1) - 1 }
+        // `room` is the number of cells for the size, without its head.
+        let room: Int
+        if isHorizontal {
+            // One cell of the line stays visible, and each batch needs a cell for its head.
+            let batchCount = isSharedByTwoBatches ? 2 : 1
+            room = (steps.count - 1) / batchCount - 1
+        } else if isSharedByTwoBatches && layout.size.rows == 1 {
+            // Two sizes lie across the line. Among nodes of one row, they get no brackets.
+            room = 2
+        } else {
+            room = Int.max
+        }
         let digitCount = ClusterGlyphs.batchSize(batch.size).utf8.count
 
-        var forms: [Form] = room >= digitCount + 2 ? [.bracketed] : []
-        // Among nodes without the `n`, a bare size would look like a node.
+        let bracketedWidth = digitCount + 2
+        var forms: [Form] = room >= bracketedWidth ? [.bracketed] : []
+        // Where nodes show only their numbers (`12` for n12), a bare size would look like a node.
         if room >= digitCount, !layout.showsNumbers { forms.append(.bare) }
         return forms + [.oneCell]
     }
@@ -220,11 +238,10 @@ extension ClusterPicture {
         _ text: [Unicode.Scalar], at start: Point, for batch: Batch
     ) -> Bool {
         let cells = text.indices.map { Point(column: start.column + $0, row: start.row) }
-        guard messageAt[start.column - 1, start.row] < 0,
-            messageAt[start.column + text.count, start.row] < 0,
-            cells.allSatisfy({
-                isVacant($0) && wall?.cells[$0] == nil
-            })
+        let before = start.moved(.left)
+        let after = Point(column: start.column + text.count, row: start.row)
+        guard !hasMessage(at: before), !hasMessage(at: after),
+            cells.allSatisfy({ isVacant($0) && !isOnWall($0) })
         else { return false }
 
         for (glyph, cell) in zip(text, cells) {
@@ -235,10 +252,13 @@ extension ClusterPicture {
 
     // MARK: Labels
 
-    /// Lights up a label. It gets no size, which would read as the number of a node.
+    /// Lights up a label such as `→6`, unless another message has. The label gets no size, which
+    /// would read as the number of a node.
     private mutating func draw(_ batch: Batch, on label: LinkLabel) {
-        guard messageAt[label.markCell] < 0 else { return }
-        write(label, style: batch.style == .label ? .useful : batch.style)
+        guard !hasMessage(at: label.markCell) else { return }
+        // Without a size, only the colour shows the batch, so a grey batch gets a colour here.
+        let isGrey = batch.style == .label
+        write(label, style: isGrey ? .useful : batch.style)
         messageAt.fill(label.area, with: Int32(batch.index))
     }
 }

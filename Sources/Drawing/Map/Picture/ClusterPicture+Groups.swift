@@ -3,6 +3,9 @@ import Text
 
 /// Groups of nodes, such as data centres: a frame around the nodes of each group, and one line for
 /// all links between two groups. `GroupLayout` has the places of the frames and lines.
+///
+/// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
+/// spread the picture shows.
 extension ClusterPicture {
     /// The state of the links between two groups.
     private enum Condition {
@@ -22,8 +25,9 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws the fault symbols, which messages must not hide.
-    mutating func drawMarks(of layout: GroupLayout) {
+    /// Draws the symbol of a fault in the middle of each affected line. A cut wins over other
+    /// faults.
+    mutating func drawFaultMarks(between layout: GroupLayout) {
         for link in layout.links {
             let (one, other) = nodesAtEnds(of: link, in: layout)
             let middle = link.cells[link.cells.count / 2]
@@ -46,18 +50,26 @@ extension ClusterPicture {
     /// longest form that fits.
     private func title(of group: GroupLayout.Group) -> String {
         let count = group.nodes.count
-        let holders = pane.focus.map { $0.holders.intersection(group.nodes).count }
-        let notes =
-            holders.map { ["\($0) of \(count) have it", "\($0) of \(count)", "\($0)/\(count)"] }
-            ?? [count.of("node"), "\(count)"]
+        let notes: [String]
+        if let focus = pane.focus {
+            let holders = focus.holders.intersection(group.nodes).count
+            notes = [
+                "\(holders) of \(count) have it", "\(holders) of \(count)", "\(holders)/\(count)",
+            ]
+        } else {
+            notes = [count.of("node"), "\(count)"]
+        }
+
         let room = PaneFrame.titleColumns(in: group.frame)
-        return notes.map { "\(group.name) ── \($0)" }.first { $0.columns <= room }
-            ?? group.name.shortened(to: group.frame.columns - 4)
+        let fitting = notes.map { "\(group.name) ── \($0)" }.first { $0.columns <= room }
+        let borderColumns = 4  // a corner and a space on each side of the name
+        return fitting ?? group.name.shortened(to: group.frame.columns - borderColumns)
     }
 
     /// Draws the line between two groups and its label. A cut line skips every second cell.
     private mutating func draw(_ link: GroupLink, isCut: Bool) {
-        for (position, cell) in link.cells.enumerated() where !isCut || position.isMultiple(of: 2) {
+        for (position, cell) in link.cells.enumerated() {
+            if isCut && !position.isMultiple(of: 2) { continue }
             canvas[cell] = Cell(glyph: link.glyph(at: position), style: isCut ? .cut : .link)
         }
         if let position = link.labelPosition {
@@ -72,7 +84,7 @@ extension ClusterPicture {
         for (sources, destinations) in [(one, other), (other, one)] {
             // The number of destinations that none of the sources can reach.
             var unreachableCount = 0
-            // Each pair blocks all links from its sources to its destinations.
+            // A blocked pair is two sets of nodes, with all links from the first to the second.
             for pair in snapshot.blockedLinks.pairs {
                 let blockedSources = pair.sources.intersection(sources).count
                 let blockedDestinations = pair.destinations.intersection(destinations).count
@@ -85,18 +97,24 @@ extension ClusterPicture {
         return condition
     }
 
-    /// Returns the nodes that a cut separates from most of their group or, in a cluster without
-    /// lines that could be cut, from the largest part.
+    /// Returns the nodes that get a mark because a cut isolates them. A side is one of the parts
+    /// into which the cut divides the cluster.
+    ///
+    /// - With groups, these are the nodes whose side has less than half of their group.
+    /// - If all links are drawn, there are none, because the cut links are marked instead.
+    /// - Otherwise, these are all nodes outside the largest side.
     static func isolatedNodes(
         in snapshot: ClusterSnapshot, _ layout: ClusterLayout, _ plan: LinkPlan
     ) -> NodeSet {
+        // Entry i is the number of node i's side. In an undivided cluster, all are 0.
         let sides = snapshot.sides
-        guard sides.contains(where: { $0 > 0 }) else { return NodeSet() }
+        let isDivided = sides.contains { $0 > 0 }
+        guard isDivided else { return NodeSet() }
 
         if let groups = layout.groups?.groups {
             let isolatedNodes = groups.flatMap { group in
-                Dictionary(grouping: group.nodes) { sides[$0.index] }.values
-                    .filter { 2 * $0.count < group.nodes.count }.joined()
+                let parts = Dictionary(grouping: group.nodes) { sides[$0.index] }.values
+                return parts.filter { 2 * $0.count < group.nodes.count }.joined()
             }
             return NodeSet(isolatedNodes)
         }
@@ -104,35 +122,44 @@ extension ClusterPicture {
         let drawsAllLinks = snapshot.showsLinks && !snapshot.showsOneMesh && !plan.omitsLinks
         if drawsAllLinks { return NodeSet() }
 
-        // Among parts of equal size, the one with the lowest number counts as the largest.
-        let sizes = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
-        let largest = sizes.max { ($0.value, -$0.key) < ($1.value, -$1.key) }?.key
-        return NodeSet(sides.indices.filter { sides[$0] != largest }.map(NodeID.init))
+        // Among sides of equal size, the one with the lowest number counts as the largest.
+        let sizeOfSide = Dictionary(grouping: sides) { $0 }.mapValues(\.count)
+        let largest = sizeOfSide.max { one, other in
+            one.value == other.value ? one.key > other.key : one.value < other.value
+        }
+        return NodeSet(sides.indices.filter { sides[$0] != largest?.key }.map(NodeID.init))
     }
 
-    /// Draws nodes without names, which share the area of their group.
-    mutating func drawShares() {
+    /// Draws nodes that are too many for names, as patches of colour in the frame of their group.
+    /// A node is filled if it has the value in focus.
+    mutating func drawPatches() {
         let nodes = layout.positions.indices.map {
             (index: $0, appearance: NodeAppearance(of: NodeID($0), in: self))
         }
         // If nodes share a cell, a node that lacks the value takes priority, so it is drawn last.
         for node in nodes where node.appearance.isFilled {
-            drawShare(of: node.index, node.appearance)
+            drawPatch(of: node.index, node.appearance)
         }
         for node in nodes where !node.appearance.isFilled {
-            drawShare(of: node.index, node.appearance)
+            drawPatch(of: node.index, node.appearance)
         }
     }
 
     /// Fills the cells of one node, and puts its sign, if any, into the middle one.
-    private mutating func drawShare(of index: Int, _ appearance: NodeAppearance) {
+    private mutating func drawPatch(of index: Int, _ appearance: NodeAppearance) {
+        // The `age` stands for the time at which the value arrived. Where that is unknown, a node
+        // is stippled if it is only presumed to have the value.
         let fill =
-            appearance.age.map { ArrivalMap.cell(age: $0, scale) }
-            ?? Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
+            if let age = appearance.age {
+                ArrivalMap.cell(age: age, scale)
+            } else {
+                Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
+            }
         canvas.fill(layout.area(of: index), with: appearance.isFilled ? fill : .blank)
 
         let middle = layout.positions[index]
-        if index == pane.arrivalMap?.origin.index && appearance.isFilled {
+        let isOriginOfValue = index == pane.arrivalMap?.origin.index
+        if isOriginOfValue && appearance.isFilled {
             canvas[middle].glyph = glyphs.fullNode
         } else if let sign = appearance.sign {
             canvas[middle].glyph = sign

@@ -11,6 +11,8 @@ import Text
 ///  n15 n16        ▶ n6
 ///  ▶6  →8
 /// ```
+///
+/// The followed value is the value whose path through the cluster is drawn, in the style `.tree`.
 extension ClusterPicture {
     /// Draws the labels, which are faint unless the followed value or the selected node uses them.
     mutating func drawLabels() {
@@ -40,25 +42,32 @@ extension ClusterPicture {
     }
 
     /// Lights up the label and the receiver of `messages[index]`, unless an earlier message has.
-    /// `heads` has its head for each `Direction`. With `isQuiet`, only the label's style changes.
+    ///
+    /// - Parameters:
+    ///   - heads: The message's head for each direction, indexed by `Direction.rawValue`.
+    ///   - isQuiet: True for an unimportant message, which only restyles its label.
     mutating func lightLabel(for index: Int, heads: [Cell], isQuiet: Bool) {
         let message = messages[index]
         guard message.fate != .cut else { return }
+
         let arrows = glyphs.arrows
         func head(_ heading: Direction) -> Cell {
             var cell = heads[heading.rawValue]
-            if cell.style == .redundant || cell.style == .faint { cell.style = .label }
-            // Beside a name, a letter would look like a part of it.
+            // A label at rest is dim too, so a dim message would not show on it.
+            let isDim = cell.style == .redundant || cell.style == .faint
+            if isDim { cell.style = .label }
+            // In ASCII, the head may be a letter, which would look like a part of a name.
             if cell.glyph.properties.isAlphabetic { cell.glyph = arrows[heading.rawValue] }
             return cell
         }
 
         if let label = plan.label(from: message.source, to: message.destination),
-            messageAt[label.markCell] < 0
+            !hasMessage(at: label.markCell)
         {
             let mark = head(.right)
             let isOnFollowedPath = canvas[label.markCell].style == .tree
-            if !isQuiet || !isOnFollowedPath { write(label, style: mark.style) }
+            let keepsStyle = isQuiet && isOnFollowedPath
+            if !keepsStyle { write(label, style: mark.style) }
 
             // Only a head that is itself an arrow replaces the label's arrow.
             let isArrow = Direction.all.contains {
@@ -71,7 +80,8 @@ extension ClusterPicture {
         markReceiver(of: index, with: head)
     }
 
-    /// Marks the receiver of `messages[index]`, if that brings it something new.
+    /// Draws the head of `messages[index]` at its receiver's port, if the message brings something
+    /// new or is selected.
     private mutating func markReceiver(of index: Int, with head: (Direction) -> Cell) {
         let message = messages[index]
         guard message.role != .redundant || message.number == pane.selectedMessage,
@@ -88,17 +98,22 @@ extension ClusterPicture {
         let box = layout.area(of: node.index)
         let left: Port = (Point(column: box.column - 1, row: box.middle.row), .right)
         let right: Port = (Point(column: box.endColumn, row: box.middle.row), .left)
-        // Between two close nodes, a mark would look like a link between them.
+        // Skip a side whose port is the only cell between this node and the next. A mark there
+        // would look like a link between the two.
         let sides = [left, right].filter { !isCovered($0.cell.moved($0.heading.opposite)) }
-        let above: [Port] = [-1, 1, 0]
+        let offsetsFromMiddle = [-1, 1, 0]
+        let above: [Port] =
+            offsetsFromMiddle
             .map { (Point(column: box.middle.column + $0, row: box.row - 1), .down) }
             .filter { box.columnRange.contains($0.cell.column) }
 
-        // Beside a name that fills its tile, a mark would look like a part of it.
-        let preferred = box.columns > 3 ? sides + above : above + sides
+        // A name such as `n12` fills a tile of three columns, and a mark beside it would look like
+        // a part of the name.
+        let isNarrow = box.columns <= 3
+        let preferred = isNarrow ? above + sides : sides + above
         let open = preferred.filter { canvas.bounds.contains($0.cell) && !isCovered($0.cell) }
-        let offLines = open.first { plan.router.strokes[$0.cell] == nil }
-        return offLines ?? open.first
+        let portWithoutLine = open.first { plan.router.strokes[$0.cell] == nil }
+        return portWithoutLine ?? open.first
     }
 
     /// Replaces the arrows of impaired and cut links by the signs of their faults.
@@ -109,6 +124,7 @@ extension ClusterPicture {
                     && label.destinations.contains { links.contains(from: label.source, to: $0) }
             }
             guard label.hasArrow else {
+                // There is no arrow to replace, so only a cut shows, in the label's style.
                 if isAffected(by: snapshot.blockedLinks) { write(label, style: .cut) }
                 continue
             }

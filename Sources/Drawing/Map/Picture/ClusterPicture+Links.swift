@@ -5,12 +5,18 @@ import Text
 /// the followed value (`ClusterPane.followed`) has spread.
 ///
 /// The canvas already has the plain lines of the `LinkPlan`, so most of this only restyles them. A
-/// "mutual" link is one line for both directions.
+/// "mutual" link is one line for both directions. A link is "travelled" if the followed value first
+/// reached a node over it. A cut is a set of blocked links, and the wall is the line that is drawn
+/// between its sides.
 extension ClusterPicture {
     /// The number of messages in flight from which a link is drawn heavy.
     private static let heavyTraffic = 4
+    /// The largest number of links outside the plan for which curves around the nodes are sought.
+    /// The search is too slow for hundreds of links in every frame, so more get straight lines.
+    private static let maxCurvedArcs = 64
 
-    /// The glyphs of a line that stands out. Without braille, heavy lines would become blocks.
+    /// The glyphs of a line that stands out. The glyph sets without braille lack heavy lines (`━`),
+    /// and use double lines (`═`).
     var strongLines: [Unicode.Scalar] {
         pane.glyphs == .braille ? LineWeight.heavy : LineWeight.double
     }
@@ -22,21 +28,27 @@ extension ClusterPicture {
             if traffic[index] >= Self.heavyTraffic {
                 restyle(link, .link, weight: strongLines)
             } else if traffic[index] > 1 {
-                restyle(link, .label)
+                restyle(link, .label)  // brighter than a link at rest
             }
         }
-        if plan.omitsLinks || (pane.chosenLinks != nil && !layout.isGrouped) { drawOmittedLinks() }
+
+        // Some protocols let a node choose its own peers, to which the plan may have no lines.
+        let hasChosenPeers = pane.chosenLinks != nil
+        if plan.omitsLinks || (hasChosenPeers && !layout.isGrouped) { drawOmittedLinks() }
+
         for link in plan.links where isSelected(link) {
             restyle(link, .title, weight: LineWeight.double)
         }
         for link in plan.links where link.isAdded { drawAdded(link) }
         for link in plan.links where isTravelled(link) { restyle(link, .tree) }
+        // A link to a chosen peer that has crashed looks like a cut link, but has no gaps.
         for link in plan.links where snapshot.isStalePeer(link.destination) { restyle(link, .cut) }
         for link in plan.links where isCut(link, by: snapshot.blockedLinks) { drawBroken(link) }
         for link in plan.links { drawArrowheads(of: link) }
     }
 
-    /// True for a link of the selected node, unless its protocol has chosen other links.
+    /// True for a link of the selected node. If that node chooses its own peers, only the links to
+    /// those peers count.
     private func isSelected(_ link: LinkPlan.Link) -> Bool {
         guard link.source == pane.selectedNode || link.destination == pane.selectedNode else {
             return false
@@ -79,26 +91,31 @@ extension ClusterPicture {
         }
     }
 
-    /// Draws an added link over the lines that it crosses, with a plus sign in its middle. It joins
-    /// a line that it runs along, or would hide completely.
+    /// Draws a link that the user has added over the lines that it crosses, with a plus sign in its
+    /// middle. It forms a junction with a line that it runs along, or would hide completely.
     private mutating func drawAdded(_ link: LinkPlan.Link) {
         for step in link.route.steps {
             let below = plan.router.strokes[step.cell]
+            // A cell that the plan already gives to this line keeps its present weight.
             var glyph = below == step.stroke ? canvas[step.cell].glyph : step.stroke.glyph
             // `own` and `other` have a bit for each side of the cell that their line leads to.
             if case .box(let own) = step.stroke, case .box(let other)? = below, own != other {
                 let runsAlong = own & other != 0
-                let wouldHideOther = Direction.all.allSatisfy {
-                    other & $0.bit == 0 || isCovered(step.cell.moved($0))
+                // The other line is only this one cell long if all its sides lead into nodes.
+                let wouldHideOther = Direction.all.allSatisfy { side in
+                    let leadsThere = other & side.bit != 0
+                    return !leadsThere || isCovered(step.cell.moved(side))
                 }
                 if runsAlong || wouldHideOther { glyph = LineWeight.light[Int(own | other)] }
             }
             canvas[step.cell] = Cell(glyph: glyph, style: .addedLink)
         }
-        if link.route.steps.count > 2 { canvas[link.route.middle].glyph = "+" }
+        let hasCellBetweenEnds = link.route.steps.count > 2
+        if hasCellBetweenEnds { canvas[link.route.middle].glyph = "+" }
     }
 
-    /// Draws a cut link, with a gap in every fourth cell. `drawFaultMarks` marks its middle later.
+    /// Draws a cut link, with a gap in every fourth cell, starting two cells from its middle:
+    /// `── ─╳─ ──`. `drawFaultMarks` adds the cross later.
     private mutating func drawBroken(_ link: LinkPlan.Link) {
         guard !isAtWall(link) else { return }
         restyle(link, .cut)
@@ -115,7 +132,7 @@ extension ClusterPicture {
     }
 
     /// Draws a link that has no line in the plan, below the other lines.
-    private mutating func drawExtra(_ link: LinkPlan.Link) {
+    private mutating func drawUnplanned(_ link: LinkPlan.Link) {
         let style = highlight(of: link, isTravelled: isTravelled(link))
         for step in link.route.steps
         where plan.router.strokes[step.cell] == nil && !isCovered(step.cell) {
@@ -138,8 +155,7 @@ extension ClusterPicture {
     /// took.
     private mutating func drawOmittedLinks() {
         let arcs = arcsOfInterest
-        // Curves are too slow to find for hundreds of links in every frame.
-        let bulges = arcs.count <= 64 ? LinkPlan.bulges : []
+        let bulges = arcs.count <= Self.maxCurvedArcs ? LinkPlan.bulges : []
         for (source, destination) in arcs where source != destination {
             guard plan.link(from: source, to: destination) == nil,
                 !plan.isIndirect(from: source, to: destination)
@@ -149,13 +165,13 @@ extension ClusterPicture {
                 plan.router.curve(from: source.index, to: destination.index, bulges: bulges)
                 ?? plan.direct(from: source.index, to: destination.index)
             guard let route else { continue }
-            drawExtra(
+            drawUnplanned(
                 .init(source: source, destination: destination, isMutual: false, route: route))
         }
     }
 
-    /// The arcs from the selected node and, if the picture leaves links out, the links that the
-    /// followed value took. Some of them may already have a line.
+    /// The arcs from the selected node and, if the picture leaves links out or shows only one
+    /// node's peers, the links that the followed value took. Some of them may already have a line.
     private var arcsOfInterest: [(source: NodeID, destination: NodeID)] {
         var arcs: [(source: NodeID, destination: NodeID)] = []
         if let node = pane.selectedNode, node.index < snapshot.neighbors.count {
@@ -173,47 +189,56 @@ extension ClusterPicture {
         return arcs
     }
 
-    /// Draws an arrowhead at each end that receives or, if the plan has none, only where the
-    /// followed value arrived.
+    /// Draws an arrowhead at each end of a link that receives.
     private mutating func drawArrowheads(of link: LinkPlan.Link) {
-        let steps = link.route.steps
-        for isForward in link.isMutual ? [true, false] : [true] {
-            let source = isForward ? link.source : link.destination
-            let destination = isForward ? link.destination : link.source
-            let isTravelled = isTravelled(from: source, to: destination)
-            guard plan.hasAllArrowheads || isTravelled else { continue }
-
-            let end = steps[isForward ? steps.count - 1 : 0]
-            var head = arrowhead(
-                at: end.cell, isForward ? end.forward : end.backward, to: destination)
-            // Both directions of a one-cell link share that cell. The followed value has priority.
-            if steps.count == 1 && link.isMutual && !isTravelled {
-                if self.isTravelled(link) { continue }
-                head.glyph = end.forward.isHorizontal ? "↔" : "↕"
-            }
-
-            let isBroken =
-                (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
-                || snapshot.isStalePeer(destination)
-            let style = isBroken ? .cut : highlight(of: link, isTravelled: isTravelled)
-            canvas[head.cell] = Cell(glyph: head.glyph, style: style)
-        }
+        drawArrowhead(of: link, isForward: true)
+        if link.isMutual { drawArrowhead(of: link, isForward: false) }
     }
 
-    /// Returns the arrowhead for a line that ends in `cell`. At a corner of the node it would point
-    /// at nothing, so it moves above or below the node.
+    /// Draws the arrowhead for one direction of a link. In a plan without `hasAllArrowheads`, only
+    /// a travelled direction gets one.
+    private mutating func drawArrowhead(of link: LinkPlan.Link, isForward: Bool) {
+        let source = isForward ? link.source : link.destination
+        let destination = isForward ? link.destination : link.source
+        let isArcTravelled = isTravelled(from: source, to: destination)
+        guard plan.hasAllArrowheads || isArcTravelled else { return }
+
+        let steps = link.route.steps
+        let end = steps[isForward ? steps.count - 1 : 0]
+        let heading = isForward ? end.forward : end.backward
+        var head = arrowhead(at: end.cell, heading, to: destination)
+
+        // Both directions of a one-cell link share that cell. A travelled direction has it to
+        // itself. If neither is travelled, the cell gets a double arrow.
+        let sharesCell = steps.count == 1 && link.isMutual
+        if sharesCell && !isArcTravelled {
+            if isTravelled(from: destination, to: source) { return }
+            head.glyph = end.forward.isHorizontal ? "↔" : "↕"
+        }
+
+        let isBroken =
+            (isCut(link, by: snapshot.blockedLinks) && !isAtWall(link))
+            || snapshot.isStalePeer(destination)
+        let style = isBroken ? .cut : highlight(of: link, isTravelled: isArcTravelled)
+        canvas[head.cell] = Cell(glyph: head.glyph, style: style)
+    }
+
+    /// Returns the arrowhead for a line that ends in `cell`. If the cell lies diagonally off a
+    /// corner of the node, an arrowhead there would point past the node. It then moves sideways, to
+    /// the cell above or below that corner, if that cell is free.
     private func arrowhead(at cell: Point, _ heading: Direction, to node: NodeID)
         -> (cell: Point, glyph: Unicode.Scalar)
     {
         let nearest = plan.input.boxes[node.index].nearest(to: cell)
         let moved = Point(column: nearest.column, row: cell.row)
-        guard nearest.column != cell.column, nearest.row != cell.row, !isCovered(moved) else {
+        let isOffCorner = nearest.column != cell.column && nearest.row != cell.row
+        guard isOffCorner, !isCovered(moved) else {
             return (cell, glyphs.arrows[heading.rawValue])
         }
         return (moved, glyphs.arrows[Direction(from: moved, to: nearest).rawValue])
     }
 
-    /// Draws marks on the lines of impaired and cut links.
+    /// Draws marks on the lines of cut links, and of links that lose, duplicate or delay messages.
     mutating func drawFaultMarks() {
         for fault in snapshot.faults {
             guard let sign = sign(of: fault), let impaired = fault.links else { continue }
@@ -248,7 +273,7 @@ extension ClusterPicture {
     }
 
     /// Adds a note to a free corner that some links are left out.
-    mutating func drawNote() {
+    mutating func drawHiddenLinksNote() {
         guard plan.omitsLinks else { return }
         for lines in [["some links", "are hidden"], ["some links are hidden"]] {
             if drawInFreeCorner(lines) { return }

@@ -1,7 +1,7 @@
 import Engine
 
 /// The cell in which a message is drawn. A message moves along the cells of its way in proportion
-/// to the part of its travel time that has passed.
+/// to the part of its travel time that has passed. That part, from 0 to 1, is called `share`.
 extension ClusterPicture {
     /// The place of a message on its way: `·•▶` is the far tail, the near tail and the head.
     struct MessagePlace {
@@ -12,37 +12,39 @@ extension ClusterPicture {
         var farTail: Point?
     }
 
-    /// Returns the place of a message; nil if it is hidden or will be stopped by a cut.
+    /// Returns the place of a message; nil if it is hidden or will be stopped by a blocked link.
+    /// A prominent message, such as the selected one, keeps its exact place on a crowded link.
     func place(of message: InFlightMessage, isProminent: Bool) -> MessagePlace? {
         guard message.fate != .cut else { return nil }
         let source = message.source
         let destination = message.destination
         guard source != destination else {
-            // A message to the sender itself stays beside it.
+            // A message to the sender itself stays above its top right corner.
             guard source.index < layout.positions.count, !layout.isGrouped else { return nil }
             let box = layout.area(of: source.index)
             return MessagePlace(
                 head: Point(column: box.endColumn - 1, row: box.row - 1), heading: .down)
         }
 
-        let mayCrowd = !isProminent && message.content.valueCount <= 1
+        let mayBeThinned = !isProminent && message.content.valueCount <= 1
         return place(
             from: source, to: destination, at: message.progress(at: snapshot.now),
-            mayCrowd: mayCrowd)
+            mayBeThinned: mayBeThinned)
     }
 
     /// Returns the place at a fraction, 0...1, of the way between two nodes; nil if it is hidden.
     ///
-    /// With `mayCrowd`, messages on a crowded link take every second cell and have no tail. The
-    /// line stays visible, and few cells change from frame to frame.
+    /// With `mayBeThinned`, a message on a crowded link goes to every second cell and has no tail.
+    /// The line stays visible, and few cells change from frame to frame.
     func place(
-        from source: NodeID, to destination: NodeID, at share: Double, mayCrowd: Bool = false
+        from source: NodeID, to destination: NodeID, at share: Double, mayBeThinned: Bool = false
     )
         -> MessagePlace?
     {
-        // In a picture of groups, nodes share the line between their groups. Services are in none.
-        if let groups = layout.groups, max(source.index, destination.index) < layout.positions.count
-        {
+        // In a picture of groups, nodes share the line between their groups. Services, whose
+        // indices come after those of the nodes, are in no group.
+        let isBetweenNodes = max(source.index, destination.index) < layout.positions.count
+        if let groups = layout.groups, isBetweenNodes {
             guard let cells = groups.link(from: source, to: destination)?.cells else { return nil }
             let isForward = groups.groupOfNode[source.index] < groups.groupOfNode[destination.index]
             return Self.place(at: share, count: cells.count) {
@@ -50,25 +52,25 @@ extension ClusterPicture {
             }
         }
 
-        // A message that must not cross the picture stays at the label of its link.
+        // If the link is shown as a label, such as `→n6`, the message stays at that label.
         if plan.isIndirect(from: source, to: destination) {
             let label = plan.label(from: source, to: destination)
             return label.map { MessagePlace(head: $0.markCell, heading: .right) }
         }
 
         if let index = plan.link(from: source, to: destination) {
-            return place(onLink: index, from: source, at: share, mayCrowd: mayCrowd)
+            return place(onLink: index, from: source, at: share, mayBeThinned: mayBeThinned)
         }
 
         // Without a line, the message flies straight.
-        guard let line = route(from: source, to: destination) else { return nil }
+        guard let line = visiblePath(from: source, to: destination) else { return nil }
         return Self.place(at: share, count: line.visible.count, heading: line.path.heading) {
             line.path.cell(at: line.visible.lowerBound + $0)
         }
     }
 
     /// Returns the place on the line of `plan.links[index]`, seen from its end `source`.
-    private func place(onLink index: Int, from source: NodeID, at share: Double, mayCrowd: Bool)
+    private func place(onLink index: Int, from source: NodeID, at share: Double, mayBeThinned: Bool)
         -> MessagePlace?
     {
         let steps = plan.links[index].route.steps
@@ -77,17 +79,23 @@ extension ClusterPicture {
         let stepIndex = isForward ? position : steps.count - 1 - position
         let heading = isForward ? steps[stepIndex].forward : steps[stepIndex].backward
 
-        if mayCrowd && traffic[index] > max(2, steps.count / 3) {
-            // Round up to an odd step or, at the end of the line, down.
-            let odd = (stepIndex | 1) < steps.count ? stepIndex | 1 : stepIndex - 1
-            return odd < 0 ? nil : MessagePlace(head: steps[odd].cell, heading: heading)
+        // A link is crowded if it has more than two messages, and more than one for every three
+        // cells, which is what a head with its two cells of tail takes.
+        let isCrowded = traffic[index] > max(2, steps.count / 3)
+        if mayBeThinned && isCrowded {
+            // Move from an even step to the next odd one or, at the end of the line, the previous.
+            var oddIndex = stepIndex.isMultiple(of: 2) ? stepIndex + 1 : stepIndex
+            if oddIndex >= steps.count { oddIndex = stepIndex - 1 }
+            guard oddIndex >= 0 else { return nil }
+            return MessagePlace(head: steps[oddIndex].cell, heading: heading)
         }
         return Self.place(at: share, count: steps.count, heading: heading) {
             steps[isForward ? $0 : steps.count - 1 - $0].cell
         }
     }
 
-    /// Returns the index of the head among `count` cells. The first cell is left to the tail.
+    /// Returns the index of the head among `count` cells. If there are more than two, the first
+    /// cell is left to the tail.
     static func position(at share: Double, count: Int) -> Int {
         let first = count > 2 ? 1 : 0
         return min(count - 1, first + Int(share * Double(count - first)))
@@ -99,12 +107,13 @@ extension ClusterPicture {
         at share: Double, count: Int, heading: Direction? = nil, cell: (Int) -> Point
     ) -> MessagePlace {
         let index = position(at: share, count: count)
+        // A head in the first cell has no cell behind it, and points to the second cell instead.
+        let behind = max(0, index - 1)
+        let ahead = min(count - 1, behind + 1)
         return MessagePlace(
             head: cell(index),
-            heading: heading
-                ?? Direction(from: cell(max(0, index - 1)), to: cell(min(count - 1, max(1, index)))),
+            heading: heading ?? Direction(from: cell(behind), to: cell(ahead)),
             nearTail: index > 0 ? cell(index - 1) : nil,
             farTail: index > 1 ? cell(index - 2) : nil)
     }
-
 }

@@ -25,29 +25,33 @@ extension ClusterPicture {
         /// Its receiver is down.
         case lost
 
+        /// True for the ranks from `selected` to `carryingFocus`, which keep their full form in a
+        /// busy picture.
         var isProminent: Bool { rawValue <= Rank.carryingFocus.rawValue }
     }
 
-    /// The largest number of messages that all count as in focus while no value is.
+    /// The largest number of messages in a picture that is not `isBusy`.
     static let maxProminentMessages = 24
 
     /// True if there are so many messages that those without the value in focus must take little
     /// room.
-    var isBusy: Bool { loadedCount > Self.maxProminentMessages }
+    var isBusy: Bool { nonemptyMessageCount > Self.maxProminentMessages }
 
-    /// True for a mesh among nodes of one cell, where tails without lines would look like more
-    /// nodes.
+    /// True if the nodes are single cells, and the protocol sends over a mesh, as GossipSub does.
+    /// A tail that is on no line would look like one more node there.
     private var omitsTails: Bool { layout.size == .dot && snapshot.hasMesh }
 
     private var focusValue: ValueID? { pane.focus?.value }
 
-    /// Returns the messages to draw. A message in an uplink's queue is not on its link yet.
+    /// Returns the messages to draw, including calls to services such as a key-value store.
     static func visibleMessages(in pane: ClusterPane) -> [InFlightMessage] {
         let snapshot = pane.snapshot
         var messages = snapshot.messages
         if snapshot.scenario.network.hasBandwidthLimit {
+            // A message that still waits for its sender's bandwidth is not on its link yet.
             messages.removeAll { $0.departure > snapshot.now && $0.number != pane.selectedMessage }
         }
+        // A map that shows the peers of only one node also shows only some of the messages.
         if snapshot.showsOneMesh { return pane.messagesBesideMesh(messages) }
 
         let calls = snapshot.serviceMessages.filter { $0.arrivesAt >= snapshot.now }
@@ -59,8 +63,8 @@ extension ClusterPicture {
         guard !messages.isEmpty else { return }
         let duplicated = duplicatedNumbers
         let ranks = messages.map(rank)
-        let loaded = ranks.indices.filter { !isQuietBatch(messages[$0]) }
-        let order = Rank.allCases.flatMap { rank in loaded.filter { ranks[$0] == rank } }
+        let nonempty = ranks.indices.filter { !isUnselectedEmptyBatch(messages[$0]) }
+        let order = Rank.allCases.flatMap { rank in nonempty.filter { ranks[$0] == rank } }
 
         // 1. The batches, and the heads of the other messages.
         let singles = drawBatches(among: order, ranks: ranks)
@@ -69,8 +73,10 @@ extension ClusterPicture {
             let message = messages[index]
             let rank = ranks[index]
             // A quiet message gets no tail, and is left out where it would obscure a line.
-            let isIdleExchange = rank == .redundant && message.content.valueCount > 1
-            let isQuiet = (isBusy && !rank.isProminent) || isIdleExchange
+            let hasManyRedundantValues = rank == .redundant && message.content.valueCount > 1
+            let isQuiet = (isBusy && !rank.isProminent) || hasManyRedundantValues
+
+            // If the link is shown as a label, such as `→n6`, the message lights up that label.
             if plan.isIndirect(from: message.source, to: message.destination) {
                 let heads = Direction.all.map { self.look(of: message, rank, heading: $0) }
                 lightLabel(for: index, heads: heads, isQuiet: isQuiet)
@@ -95,24 +101,24 @@ extension ClusterPicture {
         }
 
         // 3. The empty batches, where there is still room.
-        if loaded.count < messages.count { drawEmptyBatches() }
+        if nonempty.count < messages.count { drawEmptyBatches() }
     }
 
     /// Draws the tail of a message and, unless it is redundant or one of many, its value's number.
     private mutating func drawTail(
         of index: Int, _ rank: Rank, at place: MessagePlace, style: Style
     ) {
-        let isLeading = rank == .selected || rank == .bringingFocus
-        let deservesNumber = isLeading || (rank == .useful && !isBusy)
-        if deservesNumber, !layout.showsNumbers, layout.size != .dot,
-            let value = singleValue(of: messages[index])
-        {
+        let isImportant = rank == .selected || rank == .bringingFocus
+        let deservesNumber = isImportant || (rank == .useful && !isBusy)
+        // Where nodes show only their numbers (`12` for n12), a value would look like a node.
+        let layoutAllowsNumber = !layout.showsNumbers && layout.size != .dot
+        if deservesNumber, layoutAllowsNumber, let value = singleValue(of: messages[index]) {
             // The number comes with a tail of its own.
             if drawNumber(value, of: index, at: place, style: style) { return }
         }
 
         guard let near = place.nearTail, isVacant(near), !omitsTails else { return }
-        let isLong = isLeading && place.farTail != nil
+        let isLong = isImportant && place.farTail != nil
         let glyph = isLong ? glyphs.thickTail : glyphs.tail
         put(Cell(glyph: glyph, style: style), at: near, for: index)
         guard isLong, let far = place.farTail, isVacant(far) else { return }
@@ -141,12 +147,17 @@ extension ClusterPicture {
         let before = Point(column: firstColumn - 1, row: near.row)
         let after = Point(column: firstColumn + digits.count, row: near.row)
 
-        // Beside another number or a bare name, the number would read as a part of it. A node with
-        // the value in focus is filled, which sets its name apart.
-        let areNamesBare =
-            layout.size.columns <= 3 || (layout.size.rows < 2 && !(isAlong && value == focusValue))
+        // Right beside a digit or a node's name, the number would read as a part of it. It may
+        // touch a node only if the node's tile sets the name apart. The tile must be wider than a
+        // name such as `n12`, and have several rows. One row is enough for the value in focus on
+        // a horizontal line, because the nodes that have that value are filled with colour.
+        let isTileWide = layout.size.columns > 3
+        let isTileTall = layout.size.rows > 1
+        let isFocusAlongLine = isAlong && value == focusValue
+        let mayTouchNode = isTileWide && (isTileTall || isFocusAlongLine)
         func wouldMerge(with cell: Point) -> Bool {
-            isCovered(cell) ? areNamesBare : ("0"..."9").contains(canvas[cell].glyph)
+            if isCovered(cell) { return !mayTouchNode }
+            return ("0"..."9").contains(canvas[cell].glyph)
         }
         guard !wouldMerge(with: before), !wouldMerge(with: after), cells.allSatisfy(isVacant) else {
             return false
@@ -170,26 +181,30 @@ extension ClusterPicture {
             case .batch(let values) where values.count == 1: values[0]
             default: nil
             }
-        let count = snapshot.answers == nil ? snapshot.valueCount : 0
-        return value.flatMap { $0.index < count ? $0 : nil }
+        let isBroadcastWorkload = snapshot.answers == nil
+        guard isBroadcastWorkload, let value, value.index < snapshot.valueCount else { return nil }
+        return value
     }
 
     /// Returns the message that is drawn at a cell or, failing that, right beside it.
     func message(near cell: Point) -> InFlightMessage? {
-        let index = ([cell] + Direction.all.map(cell.moved)).lazy.map { messageAt[$0] }.first {
-            $0 >= 0
-        }
-        return index.map { messages[Int($0)] }
+        let candidates = [cell] + Direction.all.map(cell.moved)
+        guard let found = candidates.first(where: hasMessage) else { return nil }
+        return messages[Int(messageAt[found])]
     }
 
     /// Returns true if `cell` is in the picture, and holds no message, node, label, or heavy line
     /// of a repair. It may hold the line of a link.
     func isVacant(_ cell: Point) -> Bool {
-        messageAt[cell] < 0 && !isCovered(cell) && canvas.bounds.contains(cell)
-            && canvas[cell].style != .crossing
+        guard !hasMessage(at: cell), !isCovered(cell), canvas.bounds.contains(cell) else {
+            return false
+        }
+        let isOnRepairLine = canvas[cell].style == .crossing
+        return !isOnRepairLine
     }
 
-    /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other.
+    /// True if a message in `cell` would hide no bend, fork or arrowhead, and touch no other
+    /// message.
     func leavesLineVisible(_ cell: Point) -> Bool {
         guard isVacant(cell), message(near: cell) == nil else { return false }
         let horizontal = Direction.left.bit | Direction.right.bit
@@ -211,8 +226,9 @@ extension ClusterPicture {
         if message.number == pane.selectedMessage { return .selected }
         if message.fate == .lost { return .lost }
         if message.role == .repair { return .repair }
-        // Anti-entropy carries all values, and so is about none of them.
+        // Anti-entropy carries all values, so having the value in focus does not make it notable.
         if message.role == .redundant, message.content.kind != .dissemination { return .redundant }
+
         guard let focus = focusValue else {
             if message.role == .redundant { return .redundant }
             return isBusy ? .useful : .bringingFocus
@@ -240,7 +256,8 @@ extension ClusterPicture {
         }
     }
 
-    /// Returns true for gossip that repairs losses, and is not the protocol's only way to spread.
+    /// Returns true for a message of anti-entropy: the periodic gossip that repairs losses. In a
+    /// protocol that spreads values by that gossip alone, it counts as ordinary traffic.
     func isAntiEntropy(_ kind: Message.Kind) -> Bool {
         guard kind != .dissemination else { return false }
         let spreading = snapshot.scenario.broadcastProtocol
@@ -249,17 +266,21 @@ extension ClusterPicture {
 
     /// The numbers of messages with two copies in flight.
     private var duplicatedNumbers: Set<Int> {
-        guard snapshot.faults.contains(where: { if case .duplication = $0 { true } else { false } })
-        else { return [] }
+        let mayDuplicate = snapshot.faults.contains { fault in
+            if case .duplication = fault { true } else { false }
+        }
+        guard mayDuplicate else { return [] }
+
         var seen: Set<Int> = []
         return Set(snapshot.messages.map(\.number).filter { !seen.insert($0).inserted })
     }
 
-    /// Marks lost messages near their sender.
+    /// Marks lost messages a quarter of the way from their sender. These include trails, which are
+    /// messages that were too quick to be seen in flight.
     mutating func drawLosses() {
-        let quick = pane.trails.filter { $0.result == .lost }.map { ($0.source, $0.destination) }
-        for (source, destination) in pane.losses.map({ ($0.source, $0.destination) }) + quick
-        where source != destination {
+        let recent = pane.losses.map { ($0.source, $0.destination) }
+        let trails = pane.trails.filter { $0.result == .lost }.map { ($0.source, $0.destination) }
+        for (source, destination) in recent + trails where source != destination {
             guard let place = place(from: source, to: destination, at: 0.25) else { continue }
             canvas[place.head] = Cell(glyph: glyphs.lost, style: .warning)
         }

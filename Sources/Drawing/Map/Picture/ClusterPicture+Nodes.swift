@@ -9,9 +9,13 @@ import Text
 /// █ n10 █   ░ n11 ░
 /// █{0-3}█   ░{0-2}░   █n12█
 /// ```
+///
+/// The value in focus is the value whose spread the picture shows; a node that has it is "filled".
+/// The followed value is the value whose path is drawn.
 extension ClusterPicture {
     mutating func drawNodes() {
-        guard !layout.isTerritory else { return drawShares() }
+        // In a territory, the nodes are too many for tiles with names.
+        guard !layout.isTerritory else { return drawPatches() }
 
         let values = pane.tileValues(in: layout)
         for index in layout.positions.indices {
@@ -21,8 +25,9 @@ extension ClusterPicture {
             } else {
                 drawTile(of: index, values: values?.texts[index], appearance)
                 // A tile gets one note at most, and its queue matters more than its arrival time.
-                let hasQueueNote = drawCollectedValues(at: index)
-                if !hasQueueNote, appearance.isFilled, appearance.digit != nil {
+                let hasQueueNote = drawQueueLength(at: index)
+                let showsArrivalAsText = appearance.digit != nil  // on terminals short of colours
+                if !hasQueueNote, appearance.isFilled, showsArrivalAsText {
                     drawArrival(at: index)
                 }
             }
@@ -33,9 +38,8 @@ extension ClusterPicture {
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filled = appearance.digit ?? glyphs.fullNode
         let sign = appearance.sign ?? (appearance.isFilled ? filled : glyphs.emptyNode)
-        let style =
-            appearance.isFilled && appearance.age != nil
-            ? appearance.fillStyle : appearance.lineStyle
+        let hasArrivalColor = appearance.isFilled && appearance.age != nil
+        let style = hasArrivalColor ? appearance.fillStyle : appearance.lineStyle
         canvas[layout.positions[index]] = Cell(
             glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
     }
@@ -45,8 +49,11 @@ extension ClusterPicture {
     private mutating func drawTile(of index: Int, values: String?, _ appearance: NodeAppearance) {
         let margin = layout.hasTileMargins ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
-        let isOnFill = appearance.isFilled && (!appearance.isPresumed || appearance.age != nil)
-        let style = isOnFill ? appearance.fillStyle : appearance.textStyle
+        // A node that is only presumed to have the value has no fill behind its text, unless its
+        // time of arrival (`age`) is known.
+        let isPresumedWithoutTime = appearance.isPresumed && appearance.age == nil
+        let isTextOnFill = appearance.isFilled && !isPresumedWithoutTime
+        let style = isTextOnFill ? appearance.fillStyle : appearance.textStyle
         canvas.fill(area, with: background(appearance))
 
         let name = name(of: NodeID(index), within: area.columns)
@@ -72,13 +79,16 @@ extension ClusterPicture {
             canvas[cell] = Cell(
                 glyph: sign, style: area.contains(cell) ? style : appearance.lineStyle)
         }
+
         if let hop = hop(of: index) {
+            // The hop takes the tile's last column or, if the name has that, the cell after it.
             let column = max(area.endColumn - 1, start + name.columns)
             canvas[column, row] = Cell(glyph: hop, style: column < area.endColumn ? style : .tree)
         }
     }
 
-    /// Returns the cell with which a tile is filled. A stipple stands in for grey.
+    /// Returns the cell with which a tile is filled. The stipple `░` marks a node that is only
+    /// presumed to have the value, and stands in for grey, as on terminals with few colours.
     private func background(_ appearance: NodeAppearance) -> Cell {
         if appearance.isPresumed {
             return Cell(
@@ -86,9 +96,11 @@ extension ClusterPicture {
                 style: appearance.age == nil ? appearance.lineStyle : appearance.fillStyle)
         }
         if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
-        if appearance.textStyle == .tile { return Cell(glyph: " ", style: .tile) }
+        let hasGreyTile = appearance.textStyle == .tile
+        if hasGreyTile { return Cell(glyph: " ", style: .tile) }
 
-        let hasStipple = pane.glyphs != .ascii && layout.size.columns > 3
+        let isWiderThanName = layout.size.columns > 3  // such as `n12`
+        let hasStipple = pane.glyphs != .ascii && isWiderThanName
         return hasStipple ? Cell(glyph: "░", style: .frame) : .blank
     }
 
@@ -102,32 +114,38 @@ extension ClusterPicture {
         // Between two close tiles, a sign could belong to either.
         let hasCloseLeftNeighbor = isCovered(left.moved(.left))
         let cells = hasCloseLeftNeighbor ? [above, left, right] : [left, above, right]
-        return cells.first { canvas.bounds.contains($0) && !isCovered($0) } ?? left.moved(.right)
+        let free = cells.first { canvas.bounds.contains($0) && !isCovered($0) }
+        // Without a free cell, the sign covers the first cell of the tile.
+        return free ?? Point(column: area.column, row: area.row)
     }
 
-    /// Returns the name of a node or, in small pictures, its number.
+    /// Returns the text of a node: its label in a graph that has labels, or else its name.
     private func name(of node: NodeID, within columns: Int) -> String {
         guard layout.labels.isEmpty else { return layout.labels[node.index] }
-        return columns == 2
-            ? "\(snapshot.overlay.editNumber(of: node))"
-            : snapshot.names[node].shortened(to: columns)
+        // Two columns hold only the number, such as `12` for n12. A node keeps its edit number when
+        // other nodes are removed.
+        let hasRoomOnlyForNumber = columns == 2
+        if hasRoomOnlyForNumber { return "\(snapshot.overlay.editNumber(of: node))" }
+        return snapshot.names[node].shortened(to: columns)
     }
 
-    /// Draws the number of values that are queued for the node's next batch, unless the links are
-    /// busy. Returns true if it has.
-    private mutating func drawCollectedValues(at index: Int) -> Bool {
+    /// Draws the number of values that are queued for the node's next batch, such as `(3)`. Returns
+    /// false if it draws nothing, as in a picture with many messages or very small nodes.
+    private mutating func drawQueueLength(at index: Int) -> Bool {
         guard !isBusy, !layout.showsNumbers, index < snapshot.waitingCounts.count,
             snapshot.waitingCounts[index] > 0
         else { return false }
         return annotate(index, with: "(\(snapshot.waitingCounts[index]))", style: .label)
     }
 
-    /// Draws the arrival time outside the tile, where it is neither a name nor a value.
+    /// Draws the arrival time, such as `+3`, outside the tile, where it cannot be taken for a name
+    /// or a value.
     private mutating func drawArrival(at index: Int) {
-        guard !layout.showsNumbers, !crossingEnds.contains(NodeID(index)),
+        let hasFromOrToNote = crossingEnds.contains(NodeID(index))
+        guard !layout.showsNumbers, !hasFromOrToNote,
             let mark = pane.arrivalMap?.mark(at: index)
         else { return }
-        // A few colours are enough to tell late nodes apart.
+        // On this scale, a late node has a colour of its own, and needs no mark.
         if scale == .digitsOnColors, pane.arrivalMap?.isLate(at: index) == true { return }
         annotate(index, with: mark, style: .faint)
     }
@@ -137,6 +155,7 @@ extension ClusterPicture {
     mutating func annotate(_ index: Int, with text: String, style: Style) -> Bool {
         let tile = layout.area(of: index)
         if layout.hasTileMargins {
+            // The top row of the node's area is an empty margin, which takes the text.
             canvas.write(
                 text, column: tile.column + 1, row: tile.row, style: style, width: tile.columns - 1)
             return true
@@ -159,8 +178,8 @@ extension ClusterPicture {
             (-1...width).allSatisfy { offset in
                 let cell = Point(column: start.column + offset, row: start.row)
                 let isMargin = offset == -1 || offset == width
-                if isMargin { return !isCovered(cell) && messageAt[cell] < 0 }
-                return isVacant(cell) && canvas[cell] == .blank && wall?.cells[cell] == nil
+                if isMargin { return !isCovered(cell) && !hasMessage(at: cell) }
+                return isVacant(cell) && canvas[cell] == .blank && !isOnWall(cell)
             }
         }
         guard let start else { return false }
@@ -173,6 +192,8 @@ extension ClusterPicture {
     /// the name.
     private func hop(of index: Int) -> Unicode.Scalar? {
         guard pane.glyphs == .braille, !layout.showsNumbers else { return nil }
-        return pane.followed?.hops[index].map { GlyphSet.raisedDigits[min($0, 10)] }
+        guard let hop = pane.followed?.hops[index] else { return nil }
+        // After the ten digits comes `⁺`, for any higher hop.
+        return GlyphSet.raisedDigits[min(hop, 10)]
     }
 }

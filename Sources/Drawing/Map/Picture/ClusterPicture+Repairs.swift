@@ -4,23 +4,32 @@ import Text
 /// Repairs: messages, such as those of anti-entropy ("gossip"), that bring values to a node which
 /// has missed them.
 ///
-/// A node that a repair has reached gets a `◆`. The "crossing", the message that brought the value
-/// in focus across a healed cut, is the strongest mark of the picture: a heavy line.
+/// A node that a repair has reached gets a `◆`. Two kinds of messages get a heavy line, in the
+/// style `.crossing`:
+///
+/// - The "crossing", which brought the value in focus (the value that the picture is about) to the
+///   other side of a partition after it healed.
+/// - The largest repairs among the "trails", which are messages too quick to be seen in flight.
 ///
 /// ```
 ///       gossip          ◆
 /// n4 ━━━━━━━━━━━▶ n5    n6
 /// ```
 extension ClusterPicture {
-    private struct CrossingKey: Equatable {
+    private struct RouteKey: Equatable {
         let arc: LinkPlan.Arc
         let picture: LinkPlan.Input
     }
 
-    private static let crossingRoutes = Cache<CrossingKey, LinkRoute?>()
-    /// The limits of a line that the eye can follow.
+    private static let heavyRoutes = Cache<RouteKey, LinkRoute?>()
+    /// The most corners, and cells shared with other lines, of a line that the eye can follow.
     private static let maxCornerCount = 4
     private static let maxCrossedCells = 5
+    /// The `LinkRouter.closenessCost` of a heavy line. It is higher than that of a link, because a
+    /// heavy line that ran along a node's tile would seem to join that node.
+    private static let closenessCost = 8
+    /// The number of cells above which a dotted path has a dot in every third cell, not second.
+    private static let longPathCellCount = 30
 
     /// Marks the nodes that a repair has reached, and draws the message that crossed the cut.
     mutating func drawRepairs() {
@@ -41,7 +50,7 @@ extension ClusterPicture {
     }
 
     /// The arcs that get a heavy line, each with the words that may be written beside it: first the
-    /// crossing, then the repairs that were too quick to be seen.
+    /// crossing, then the trails. An arc is one direction between two nodes.
     private var heavyArcs: [(arc: LinkPlan.Arc, names: [String])] {
         var repairs: [(arc: LinkPlan.Arc, names: [String])] = []
         if let crossing = pane.crossing, let source = crossing.source {
@@ -74,7 +83,8 @@ extension ClusterPicture {
                 drawHeavy(route)
                 lines[arc] = route
             } else if crossingEnds.isEmpty {
-                // With several pairs of these words, nobody could tell which belong together.
+                // Only one arc gets these words. With several pairs of them, nobody could tell
+                // which belong together.
                 crossingEnds = NodeSet([source, destination])
                 annotate(source.index, with: "from", style: .crossing)
                 annotate(destination.index, with: "to", style: .crossing)
@@ -88,21 +98,22 @@ extension ClusterPicture {
     }
 
     /// Returns the line for a repair; nil if there is none, or if it would run along another repair
-    /// or the cut, and hide it.
+    /// or the wall of a partition, and hide it. Crossing them in a single cell is allowed.
     private func freeRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
-        guard !layout.isGrouped, let route = crossingRoute(from: source, to: destination) else {
+        guard !layout.isGrouped, let route = heavyRoute(from: source, to: destination) else {
             return nil
         }
 
         let hiddenCount = route.steps.count {
-            canvas[$0.cell].style == .crossing || wall?.cells[$0.cell] != nil
+            canvas[$0.cell].style == .crossing || isOnWall($0.cell)
         }
         return hiddenCount <= 1 ? route : nil
     }
 
     private mutating func drawHeavy(_ route: LinkRoute) {
-        // Without colours, a heavy line would look like the cut.
-        let weight = scale == .digits ? LineWeight.double : strongLines
+        // The wall of a partition is a heavy line too, and only colour would tell the two apart.
+        let isColorless = scale == .digits
+        let weight = isColorless ? LineWeight.double : strongLines
         for step in route.steps {
             var glyph = step.stroke.glyph
             if case .box(let sides) = step.stroke { glyph = weight[Int(sides)] }
@@ -116,9 +127,11 @@ extension ClusterPicture {
     /// Returns false if none does.
     @discardableResult
     mutating func drawName(_ names: [String], along route: LinkRoute, style: Style) -> Bool {
-        let steps = route.steps.indices.ordered(from: route.steps.count / 2).map { route.steps[$0] }
+        let middleFirst = route.steps.indices.ordered(from: route.steps.count / 2).map {
+            route.steps[$0]
+        }
         for name in names {
-            let starts = steps.flatMap { step -> [Point] in
+            let starts = middleFirst.flatMap { step -> [Point] in
                 let cell = step.cell
                 if step.forward.isHorizontal {
                     // Centred above the line, or below it.
@@ -139,23 +152,23 @@ extension ClusterPicture {
         return false
     }
 
-    /// Returns the link between two nodes, or else a line of its own; nil if no clean line fits.
-    private func crossingRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
+    /// Returns the line of the link between two nodes or, if they have none, a new line around the
+    /// other nodes; nil if no such line is easy to follow.
+    private func heavyRoute(from source: NodeID, to destination: NodeID) -> LinkRoute? {
         if let index = plan.link(from: source, to: destination) {
             return plan.links[index].route(from: source)
         }
 
         let arc = LinkPlan.Arc(from: source, to: destination)
-        return Self.crossingRoutes.value(for: CrossingKey(arc: arc, picture: plan.input)) {
+        return Self.heavyRoutes.value(for: RouteKey(arc: arc, picture: plan.input)) {
             var router = plan.router
             router.searchBudget = .max
-            // Along a tile, a heavy line would seem to join that node.
-            router.closenessCost = 8
+            router.closenessCost = Self.closenessCost
             guard
                 let route = router.detour(from: arc.source, to: arc.destination, mayOverlap: false)
             else { return nil }
 
-            let cornerCount = route.steps.count { $0.forward != $0.backward.opposite }
+            let cornerCount = route.steps.count { !$0.isStraight }
             let crossedCount = route.steps.count { router.strokes[$0.cell] != nil }
             let isClean = cornerCount <= Self.maxCornerCount && crossedCount <= Self.maxCrossedCells
             return isClean ? route : nil
@@ -164,11 +177,13 @@ extension ClusterPicture {
 
     /// Draws dotted lines for anti-entropy messages, which do not follow the topology's links.
     mutating func drawRepairPaths() {
-        for repairPath in pane.repairPaths
-        where !plan.isIndirect(from: repairPath.source, to: repairPath.destination) {
-            let line = route(from: repairPath.source, to: repairPath.destination)
-            guard let line else { continue }
-            let dotSpacing = line.visible.count > 30 ? 3 : 2
+        for (source, destination) in pane.repairPaths {
+            // An indirect message is shown at its ends only, and must not cross the picture.
+            guard !plan.isIndirect(from: source, to: destination),
+                let line = visiblePath(from: source, to: destination)
+            else { continue }
+
+            let dotSpacing = line.visible.count > Self.longPathCellCount ? 3 : 2
             for step in line.visible where step.isMultiple(of: dotSpacing) {
                 canvas[line.path.cell(at: step)] = Cell(glyph: glyphs.tail, style: .repair)
             }
@@ -205,6 +220,8 @@ extension ClusterPane {
     /// The word for a message that repairs a loss.
     var repairName: String {
         let spreading = snapshot.scenario.broadcastProtocol
-        return spreading.antiEntropy == nil ? spreading.repair?.name ?? "repair" : "gossip"
+        let hasAntiEntropy = spreading.antiEntropy != nil
+        if hasAntiEntropy { return "gossip" }
+        return spreading.repair?.name ?? "repair"
     }
 }

@@ -8,20 +8,28 @@ import Text
 /// ┅┅┅┅▸   useful      ┄┄┄┄▸   redundant      ┅┅╳      stopped by a cut
 /// ⠒⠒⠒⠒▸   outside the links, as gossip is    ━━━━▶    a repair after a fault
 /// ```
+///
+/// Gossip means anti-entropy here. A cut is a set of blocked links, and the wall is the line that
+/// is drawn between its sides. `ClusterPicture+Repairs.swift` draws the heavy lines of repairs.
 extension ClusterPicture {
     /// The amounts, in columns and best first, by which a curve of gossip between neighbours may
     /// bulge to keep apart from their link.
     private static let bulgesBesideLink: [Double] = [4.5, -4.5, 6, -6, 3, -3]
 
-    /// The largest number of lines outside the links. More would be a tangle, or would hide a
-    /// repair, so further trails mark only their receivers.
+    /// The largest number of lines outside the links. Further trails mark only their receivers.
     private var maxExtraLines: Int {
-        guard pane.crossing == nil, pane.repairs.isEmpty else { return 0 }
-        return plan.links.isEmpty ? max(4, canvas.rows / 4) : 4
+        // Extra lines would hide the heavy line of a repair.
+        let showsRepair = pane.crossing != nil || !pane.repairs.isEmpty
+        if showsRepair { return 0 }
+
+        // Among the links, more than a few would be a tangle. A picture without links has room for
+        // one in every fourth row.
+        let fewLines = 4
+        return plan.links.isEmpty ? max(fewLines, canvas.rows / 4) : fewLines
     }
 
     /// Draws the trails. Returns the cells at which a cut has stopped one, which must be marked
-    /// after the line of the cut is drawn.
+    /// after the wall is drawn.
     ///
     /// A trail takes the first of these forms that applies. Gossip (anti-entropy) skips the first
     /// two, so that it is not taken for a message on a link.
@@ -42,7 +50,7 @@ extension ClusterPicture {
         var extraLineCount = 0
         var stops: [Point] = []
         var hasNamedStop = false
-        let maxExtraLines = maxExtraLines
+        let extraLineLimit = maxExtraLines
 
         for trail in shownTrails {
             let isGossip = isAntiEntropy(trail.kind)
@@ -57,7 +65,7 @@ extension ClusterPicture {
             if let link, isOnLink {
                 guard takenLinks.insert(link).inserted else { continue }
                 route = plan.links[link].route(from: trail.source)
-            } else if extraLineCount < maxExtraLines, mayCrossPicture(trail) {
+            } else if extraLineCount < extraLineLimit, mayCrossPicture(trail) {
                 extraLineCount += 1
                 route = extraRoute(of: trail, isBesideLink: link != nil)
             }
@@ -66,9 +74,10 @@ extension ClusterPicture {
                 continue
             }
 
+            // A stopped trail ends at the cut.
             let isStopped = trail.result == .stopped
             if isStopped {
-                // A bright arrowhead beyond the cut would look like an arrival.
+                // Dim the link's own arrowhead beyond the cut, which would look like an arrival.
                 if isOnLink, let end = route.steps.last {
                     canvas[end.cell].style = .link
                 }
@@ -78,6 +87,7 @@ extension ClusterPicture {
 
             guard isStopped else { continue }
             stops.append(route.steps[route.steps.count - 1].cell)
+            // The first stopped gossip that has room for the words is explained.
             if isGossip, !hasNamedStop {
                 hasNamedStop = drawName(
                     ["gossip stopped", "stopped"], along: route, style: .repair)
@@ -94,6 +104,7 @@ extension ClusterPicture {
 
     /// The trails that get a thin line, most important first.
     private var shownTrails: [MessageTrail] {
+        // If the map shows the peers of only the selected node, it shows only that node's trails.
         let meshNode = snapshot.showsOneMesh ? pane.selectedNode : nil
         let heavyTrails = pane.repairs
         return pane.trails.filter { trail in
@@ -118,9 +129,10 @@ extension ClusterPicture {
         else { return nil }
 
         // The line to a service is straight, whatever it passes.
-        guard max(source, destination) < layout.positions.count else {
-            return plan.direct(from: source, to: destination)
-        }
+        let involvesService = max(source, destination) >= layout.positions.count
+        if involvesService { return plan.direct(from: source, to: destination) }
+
+        // Beside a link, the straight line (a bulge of 0) is the last resort.
         let bulges = isBesideLink ? Self.bulgesBesideLink + [0] : LinkPlan.bulges
         return plan.router.curve(from: source, to: destination, bulges: bulges)
     }
@@ -134,9 +146,9 @@ extension ClusterPicture {
         return service.map { layout.positions.count + $0 }
     }
 
-    /// Returns the step at which a route meets the line of the cut, or else its middle.
+    /// Returns the step at which a route meets the wall, or else its middle.
     private func stopIndex(on route: LinkRoute) -> Int {
-        route.steps.firstIndex { wall?.cells[$0.cell] != nil } ?? route.steps.count / 2
+        route.steps.firstIndex { isOnWall($0.cell) } ?? route.steps.count / 2
     }
 
     private mutating func draw(_ trail: MessageTrail, along route: LinkRoute, isOnLink: Bool) {
@@ -144,12 +156,14 @@ extension ClusterPicture {
         for step in route.steps where !isCovered(step.cell) {
             if isOnLink {
                 let isStrong = trail.result != .redundant
-                // A fork keeps its other branch.
+                // Take the cell's stroke from all lines together, so that a fork keeps its other
+                // branch.
                 let stroke = plan.router.strokes[step.cell] ?? step.stroke
                 let dash = glyphs.dash(for: stroke, isStrong: isStrong)
                 canvas[step.cell] = Cell(glyph: dash ?? stroke.glyph, style: style)
             } else if plan.router.strokes[step.cell] == nil, !canvas[step.cell].isText {
-                // Without braille, a slanted line would look like one more link.
+                // Without braille, a line of `/` and `\` would look like one more link, so the
+                // trail is dotted.
                 let glyph = plan.router.hasDots ? step.stroke.glyph : glyphs.tail
                 canvas[step.cell] = Cell(glyph: glyph, style: style)
             }
@@ -160,8 +174,8 @@ extension ClusterPicture {
         canvas[end.cell] = Cell(glyph: glyphs.arrows[end.forward.rawValue], style: style)
     }
 
-    /// Draws an arrowhead at the receiver of a trail without a line, if it was useful, or gossip
-    /// in the heap, which never has a line.
+    /// Draws an arrowhead at the receiver of a trail without a line, if the trail was useful.
+    /// Gossip in the heap topology gets one even if it was not, because it gets no line there.
     private mutating func markReceiver(of trail: MessageTrail) {
         let isNotable = trail.result == .useful || (plan.input.isHeap && isAntiEntropy(trail.kind))
         guard isNotable, trail.result != .stopped, trail.destination.index < layout.positions.count,
@@ -171,7 +185,7 @@ extension ClusterPicture {
         canvas[port.cell] = Cell(glyph: glyph, style: style(of: trail))
     }
 
-    /// Lights up the lines between the groups of a latency map.
+    /// Lights up the lines between groups of nodes, such as data centres.
     private mutating func drawTrailsBetweenGroups() {
         guard let groups = layout.groups else { return }
         // The most important trail is drawn last, so that its style stays.
@@ -184,8 +198,12 @@ extension ClusterPicture {
 }
 
 extension ClusterPane {
-    /// The style of a trail of gossip. Without colours, that of a repair would underline each dot.
-    var gossipTrailStyle: Style { scale == .digits ? .label : .repair }
+    /// The style of a trail of gossip. A terminal without colours shows the style `.repair` as an
+    /// underline, which would run below each dot of the trail, so there the trail is plain.
+    var gossipTrailStyle: Style {
+        let isColorless = scale == .digits
+        return isColorless ? .label : .repair
+    }
 }
 
 extension ClusterGlyphs {

@@ -7,16 +7,24 @@ import Text
 /// The `layout` says where the nodes are, and the `plan` where the lines between them run. The
 /// initializer copies the plan's lines, and draws everything else over them, in the order of
 /// `drawLayers()`. Each kind of layer has an extension of its own.
+///
+/// A cut is a set of blocked links, such as a partition. The value in focus is the value whose
+/// spread the picture shows in colour.
 struct ClusterPicture {
+    /// The entry in `messageAt` for a cell without a message.
+    static var noMessage: Int32 { -1 }
+
     @Indirect var pane: ClusterPane
     @Indirect var snapshot: ClusterSnapshot
     let glyphs: ClusterGlyphs
+    /// The form in which nodes show when the value in focus arrived: colours, digits or both.
     let scale: ArrivalScale
-    /// The line between the sides of a cut; nil if there is none.
+    /// The line that is drawn across the picture between the sides of a cut; nil if there is none.
     let wall: CutWall?
     /// Nodes that are cut off from most of their group or cluster, if no wall shows the cut.
     let isolatedNodes: NodeSet
-    /// The pane's `filledNodes`, which would otherwise be computed again for each node.
+    /// The nodes that have the value in focus or, without one, are up to date. The pane would
+    /// compute them anew for each node.
     let filledNodes: NodeSet
     let layout: ClusterLayout
     /// The picture so far.
@@ -25,14 +33,17 @@ struct ClusterPicture {
     let plan: LinkPlan
     /// The messages to draw.
     let messages: [InFlightMessage]
+    /// True if the nodes collect values, and send them in batches.
     let sendsBatches: Bool
     /// The number of `messages` that are not empty batches.
-    let loadedCount: Int
-    /// Entry i is the number of messages on `plan.links[i]`; all zeros if the nodes send batches.
+    let nonemptyMessageCount: Int
+    /// Entry i is the number of messages on `plan.links[i]`, without those that a cut will stop;
+    /// all zeros if the nodes send batches.
     private(set) var traffic: [Int]
-    /// The index in `messages` of the message that is drawn in a cell; -1 for none.
+    /// The index in `messages` of the message that is drawn in a cell, or else `noMessage`.
     var messageAt: CellMap<Int32>
-    /// The two ends of the message that crossed a healed cut, if it has no line.
+    /// The sender and the receiver of a repair, such as the message that crossed a healed cut, for
+    /// whose line there was no room. `drawRepairs` sets them, and writes "from" and "to" there.
     var crossingEnds = NodeSet()
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
@@ -48,7 +59,8 @@ struct ClusterPicture {
         filledNodes = pane.filledNodes
 
         canvas = plan.canvas
-        // The plan ends above the hop bar, but the canvas must have room for the bar too.
+        // The pane may later draw a `HopBar` (a chart of hops) below the nodes. The plan ends above
+        // that bar, but the canvas must have room for it.
         if layout.hopBar != nil {
             canvas = Canvas(columns: columns, rows: rows)
             canvas.draw(plan.canvas, column: 0, row: 0)
@@ -56,8 +68,9 @@ struct ClusterPicture {
 
         sendsBatches = pane.snapshot.sendsBatches
         messages = Self.visibleMessages(in: pane)
-        loadedCount = sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
-        messageAt = CellMap(-1, columns: columns, rows: rows)
+        nonemptyMessageCount =
+            sendsBatches ? messages.count { !$0.content.isEmptyBatch } : messages.count
+        messageAt = CellMap(Self.noMessage, columns: columns, rows: rows)
         traffic = Array(repeating: 0, count: plan.links.count)
         if !sendsBatches { countTraffic() }
 
@@ -78,8 +91,9 @@ struct ClusterPicture {
         drawLinksToServices()
         if let groups = layout.groups { drawGroups(of: groups) }
         drawLinks()
-        drawStubs()
-        if !layout.isGrouped, pane.crossing == nil { drawRepairPaths() }
+        drawStubs()  // short lines from the peers outside the mesh of the selected node
+        let showsCrossingOfCut = pane.crossing != nil
+        if !layout.isGrouped, !showsCrossingOfCut { drawRepairPaths() }
         drawLabels()
 
         // 2. Messages: those that have just arrived, those in flight, and those that were lost.
@@ -93,22 +107,29 @@ struct ClusterPicture {
         for cell in stoppedTrailEnds { canvas[cell] = Cell(glyph: glyphs.cut, style: .cut) }
         drawFaultMarks()
         drawFaultsOnLabels()
-        if let groups = layout.groups { drawMarks(of: groups) }
+        if let groups = layout.groups { drawFaultMarks(between: groups) }
 
         // 4. Nodes and services, and last a note that needs a corner which is still free.
         drawNodes()
         drawServices()
-        drawNote()
+        drawHiddenLinksNote()
     }
 
     /// True if a node, a label, a group or a service covers the cell.
-    func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] >= 0 }
+    func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] != LinkRouter.noOwner }
 
-    /// Returns the part of the path between two nodes or services that the endpoints do not cover;
-    /// nil if nothing is left.
-    func route(from source: NodeID, to destination: NodeID) -> VisiblePath? {
+    /// True if a part of a message has been drawn in the cell.
+    func hasMessage(at cell: Point) -> Bool { messageAt[cell] != Self.noMessage }
+
+    /// True if the `wall` passes through the cell.
+    func isOnWall(_ cell: Point) -> Bool { wall?.cells[cell] != nil }
+
+    /// Returns the straight path between two nodes or services, without the covered cells at its
+    /// ends; nil if nothing is left.
+    func visiblePath(from source: NodeID, to destination: NodeID) -> VisiblePath? {
         guard let start = middle(of: source), let end = middle(of: destination) else { return nil }
         let path = LinkPath(from: start, to: end, resolution: .cell)
+
         var first = 0
         while first <= path.lastStep && isCovered(path.cell(at: first)) { first += 1 }
         guard first <= path.lastStep else { return nil }
@@ -158,7 +179,8 @@ extension ClusterPicture {
 
     private mutating func drawServices() {
         for (service, area) in zip(snapshot.services, layout.services) {
-            let name = snapshot.names[service.service].shortened(to: area.columns - 2)
+            let columnsInsideBorder = area.columns - 2
+            let name = snapshot.names[service.service].shortened(to: columnsInsideBorder)
             canvas.drawBox(area, style: .title)
             canvas.write(StyledText(name, .title), centeredIn: area)
         }
