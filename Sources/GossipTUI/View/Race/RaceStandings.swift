@@ -6,15 +6,17 @@ import Text
 /// `RaceScreen` writes them after "All values:", as in `heap was first 20 times, grid once, with 4
 /// ties.`
 ///
-/// A *side* is the index of a cluster, and a *heat* is one value's run through all clusters. Each
-/// private sentence is empty if it has nothing to say.
+/// In a race, several clusters spread the same values. A *side* is the index of a cluster, and a
+/// *heat* is one value's run through all clusters. A heat is *unscored* if a fault began or ended
+/// during it. Each property that ends in `Sentence` is empty if it has nothing to say.
 struct RaceStandings {
     private let race: Race
+    /// The clusters' names for sentences. Unlike `race.names`, names of several words are quoted.
     private let names: [String]
     /// Entry i is the number of values with which cluster i alone was first.
     private let winCounts: [Int]
     private let tieCount: Int
-    /// True if some cluster has lost values that anti-entropy would repair.
+    /// True if some cluster has lost values, and another setting would deliver them.
     private let needsRepair: Bool
 
     init(race: Race, in cluster: ClusterState) {
@@ -26,22 +28,31 @@ struct RaceStandings {
         tieCount = outcomes.count { $0 == .tie }
     }
 
-    /// The clusters by their wins, most first.
+    /// The sides by their wins, most first.
     private var ranking: [Int] { names.indices.sorted { winCounts[$0] > winCounts[$1] } }
 
-    /// The forms of the text, longest first.
+    private var hasWinsOrTies: Bool { tieCount > 0 || winCounts.contains { $0 > 0 } }
+
+    /// Entry i is the number of scored values that stopped before they reached all of cluster i.
+    private var lossCounts: [Int] {
+        names.indices.map { side in race.course.scoredHeats.count { $0.runs[side].hasStopped } }
+    }
+
+    private var hasLosses: Bool { lossCounts.contains { $0 > 0 } }
+
+    private var unscoredCount: Int { race.course.heats.count(where: \.isInterrupted) }
+
+    /// The forms of the text, from which the screen takes the first that fits.
     var texts: [String] {
-        let unscoredCount = race.course.heats.count(where: \.isInterrupted)
-        let noun = wins.isEmpty && losses.isEmpty ? "value" : "more value"
-        let unscored =
-            unscoredCount > 0 ? "Faults left \(unscoredCount.grouped(noun)) unscored." : ""
-        let hasFaults = unscoredCount > 0 || !losses.isEmpty
+        let hasFaults = unscoredCount > 0 || hasLosses
         let advice = needsRepair && hasFaults ? RaceCommentary.repairAdvice : ""
 
         // Shorter forms drop sentences from the end.
-        let forms = [wins, slowest, losses, unscored, advice, gossipReason].abridgments
-        guard !wins.isEmpty else {
-            // The text continues the heading, so it must not begin with a capital.
+        let forms = [
+            winsSentence, slowestSentence, lossesSentence, unscoredSentence, advice, reasonSentence,
+        ].abridgments
+        guard hasWinsOrTies else {
+            // The text continues "All values:", so it must not begin with a capital.
             let lowercased = forms.map { $0.prefix(1).lowercased() + $0.dropFirst() }
             return lowercased + ["no result yet."]
         }
@@ -50,7 +61,7 @@ struct RaceStandings {
         return forms + ["wins: \(score)."]
     }
 
-    /// Returns the wins of each cluster for a projector, with the names if they fit.
+    /// Returns the wins of each cluster in large letters, with the names if they fit.
     func largeScore(within columns: Int) -> LargeText {
         let named = zip(race.names, winCounts).map { "\($0) \($1)" }.joined(separator: ", ")
         let bare = winCounts.map { "\($0)" }.joined(separator: " : ")
@@ -58,8 +69,10 @@ struct RaceStandings {
             ?? LargeText("WINS \(bare)")
     }
 
+    // MARK: Sentences
+
     /// The wins of each cluster, most first, and the ties.
-    private var wins: String {
+    private var winsSentence: String {
         let winners = ranking.filter { winCounts[$0] > 0 }
         guard !winners.isEmpty else {
             return tieCount > 0 ? "\(tieCount.grouped("tie")) so far." : ""
@@ -76,17 +89,17 @@ struct RaceStandings {
 
     /// The longest time of each cluster; empty unless all have delivered several values, and lost
     /// none.
-    private var slowest: String {
+    private var slowestSentence: String {
+        // A cluster that has lost a value has no slowest run.
         let results = ranking.compactMap { race.course.slowestRun(of: $0)?.result }
-        guard results.count == names.count, race.course.scoredHeats.count > 1 else { return "" }
+        let allHaveResults = results.count == names.count
+        guard allHaveResults, race.course.scoredHeats.count > 1 else { return "" }
         return "The slowest took \(results.attributed(to: ranking.map { names[$0] }))."
     }
 
-    /// The number of values that have stopped before they reached every node; empty for none.
-    private var losses: String {
-        let counts = names.indices.map { side in
-            race.course.scoredHeats.count { $0.runs[side].hasStopped }
-        }
+    /// The values that each cluster has lost: `Nodes lack 2 values in grid, 1 in heap.`
+    private var lossesSentence: String {
+        let counts = lossCounts
         let sides = names.indices.filter { counts[$0] > 0 }
         guard let first = sides.first else { return "" }
 
@@ -97,16 +110,23 @@ struct RaceStandings {
         return "Nodes lack \(figures.joined(separator: ", "))."
     }
 
-    /// The reason for the lead if the runner-up has only gossip; otherwise empty.
-    private var gossipReason: String {
+    /// The number of unscored values. They are "more" values if an earlier sentence counts others.
+    private var unscoredSentence: String {
+        guard unscoredCount > 0 else { return "" }
+        let noun = hasWinsOrTies || hasLosses ? "more value" : "value"
+        return "Faults left \(unscoredCount.grouped(noun)) unscored."
+    }
+
+    /// The reason for the lead, for some races whose runner-up spreads values by gossip alone.
+    private var reasonSentence: String {
         let sides = ranking
         let leader = sides[0]
         let runnerUp = sides[1]
-        guard winCounts[leader] > winCounts[runnerUp], race.scenarios.count == names.count,
-            losses.isEmpty
-        else { return "" }
+        let hasClearLeader = winCounts[leader] > winCounts[runnerUp]
+        let areScenariosKnown = race.scenarios.count == names.count
+        guard hasClearLeader, areScenariosKnown, !hasLosses else { return "" }
 
-        // A scenario has the name of a gossip mode, such as `push`, if it has only gossip.
+        // The mode of gossip, such as `push`; nil unless gossip alone spreads the values.
         let leaderMode = BareWord.name(of: race.scenarios[leader])
         let runnerUpMode = BareWord.name(of: race.scenarios[runnerUp])
         switch (leaderMode, runnerUpMode) {

@@ -5,77 +5,101 @@ import Text
 /// The sentence below the table of a race, such as `grid needs fewer messages, but heap is faster`.
 ///
 /// Clusters are judged by their messages per operation and by their maximum latency. A cluster that
-/// lacks values cannot win.
+/// lacks values cannot win; the others are the `completeSides`. A *side* is a cluster's index.
 extension RaceTable {
-    /// Returns the current winner and the reasons. `names` are the clusters' names in the heading.
-    func verdict(_ names: [String]) -> String {
-        let names = names.map(\.inSentence)
-        let isOver = snapshots.allSatisfy { $0.phase == .finished }
-        let verb = isOver ? "wins" : "is ahead"
-        let nobody = isOver ? "nobody wins" : "no leader yet"
-        // At the start of a run, there are too few samples for a `Cost`.
-        guard isOver || snapshots.allSatisfy({ Cost($0) != nil }) else { return nobody }
+    /// The words of a verdict that depend on whether the race is over.
+    private struct Wording {
+        /// The words after the name of the better cluster.
+        let wins: String
+        let noWinner: String
 
-        return names.count == 2
-            ? verdictOnTwo(names, verb: verb, nobody: nobody)
-            : verdictOnMany(names, verb: verb, nobody: nobody)
+        static let finished = Wording(wins: "wins", noWinner: "nobody wins")
+        static let running = Wording(wins: "is ahead", noWinner: "no leader yet")
     }
 
-    private func verdictOnTwo(_ names: [String], verb: String, nobody: String) -> String {
+    /// Returns the current winner and the reasons. `headingNames` are the clusters' names as the
+    /// table's heading has them.
+    func verdict(_ headingNames: [String]) -> String {
+        let names = headingNames.map(\.inSentence)
+        let isOver = snapshots.allSatisfy { $0.phase == .finished }
+        let wording: Wording = isOver ? .finished : .running
+
+        // At the start of a run, there are too few samples to tell the messages per operation.
+        let canJudge = isOver || snapshots.allSatisfy(hasKnownCost)
+        guard canJudge else { return wording.noWinner }
+
+        return names.count == 2 ? verdictOnTwo(names, wording) : verdictOnMany(names, wording)
+    }
+
+    private func hasKnownCost(_ snapshot: ClusterSnapshot) -> Bool { Cost(snapshot) != nil }
+
+    private func verdictOnTwo(_ names: [String], _ wording: Wording) -> String {
+        // `RaceVerdict` calls the two sides a and b.
         func side(_ index: Int) -> RaceReport.Side { index == 0 ? .a : .b }
         let nameOfA = names[0]
         let nameOfB = names[1]
         let cost = row(.messagesPerOperation)
         let latency = row(Self.maxLatency)
         let verdict = RaceVerdict(
-            complete: completeSides.map(side), cheaper: cost.best.first.map(side),
-            faster: latency.best.first.map(side))
+            complete: completeSides.map(side), cheaper: cost.bestSides.first.map(side),
+            faster: latency.bestSides.first.map(side))
 
         switch verdict.complete {
-        case []: return "\(nobody): both lack values"
-        case [.a]: return "\(nameOfA) \(verb): \(nameOfB) lacks values"
-        case [.b]: return "\(nameOfB) \(verb): \(nameOfA) lacks values"
+        case []: return "\(wording.noWinner): both lack values"
+        case [.a]: return "\(nameOfA) \(wording.wins): \(nameOfB) lacks values"
+        case [.b]: return "\(nameOfB) \(wording.wins): \(nameOfA) lacks values"
         default:
+            // Both are complete. Each pair of phrases has one for the better side, and one for a
+            // tie.
             let noneIsFaster =
                 latency.isComparable ? "latencies are equal" : "latencies are not known yet"
             let text = verdict.text(
-                names: names, verb: verb, cost: ("needs fewer messages", "messages are equal"),
+                names: names, verb: wording.wins,
+                cost: ("needs fewer messages", "messages are equal"),
                 speed: ("is faster", noneIsFaster))
-            return (text ?? nobody) + remarkOnRepair(names)
+            return (text ?? wording.noWinner) + remarkOnRepair(names)
         }
     }
 
     /// Returns the verdict on more than two clusters. Those that lack values do not compete.
-    private func verdictOnMany(_ names: [String], verb: String, nobody: String) -> String {
+    private func verdictOnMany(_ names: [String], _ wording: Wording) -> String {
         let competitors = completeSides
-        guard !competitors.isEmpty else { return "\(nobody): all lack values" }
+        guard !competitors.isEmpty else { return "\(wording.noWinner): all lack values" }
         guard competitors.count > 1 else {
-            return "\(names[competitors[0]]) \(verb): the others lack values"
+            return "\(names[competitors[0]]) \(wording.wins): the others lack values"
         }
 
+        /// Returns the names of the competitors that are best in `metric`; none if all are equal,
+        /// or if a value is unknown.
         func leaders(in metric: Metric) -> [String] {
-            let all = values(of: metric)
-            let contest = Row(title: "", values: competitors.map { all[$0] })
-            return contest.best.map { names[competitors[$0]] }
+            let valuesBySide = values(of: metric)
+            let competitorNames = competitors.map { names[$0] }
+            let rowOfCompetitors = Row(title: "", values: competitors.map { valuesBySide[$0] })
+            return rowOfCompetitors.bestSides.map { competitorNames[$0] }
         }
         let cheapest = leaders(in: .messagesPerOperation)
         let fastest = leaders(in: Self.maxLatency)
         let lacking = names.indices.filter { !competitors.contains($0) }.map { names[$0] }
-        if cheapest.count == 1, cheapest == fastest, lacking.isEmpty {
-            return "\(cheapest[0]) \(verb): it needs the fewest messages and is the fastest"
+
+        let isOneBestInBoth = cheapest.count == 1 && cheapest == fastest
+        if isOneBestInBoth, lacking.isEmpty {
+            return "\(cheapest[0]) \(wording.wins): it needs the fewest messages and is the fastest"
         }
 
+        // Otherwise list the facts: `fewest messages: grid; fastest: heap, star`.
         let groups: [(title: String, names: [String])] = [
             ("fewest messages", cheapest), ("fastest", fastest), ("lacking values", lacking),
         ]
         let facts = groups.filter { !$0.names.isEmpty }.map {
             "\($0.title): \($0.names.joined(separator: ", "))"
         }
-        return facts.isEmpty ? nobody : facts.joined(separator: "; ")
+        return facts.isEmpty ? wording.noWinner : facts.joined(separator: "; ")
     }
 
-    /// Returns a remark if only one of two clusters repairs losses; otherwise empty.
+    /// Returns a remark if one of two clusters recovers from a partition, and the other is known
+    /// not to; otherwise empty.
     private func remarkOnRepair(_ names: [String]) -> String {
+        // An entry is nil if it is not known whether the protocol recovers.
         let survives = snapshots.map(\.scenario.broadcastProtocol.survivesPartitions)
         guard survives.contains(false), let side = survives.firstIndex(of: true) else { return "" }
         return "; only \(names[side]) recovers from a partition"

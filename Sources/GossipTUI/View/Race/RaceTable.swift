@@ -2,8 +2,9 @@ import Drawing
 import Engine
 import Text
 
-/// A table that compares the metrics of a race's clusters, marks the best value in each row, and
-/// names the winner. `RaceMetrics` shows it. A *side* is the index of a cluster.
+/// A table that compares the metrics of a race's clusters, ticks the best value in each row, and
+/// ends with a verdict that names the winner. `RaceMetrics` shows it. A *side* is the index of a
+/// cluster, in `names`, `snapshots` and the values of a row.
 ///
 /// ```
 ///                           grid      heap    ratio
@@ -16,14 +17,20 @@ struct RaceTable {
     let snapshots: [ClusterSnapshot]
     var glyphs = GlyphSet.braille
 
-    /// The smallest relative difference that counts, which matches the precision of the quantiles.
-    private static let precision = 0.01
+    /// Values that differ by at most this share are equal: the quantiles are no more exact.
+    private static let tieTolerance = 0.01
 
     /// The latencies are quantiles: 0.5 is the median, and 1 the maximum.
     private static let medianLatency = Metric.latency(0.5)
     static let maxLatency = Metric.latency(1)
     /// The median and the maximum of the latencies that are estimated from the clients' reads.
     private static let stableLatencies: [Metric] = [.stable(0.5), .stable(1)]
+
+    /// The columns after each value, for a space and the tick.
+    private static let tickColumns = 2
+    /// The width of a cluster's name or value: the least, and the usual one if there is room.
+    private static let minValueColumns = 6
+    private static let usualValueColumns = 12
 
     /// The metrics that a small table keeps.
     private static let mainMetrics: [Metric] = [
@@ -43,49 +50,55 @@ struct RaceTable {
         /// True if the metric was measured in all clusters.
         var isComparable: Bool { !values.contains(nil) }
 
-        /// The clusters with the lowest value; empty if all are equal or cannot be compared.
-        var best: [Int] {
+        /// The sides with the lowest value; empty if all are equal, if a value is missing, or if
+        /// the row is not judged.
+        var bestSides: [Int] {
             let known = values.compactMap(\.self)
             guard isJudged, isComparable, let lowest = known.min() else { return [] }
-            let best = known.indices.filter {
-                known[$0] - lowest <= RaceTable.precision * known[$0]
+            let sides = known.indices.filter {
+                known[$0] - lowest <= RaceTable.tieTolerance * known[$0]
             }
-            return best.count == known.count ? [] : best
+            return sides.count == known.count ? [] : sides
         }
     }
 
-    /// The width of the column of ratios, which only two clusters have.
-    private var ratioColumns: Int { names.count == 2 ? 6 : 0 }
+    /// True if the last column has the first cluster's value divided by the second's.
+    private var hasRatios: Bool { names.count == 2 }
+    private var ratioColumns: Int { hasRatios ? 6 : 0 }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        var rows = rows
+        var rows = allRows
         let titleColumns = rows.map(\.title.columns).max() ?? 0
 
-        // Each cluster gets the same width, which includes two columns for the tick.
+        // Each cluster gets the same width.
         let longestName = names.map(\.columns).max() ?? 0
-        let availableColumns = (area.columns - titleColumns - ratioColumns) / names.count
-        let cellColumns = max(8, min(max(12, longestName) + 2, availableColumns))
-        let heads = shortNames(within: cellColumns - 2)
-        let indent = String(repeating: " ", count: titleColumns)
-        let cells = heads.map { $0.rightAligned(to: cellColumns - 2) + "  " }
-        let heading =
-            StyledText(indent + cells.joined(), .title) + .label(ratioColumns > 0 ? " ratio" : "")
+        let columnsPerCluster = (area.columns - titleColumns - ratioColumns) / names.count
+        let wanted = max(Self.usualValueColumns, longestName)
+        let available = columnsPerCluster - Self.tickColumns
+        let valueColumns = max(Self.minValueColumns, min(wanted, available))
 
-        // A small screen may omit rows, but never part of the verdict. The heading takes a row too.
-        let verdict = verdict(heads).wrapped(to: area.columns, style: .metric)
+        let headingNames = shortNames(within: valueColumns)
+        let indent = String(repeating: " ", count: titleColumns)
+        let cells = headingNames.map { $0.rightAligned(to: valueColumns) + "  " }
+        let heading =
+            StyledText(indent + cells.joined(), .title) + .label(hasRatios ? " ratio" : "")
+
+        // The verdict gets its lines first. If the heading and the rows do not fit above it, the
+        // minor rows are dropped from the bottom up, and then the table is cut off.
+        let verdict = verdict(headingNames).wrapped(to: area.columns, style: .metric)
         let room = max(0, area.rows - verdict.count)
-        while rows.count + 1 > room, let last = rows.lastIndex(where: { !$0.isMain }) {
-            rows.remove(at: last)
+        while rows.count + 1 > room, let lastMinor = rows.lastIndex(where: { !$0.isMain }) {
+            rows.remove(at: lastMinor)
         }
 
         let table =
             [heading]
-            + rows.map { line(for: $0, titleColumns: titleColumns, cellColumns: cellColumns) }
+            + rows.map { line(for: $0, titleColumns: titleColumns, valueColumns: valueColumns) }
         canvas.write(table.prefix(room) + verdict, in: area)
     }
 
-    /// Returns distinct names for the clusters, each at most `columns` wide. It tries the whole
-    /// names, their first words and their shortened forms, and falls back on placeholders.
+    /// Returns distinct names for the clusters. It tries the whole names, their first words and
+    /// their shortened forms within `columns`, and falls back on `left` and `right`, or letters.
     func shortNames(within columns: Int) -> [String] {
         let firstWords = names.map { String($0.prefix { $0 != " " }) }
         let areWords = firstWords.allSatisfy { $0.first?.isLetter ?? false }
@@ -100,34 +113,39 @@ struct RaceTable {
         return usable ?? Race.placeholders(count: names.count)
     }
 
-    private func line(for row: Row, titleColumns: Int, cellColumns: Int) -> StyledText {
+    private func line(for row: Row, titleColumns: Int, valueColumns: Int) -> StyledText {
         var line = StyledText.label(row.title.padded(to: titleColumns))
-        let best = row.best
-        let usualStyle: Style = best.isEmpty ? .metric : .label
+        let bestSides = row.bestSides
+        // Beside a best value, the other values get the quieter style of labels.
+        let usualStyle: Style = bestSides.isEmpty ? .metric : .label
         let tick = glyphs == .ascii ? " *" : " ✓"
 
         for (side, value) in row.values.enumerated() {
-            let isBetter = best.contains(side)
+            let isBetter = bestSides.contains(side)
             let style = isBetter ? .best : usualStyle
             let text = value.map { row.hasDecimals ? $0.withTwoDecimals : $0.whole } ?? "—"
             let mark = isBetter ? tick : "  "
-            line += .sign(" ", .label, count: cellColumns - 2 - text.columns)
+            line += .sign(" ", .label, count: valueColumns - text.columns)
             line += StyledText(text, style) + StyledText(mark, .best)
         }
 
-        if ratioColumns > 0, let a = row.values[0], let b = row.values[1], b > 0 {
-            let ratio = a / b < 100 ? (a / b).withTwoDecimals : (a / b).whole.shortened(to: 6)
-            line += .label(ratio.rightAligned(to: 6))
+        if hasRatios, let first = row.values[0], let second = row.values[1], second > 0 {
+            // With two decimals, a ratio of 100 or more would leave no space before it.
+            let ratio = first / second
+            let text = ratio < 100 ? ratio.withTwoDecimals : ratio.whole.shortened(to: ratioColumns)
+            line += .label(text.rightAligned(to: ratioColumns))
         }
         return line
     }
 
     // MARK: Metrics
 
-    private var rows: [Row] {
+    /// The rows of a table that has room for all of them.
+    private var allRows: [Row] {
         var metrics: [Metric] = [Self.medianLatency, Self.maxLatency]
         metrics += Self.stableLatencies
         metrics += [.missing, .messagesPerOperation]
+        // This cost is `settled`, which leaves it out while the first value is still spreading.
         let perValue = Row(
             title: Metric.messagesPerValue.heading,
             values: snapshots.map { $0.settled(.messagesPerValue) }, hasDecimals: true)
@@ -136,9 +154,8 @@ struct RaceTable {
         // A cluster looks fast and cheap if its values reach few nodes. So if any cluster lacks
         // values, only the row of missing values gets a tick.
         if completeSides.count < names.count {
-            for index in rows.indices {
-                rows[index].isJudged = index == metrics.firstIndex(of: .missing)
-            }
+            let rowOfMissingValues = metrics.firstIndex(of: .missing)
+            for index in rows.indices { rows[index].isJudged = index == rowOfMissingValues }
         }
         return rows
     }
@@ -153,19 +170,33 @@ struct RaceTable {
     func values(of metric: Metric) -> [Double?] {
         snapshots.map { snapshot in
             guard let value = snapshot[metric] else { return nil }
-            guard metric.isTime else { return value * metric.scale }
-
-            // A time is shown without its jitter. But after a fault, it may be the time of a
-            // repair, which is no whole number of hops.
-            guard !snapshot.disturbances.hasFaults else { return value }
-            let measured = TimeSpan.microseconds(Int64((value * 1_000).rounded()))
-            let nominal = snapshot.scenario.nominalTime(measured).inMilliseconds
-            // Reads come at any time, so a stable latency has only the jitter that exceeds a hop.
-            return Self.stableLatencies.contains(metric) ? min(value, nominal) : nominal
+            return metric.isTime
+                ? withoutJitter(milliseconds: value, of: metric, in: snapshot)
+                : value * metric.scale
         }
     }
 
-    /// The clusters that have no missing values.
+    /// Rounds a time that is close to a whole number of hops. Messages arrive slightly early or
+    /// late, so six hops of 100 ms may take 599 ms in one cluster and 603 ms in another, which
+    /// would suggest a winner where there is none.
+    private func withoutJitter(
+        milliseconds: Double, of metric: Metric, in snapshot: ClusterSnapshot
+    )
+        -> Double
+    {
+        // After a fault, the time may be that of a repair, which is no whole number of hops.
+        guard !snapshot.disturbances.hasFaults else { return milliseconds }
+
+        let measured = TimeSpan.microseconds(Int64((milliseconds * 1_000).rounded()))
+        let rounded = snapshot.scenario.nominalTime(measured).inMilliseconds
+
+        // A stable latency ends at a client's read, which can come at any time. So 599 ms may be
+        // its true value, and it is only rounded down.
+        let isMeasuredByReads = Self.stableLatencies.contains(metric)
+        return isMeasuredByReads ? min(milliseconds, rounded) : rounded
+    }
+
+    /// The sides that have no missing values.
     var completeSides: [Int] {
         snapshots.indices.filter { snapshots[$0].missingValues.isEmpty }
     }

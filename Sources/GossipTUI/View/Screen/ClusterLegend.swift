@@ -6,9 +6,12 @@ import Engine
 /// This is the section "Symbols" of the help. Each entry pairs a sample, in the style that the map
 /// gives it, with a description. Some entries appear only in the runs that can show their symbol.
 /// The *followed value* is the one value whose spread the map shows.
+///
+/// A call such as `.label("…")`, `.faint("…")` or `.sign(character, style)` creates a sample.
 struct ClusterLegend {
     private(set) var entries: [HelpOverlay.Entry] = []
     private let cluster: ClusterState
+    /// The characters that the terminal can show.
     private let glyphs: GlyphSet
     /// The map's symbols in that set of characters.
     private let signs: ClusterGlyphs
@@ -19,15 +22,20 @@ struct ClusterLegend {
         signs = ClusterGlyphs(glyphs)
         addNodes()
         addLinks()
+        addProtocolMarks()
         addMessages()
         addFaults()
     }
 
-    private mutating func add(_ label: StyledText, _ summary: String) {
-        entries.append(HelpOverlay.Entry(label: label, summary: summary))
+    /// True if the terminal has the richest set of characters, the one that includes braille.
+    private var hasAllCharacters: Bool { glyphs == .braille }
+
+    private mutating func add(_ sample: StyledText, _ meaning: String) {
+        entries.append(HelpOverlay.Entry(label: sample, summary: meaning))
     }
 
     private mutating func addNodes() {
+        // The styles `heard0` to `heard8` are the shades of a node that has the value.
         add(
             StyledText(" n1 ", .heard0) + StyledText(" n2 ", .heard8),
             "nodes that got the followed value on time, and late because of a fault")
@@ -36,13 +44,17 @@ struct ClusterLegend {
         add(.label("all -8"), "if sets do not fit: it has all values, or lacks 8")
         add(.label("…48"), "in the value sets: a row of several values, up to 48")
         add(.faint("+3 ++"), "without colours: the time of arrival, or late")
-        if cluster.realNodes != nil {
+
+        // Real nodes are the user's own programs, which run in place of simulated nodes.
+        let hasRealNodes = cluster.realNodes != nil
+        if hasRealNodes {
             add(
                 StyledText("░n1░", .informed),
                 "a node that got the value, but has not shown it yet")
             add(.sign(signs.mistake, .fail), "a node that made a mistake")
         }
-        if glyphs == .braille { add(StyledText("⁰¹²", .informed), "hop of the followed value") }
+
+        if hasAllCharacters { add(StyledText("⁰¹²", .informed), "hop of the followed value") }
         add(
             .sign("✓", .informed) + .sign("?", .suspect) + .sign("✗", .outdated),
             "a node that is considered alive, suspect or dead")
@@ -54,16 +66,17 @@ struct ClusterLegend {
     }
 
     private mutating func addLinks() {
-        let arrow = StyledText("──", .link) + .sign(signs.arrows[0], .label)
+        let arrowhead = signs.arrows[Direction.right.rawValue]
+        let arrow = StyledText("──", .link) + .sign(arrowhead, .label)
         add(arrow, "a link, and the end that receives")
         add(.faint("→n6"), "a link to n6 without a line")
         add(
             StyledText("\(signs.head(.right))n6", .useful),
             "a message on that link; a batch only lights it up")
-        if glyphs == .braille { add(.label("↺"), "a link to the node itself") }
-        add(StyledText("──", .tree) + .sign(signs.arrows[0], .tree), "the path that the value took")
+        if hasAllCharacters { add(.label("↺"), "a link to the node itself") }
+        add(StyledText("──", .tree) + .sign(arrowhead, .tree), "the path that the value took")
         add(
-            StyledText(glyphs == .braille ? "━━━" : "═══", .link),
+            StyledText(hasAllCharacters ? "━━━" : "═══", .link),
             "a link with four or more messages")
         add(StyledText("─+─", .addedLink), "a link that you added")
 
@@ -78,16 +91,24 @@ struct ClusterLegend {
                 .sign("m", .title) + .label(" p"),
                 "its mesh and its other peers, in a large cluster")
         }
+    }
 
-        // The marks that the protocol itself gives to nodes.
-        guard hasMesh || cluster.snapshot.protocolState.center != nil else { return }
-        for group in cluster.snapshot.protocolState.marking(about: nil)?.groups ?? [] {
+    /// Adds the marks that the protocol itself gives to nodes, if it has a mesh or draws its links
+    /// as a star around one node.
+    private mutating func addProtocolMarks() {
+        let protocolState = cluster.snapshot.protocolState
+        let hasStar = protocolState.center != nil
+        guard cluster.snapshot.hasMesh || hasStar else { return }
+
+        // These marks are about the whole cluster, and not about one value.
+        guard let marking = protocolState.marking(about: nil) else { return }
+        for group in marking.groups {
             add(.sign(group.mark.symbol, .metric), "a \(group.mark.meaning) node")
         }
     }
 
     private mutating func addMessages() {
-        let spreading = cluster.snapshot.scenario.broadcastProtocol
+        let broadcastProtocol = cluster.snapshot.scenario.broadcastProtocol
         let tail = "\(signs.tail)"
         add(
             StyledText("\(tail)3\(signs.head(.right))", .focus),
@@ -106,14 +127,18 @@ struct ClusterLegend {
         add(.sign(signs.emptyBatch, .label), "an empty batch")
         add(.label("(3)"), "three values queued for the next batch")
 
-        let hasControl =
+        // A protocol file, the user's own protocol in Python, may send any kind of message.
+        let maySendControlMessages =
             cluster.snapshot.runsProtocolFile
-            || spreading.traits.messages.verbs.contains { $0.purpose == .control }
-        if hasControl { add(.sign(signs.control, .label), "a control message, without values") }
-        let repair = StyledText.sign(signs.repair, .repair)
-        if let name = spreading.repair?.name {
-            add(repair, "\(name): a message, or where it arrived")
+            || broadcastProtocol.traits.messages.verbs.contains { $0.purpose == .control }
+        if maySendControlMessages {
+            add(.sign(signs.control, .label), "a control message, without values")
         }
+        if let repairName = broadcastProtocol.repair?.name {
+            add(.sign(signs.repair, .repair), "\(repairName): a message, or where it arrived")
+        }
+
+        // The nodes of a protocol file may choose their own peers, even peers that are down.
         if cluster.snapshot.hasChosenLinks {
             add(StyledText("──", .cut), "a link to a node that is down")
         }

@@ -3,26 +3,29 @@ import Drawing
 /// A view of the main screen, such as the map or the log: its panes, their layout, its keys and its
 /// footer. The user switches between the views in the row below the panes.
 ///
-/// A view is a type without instances, in a folder of its own, and is listed in `ViewKind.views`
-/// below. `ViewKind` and `PaneKind` are only names, by which the state refers to a view and a pane.
-/// `ViewState` keeps the user's place in a view.
+/// A view is a type without instances, and is listed in `ViewKind.views` below. The dashboard's
+/// state does not hold views or panes, but only their names: a `ViewKind` or a `PaneKind`. The
+/// extensions at the end of this file look up the view or the pane for a name.
 protocol DashboardView: Sendable {
+    /// The name of the view.
     static var kind: ViewKind { get }
     /// The panes that belong to the view, the main pane first. There is at least one.
     static var panes: [PaneSource] { get }
-    /// Further rows for the key table, such as the key that opens the view.
+    /// The key bindings that the view adds to the dashboard's, such as the key that opens it.
     static var keys: [KeyBinding] { get }
 
     /// Places panes in the layout's body, which has at least 20 columns and 4 rows.
     static func layOut(_ layout: inout ScreenLayout)
     /// Returns the footer's keys that matter most in this view.
     static func footer(in state: DashboardState) -> FooterKeys
-    /// Returns the action of a key that has a meaning of its own now; nil for its usual meaning.
+    /// Returns the action for a key that the view treats specially in `state`; nil to leave the key
+    /// its usual action.
     static func action(for key: Key, in state: DashboardState) -> Action?
-    /// Handles an action that has a meaning of its own in this view; otherwise returns nil.
+    /// Handles an action that the view treats specially; returns nil to leave it to the dashboard.
     static func respond(to action: Action, in state: inout DashboardState) -> ActionResult?
 }
 
+/// By default, a view shows only its main pane, and treats no key or action specially.
 extension DashboardView {
     static var keys: [KeyBinding] { [] }
 
@@ -40,7 +43,8 @@ extension DashboardView {
 /// shows.
 struct PaneSource: Sendable {
     let kind: PaneKind
-    /// Returns the name before the summary line; nil for the name of `kind`.
+    /// Returns the label for a small screen, on which the pane is reduced to one line of summary;
+    /// nil to use the name of `kind`.
     let name: @Sendable (ClusterState) -> String?
     /// Creates the pane for the current frame.
     let pane: @Sendable (DashboardState, ScreenLayout) -> any Pane
@@ -58,7 +62,8 @@ struct PaneSource: Sendable {
 // MARK: From names to views and panes
 
 extension ViewKind {
-    /// All views, in the order of their row. The first is the default.
+    /// All views, in the order in which the row below the panes lists them. The first is the
+    /// default.
     private static let views: [any DashboardView.Type] = [
         MapView.self,
         MessagesView.self,
@@ -67,7 +72,7 @@ extension ViewKind {
         LogView.self,
     ]
 
-    /// The view of this name.
+    /// The view of this name; the default view if no view has the name.
     var definition: any DashboardView.Type { Self.views.first { $0.kind == self } ?? Self.views[0] }
 
     /// The pane that has priority unless the user asks for another.
@@ -77,10 +82,12 @@ extension ViewKind {
 extension ViewKind: CaseIterable, RawRepresentable {
     static let allCases = views.map { $0.kind }
 
-    /// The views that can be opened by name. The spread, the tree along which a value travelled,
-    /// shares the map's place in the row.
+    /// The names that the user can type to open a view: those of all views, and `spread`. That name
+    /// is no view of its own. It opens the map view with the tree along which a value travelled in
+    /// place of the map.
     static let named = allCases.flatMap { $0 == .map ? [$0, .spread] : [$0] }
 
+    /// Creates the name that the user has typed; nil unless it is one of `named`.
     init?(rawValue: String) {
         self.init(named: rawValue)
         guard Self.named.contains(self) else { return nil }
@@ -88,7 +95,7 @@ extension ViewKind: CaseIterable, RawRepresentable {
 }
 
 extension PaneKind {
-    /// The recipe for the pane of this name.
+    /// The recipe for the pane of this name; that of the view's main pane if the view has none.
     var source: PaneSource {
         let sources = view.definition.panes
         return sources.first { $0.kind == self } ?? sources[0]

@@ -20,10 +20,22 @@ struct FailureBox {
 
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The width from which the box stands beside the map. A narrower box would break most code.
+    /// The width from which the box stands beside the map. In a narrower box, most lines of code
+    /// would wrap.
     private static let minColumnsBesideMap = 44
+    /// The columns of the border and the padding, on both sides together.
+    private static let borderColumns = 4
+    /// The rows of the upper and the lower border.
+    private static let borderRows = 2
+    /// The most rows for the value of one of the node's fields.
+    private static let maxRowsPerField = 2
+    /// The number of lines that are shown from the end of what the code has printed.
+    private static let printedLineCount = 3
+    /// The style of the border and the problem: that of a cut link, for its colour, usually red.
+    private static let alarmStyle = Style.cut
 
-    /// Creates the box; nil if there is no mistake. A rejected save is newer than a failed run.
+    /// Creates the box; nil if there is no mistake. If the run has failed and a save was rejected,
+    /// the box reports the save, which is newer.
     init?(_ state: DashboardState) {
         let status = state.run.cluster.fileStatus
         guard let failure = status.rejectedSave ?? status.failure else { return nil }
@@ -31,10 +43,12 @@ struct FailureBox {
         self.state = state
     }
 
-    /// The rows that the other panes give up. The map of one cluster keeps its size instead, so
-    /// that its nodes stay in their places.
+    /// The rows above the panes that the layout must keep free for the box. There are none in the
+    /// map view of a single cluster: a smaller map would move its nodes, so the box covers a part
+    /// of that view instead.
     var reservedRows: Int {
-        state.run.views.current == .map && cluster.rivals.isEmpty ? 0 : fullWidthRows
+        let showsSingleMap = state.run.views.current == .map && cluster.rivals.isEmpty
+        return showsSingleMap ? 0 : fullWidthRows
     }
 
     /// True if the code failed on an event of the run, and false if it could not be loaded.
@@ -42,22 +56,27 @@ struct FailureBox {
 
     /// The height of the box if it spans the screen; at most two fifths of the screen's.
     private var fullWidthRows: Int {
-        min(lines(columns: max(3, state.columns - 4)).count + 2, state.rows * 2 / 5)
+        // Code is indented by two columns, and needs a third for its text.
+        let textColumns = max(3, state.columns - Self.borderColumns)
+        return min(lines(columns: textColumns).count + Self.borderRows, state.rows * 2 / 5)
     }
 
     func draw(on canvas: inout Canvas, in layout: ScreenLayout) {
         let area = area(in: layout)
-        guard area.columns > 4, area.rows > 2 else { return }
-        canvas.drawBox(area, style: .cut)
+        guard area.columns > Self.borderColumns, area.rows > Self.borderRows else { return }
+        canvas.drawBox(area, style: Self.alarmStyle)
         canvas.fill(area.inner, with: .blank)
 
         // The upper edge names the file and the line, without the folder if space is tight.
         let edges = area.inset(columns: 1)
-        let lineSuffix = failure.line > 0 ? ":\(failure.line)" : ""
-        let shortPlace = "\(failure.path.pathParts.name)\(lineSuffix)"
-        let title = failure.place.columns + 2 <= edges.columns ? failure.place : shortPlace
-        canvas.writeLine(StyledText(" \(title) ", .fail), in: edges)
+        let hasLineNumber = failure.line > 0
+        let lineSuffix = hasLineNumber ? ":\(failure.line)" : ""
+        let longTitle = " \(failure.place) "
+        let shortTitle = " \(failure.path.pathParts.name)\(lineSuffix) "
+        let fitsLongTitle = failure.place.columns + 2 <= edges.columns
+        canvas.writeLine(StyledText(fitsLongTitle ? longTitle : shortTitle, .fail), in: edges)
 
+        // The lower edge says what happens next.
         let hint = hints.first { $0.columns <= edges.columns } ?? .empty
         canvas.writeLine(hint, in: edges.lowest(1))
 
@@ -65,7 +84,7 @@ struct FailureBox {
         canvas.write(lines(columns: inside.columns), in: inside)
     }
 
-    /// The next step, in ever fewer words.
+    /// The texts for the lower edge, longest first.
     private var hints: [StyledText] {
         guard hasFailedInRun else {
             return [" not loaded: the run keeps the previous code ", " not loaded "].map(
@@ -77,7 +96,7 @@ struct FailureBox {
 
     /// Returns the content, the most important lines first.
     private func lines(columns: Int) -> [StyledText] {
-        var lines = failure.problem.wrapped(to: columns, style: .cut)
+        var lines = failure.problem.wrapped(to: columns, style: Self.alarmStyle)
         if !failure.code.isEmpty {
             lines += failure.code.wrapped(to: columns - 2, style: .metric).map {
                 .label("  ") + $0
@@ -91,14 +110,15 @@ struct FailureBox {
         }
         for field in failure.fields {
             let text = "self.\(field.name) = \(field.text(names: cluster.snapshot.names))"
-            lines += text.wrapped(to: columns, style: .label).abridged(toRows: 2)
+            lines += text.wrapped(to: columns, style: .label).abridged(toRows: Self.maxRowsPerField)
         }
-        return lines + failure.printed.suffix(3).map { .label("printed ") + .metric($0) }
+        let printed = failure.printed.suffix(Self.printedLineCount)
+        return lines + printed.map { .label("printed ") + .metric($0) }
     }
 
     /// Returns the place of the box, by the first rule that applies:
     ///
-    /// 1. The rows that are reserved above the body.
+    /// 1. The `reservedRows`, above the body (the area of the panes).
     /// 2. Without a map, the bottom of the body.
     /// 3. The panes beside the map, if they are wide enough.
     /// 4. The bottom of the map, or its top if the code has failed in the run and the box would
@@ -106,23 +126,26 @@ struct FailureBox {
     private func area(in layout: ScreenLayout) -> Rect {
         let body = layout.body
         let rows = fullWidthRows
-        guard reservedRows == 0 else {
+        if reservedRows > 0 {
             return Rect(row: body.row - rows, columns: body.columns, rows: rows)
         }
         guard let map = layout.frame(of: .cluster) else { return body.lowest(rows) }
 
-        let beside = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
-        if let first = beside.first, first.columns >= Self.minColumnsBesideMap {
-            // Cover whole panes: extend the box to the next edge between two of them.
-            let neededEndRow = first.row + lines(columns: first.columns - 4).count + 2
-            let lowerEdges = beside.map { $0.endRow - 1 }
-            let endRow = lowerEdges.first { $0 >= neededEndRow } ?? body.endRow - 1
-            return body.droppingColumns(first.column).highest(endRow - body.row)
+        let framesBesideMap = layout.slots.map(\.frame).filter { $0.column == map.endColumn }
+        if let top = framesBesideMap.first, top.columns >= Self.minColumnsBesideMap {
+            // To leave no pane half covered, the box extends down to just above a pane's lower
+            // edge.
+            let textRows = lines(columns: top.columns - Self.borderColumns).count
+            let neededEndRow = top.row + textRows + Self.borderRows
+            let lowerEdgeRows = framesBesideMap.map { $0.endRow - 1 }
+            let endRow = lowerEdgeRows.first { $0 >= neededEndRow } ?? body.endRow - 1
+            return body.droppingColumns(top.column).highest(endRow - body.row)
         }
 
         let picture = ClusterPane.pictureArea(in: map.inner)
         let nodes = ClusterLayout(cluster.snapshot, columns: picture.columns, rows: picture.rows)
         let selectedNode = nodes.area(of: state.run.selection.node.index)
+        // The last row of the body lists the views, and stays visible.
         let bottom = body.highest(body.rows - 1).lowest(rows)
         let hidesSelectedNode = picture.row + selectedNode.endRow > bottom.row
         return hidesSelectedNode && hasFailedInRun ? body.highest(rows) : bottom

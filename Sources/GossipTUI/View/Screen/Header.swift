@@ -8,10 +8,10 @@ import Text
 ///  GossipTUI  grid · flood · 100 ms per link · 10 requests/s · seed 7   ▶ x0.25 speed  0:12.34
 /// ```
 ///
-/// If space is tight, parts are dropped in this order: the details of faults, the scenario from
-/// right to left, the keys for another run, the speed, the program's name, the topology. A
-/// bandwidth limit outlasts the topology, because it explains most of the latency. `HeaderPhrases`
-/// supplies the ever shorter forms of the scenario.
+/// If space is tight, parts are dropped in this order: the details of faults, the scenario's
+/// phrases from right to left, the `endNote`, the speed, the program's name, and last the
+/// *essential* phrase. That is the bandwidth limit, which explains most of the latency, or else the
+/// first phrase, usually the topology. `HeaderPhrases` supplies the shorter forms of the scenario.
 struct Header {
     let context: ActionContext
     let clock: PlaybackClock
@@ -22,25 +22,29 @@ struct Header {
 
     /// The width from which the header adds the word "speed". If the clients send a stream of
     /// values, the header also has their rate, and needs more room.
-    private var minLabelledColumns: Int { snapshot.scenario.workload.isStream ? 90 : 80 }
+    private var minColumnsForSpeedWord: Int { snapshot.scenario.workload.isStream ? 90 : 80 }
 
     func draw(on canvas: inout Canvas) {
         let width = canvas.columns
+        // A mode may have a text of its own in place of the time.
         let time = StyledText.metric(context.mode.traits.headerClock ?? cluster.now.fineClock)
         let title = StyledText("GossipTUI", .title)
         let phrases = HeaderPhrases(context)
         let essential = StyledText.label(phrases.essential)
         let gap = StyledText.label("  ")
-        let fits = { (line: StyledText) in line.columns + 2 <= width }
+        /// Returns true if `line` fits with a margin of one column on each side.
+        func fits(_ line: StyledText) -> Bool { line.columns + 2 <= width }
 
         // The right part has the time, and as much more as fits beside the title and one phrase.
         let shortLeft = title + gap + essential + gap
-        let pace = pace(isLabelled: width >= minLabelledColumns && cluster.rivals.isEmpty)
+        let hasSingleCluster = cluster.rivals.isEmpty
+        let playback = playbackText(
+            hasSpeedWord: width >= minColumnsForSpeedWord && hasSingleCluster)
         var right = time
-        if fits(shortLeft + pace + gap + time) {
-            right = pace + gap + time
-            if let ending, fits(shortLeft + ending + gap + right) {
-                right = ending + gap + right
+        if fits(shortLeft + playback + gap + time) {
+            right = playback + gap + time
+            if let endNote, fits(shortLeft + endNote + gap + right) {
+                right = endNote + gap + right
             }
         }
 
@@ -48,48 +52,57 @@ struct Header {
         let choices = phrases.choices.map { title + gap + .label($0) }
         let left = (choices + [essential]).first { fits($0 + gap + right) } ?? .empty
 
+        // On a screen no wider than the time, the time needs the margin's column too.
         let margin = width > right.columns ? 1 : 0
         canvas.write(left, column: margin, row: 0, width: left.columns)
         canvas.write(right, column: max(0, width - right.columns - margin), row: 0, width: width)
     }
 
-    /// Returns the playback state, with the speed unless the run is over.
-    private func pace(isLabelled: Bool) -> StyledText {
+    /// Returns the state of the playback, after the word "past" if the user has gone back in time.
+    private func playbackText(hasSpeedWord: Bool) -> StyledText {
         let past = cluster.isPast ? StyledText.metric("past") + .label(" ") : .empty
-        return past + playbackState(unit: isLabelled ? .label(" speed") : .empty)
+        if let stopReason { return past + stopReason }
+        return past + motionText(speedWord: hasSpeedWord ? .label(" speed") : .empty)
     }
 
-    /// Returns the reason why the run has stopped, or else how it plays: `▶ x0.25`, followed by
-    /// `unit`. The first case that matches decides. An automatic pause looks like the user's own.
-    private func playbackState(unit: StyledText) -> StyledText {
-        switch (cluster.phase, clock.playback) {
-        case _ where cluster.fileStatus.failure != nil: StyledText("error", .fail)
-        case (.finished, _): .metric("finished")
-        case _ where cluster.isFull: StyledText("value limit reached", .warning)
-        case (_, .playing) where clock.pacing == .fastForward:
-            .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + unit
-        case (_, .playing) where clock.pacing == .usual:
-            .metric("▶ \(clock.speed.label)") + (slowdownWarning ?? unit)
-        case (_, .heading(let goal)):
-            .metric(glyphs == .ascii ? ">>" : "▶▶")
-                + .label(" to \(goal.milestone?.eventName ?? goal.limit.fineClock)")
-        case (_, .playing), (_, .paused):
-            .metric("\(glyphs == .ascii ? "||" : "‖") \(clock.speed.label)") + unit
+    /// The reason why the run cannot continue; nil if it can.
+    private var stopReason: StyledText? {
+        let hasProtocolFileFailed = cluster.fileStatus.failure != nil
+        if hasProtocolFileFailed { return StyledText("error", .fail) }
+        if cluster.phase == .finished { return .metric("finished") }
+        if cluster.isFull { return StyledText("value limit reached", .warning) }
+        return nil
+    }
+
+    /// Returns how time passes, such as `▶ x0.25`, with `speedWord` after a speed.
+    private func motionText(speedWord: StyledText) -> StyledText {
+        switch (clock.playback, clock.pacing) {
+        case (.playing, .usual):
+            return .metric("▶ \(clock.speed.label)") + (slowdownWarning ?? speedWord)
+        case (.playing, .fastForward):
+            return .metric("▶▶ \(Pacing.fastForwardSpeed.label)") + speedWord
+        case (.playing, .autoPaused), (.paused, _):
+            return .metric("\(glyphs == .ascii ? "||" : "‖") \(clock.speed.label)") + speedWord
+        case (.heading(let goal), _):
+            // A step or a seek is under way, and ends at an event or at a time.
+            let destination = goal.milestone?.eventName ?? goal.limit.fineClock
+            return .metric(glyphs == .ascii ? ">>" : "▶▶") + .label(" to \(destination)")
         }
     }
 
     /// The actual speed, if the machine cannot keep up; nil if it can.
     private var slowdownWarning: StyledText? {
         guard let speed = clock.actualSpeed else { return nil }
-        let pace = speed >= 10 ? speed.whole : speed.withTwoDecimals
-        return StyledText(" actual x\(pace)", .warning)
+        let factor = speed >= 10 ? speed.whole : speed.withTwoDecimals
+        return StyledText(" actual x\(factor)", .warning)
     }
 
-    /// A note at the end of the run; nil while clients work.
-    private var ending: StyledText? {
-        switch cluster.phase {
+    /// A note towards the end of the run; nil while clients still send requests.
+    private var endNote: StyledText? {
+        let isSimulated = cluster.realNodes == nil
+        return switch cluster.phase {
         case .operating: cluster.isFull ? restartKeys : nil
-        case .recovering: .label(cluster.realNodes == nil ? "no more requests" : "last reads")
+        case .recovering: .label(isSimulated ? "no more requests" : "last reads")
         case .finished: restartKeys
         }
     }
@@ -97,7 +110,8 @@ struct Header {
     /// The keys that start another run.
     private var restartKeys: StyledText {
         let again = StyledText.key(context.keys.label(for: .run(.again)), "again")
-        guard context.refusal(of: .run(.newSeed)) == nil else { return again }
+        let allowsNewSeed = context.refusal(of: .run(.newSeed)) == nil
+        guard allowsNewSeed else { return again }
         return again + .label(" · ") + .key(context.keys.label(for: .run(.newSeed)), "new seed")
     }
 }

@@ -13,6 +13,10 @@ import Text
 /// grid · flood · 100 ms per link
 /// grid
 /// ```
+///
+/// *Dissemination* is the way in which nodes forward a new value, such as flooding, and
+/// *anti-entropy* the periodic gossip that repairs losses. A *brief* description only counts the
+/// faults, instead of naming them.
 struct HeaderPhrases {
     private let context: ActionContext
     /// The complete description.
@@ -33,8 +37,8 @@ struct HeaderPhrases {
     /// The descriptions in order of preference. Any form that explains flooding comes before the
     /// forms that do not.
     var choices: [String] {
-        let plain = [full] + abridgements(of: Self.phrases(in: context, isBrief: true))
-        let all = plain.compactMap(explainingFlood) + plain
+        let unexplained = [full] + abridgements(of: Self.phrases(in: context, isBrief: true))
+        let all = unexplained.compactMap(explainingFlood) + unexplained
         return all.filter { !$0.isEmpty }.map { $0.map(\.text).joined(separator: " · ") }
     }
 
@@ -44,22 +48,28 @@ struct HeaderPhrases {
     private static func phrases(in context: ActionContext, isBrief: Bool) -> [ScenarioPhrase] {
         let cluster = context.cluster
         let snapshot = cluster.snapshot
+
+        // Real nodes, the user's own programs, have a description of their own.
         if let real = cluster.realNodes {
             return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
         }
 
-        // Name the topology that the nodes actually use.
+        // The nodes of a protocol file may use another topology (overlay) than they were given.
         var scenario = snapshot.scenario
         let observedOverlay = snapshot.observedOverlay
         scenario.overlay = observedOverlay ?? scenario.overlay
 
-        // Unused links, a feature that is off and the default seed would only raise questions.
+        // Leave out "no anti-entropy", a topology that has no effect, and the default seed.
         var omitted: [ScenarioPhrase.Topic] = [.noRepair]
-        if snapshot.isTopologyUnused, observedOverlay == nil { omitted.append(.topology) }
+        let usesNoTopology = snapshot.isTopologyUnused && observedOverlay == nil
+        if usesNoTopology { omitted.append(.topology) }
         if scenario.seed == defaultSeed { omitted.append(.seed) }
         let kept = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
+        // The mode, such as a race, may change the phrases.
         var phrases = context.mode.behavior.headerPhrases(kept, isBrief: isBrief, in: cluster)
 
+        // `links 100 ms` becomes `100 ms per link` if all links have that latency, and the usual
+        // model of delivery.
         let network = scenario.network
         let hasUniformLinks =
             network.linkLatencies == nil && network.latency.distribution == .constant
@@ -68,7 +78,8 @@ struct HeaderPhrases {
             phrases[index].text = "\(network.latencyPhrase) per link"
         }
 
-        // The loss comes after the latency, but matters more, like any other fault.
+        // Move the loss rate before the latency, where the faults are, so that it is dropped later.
+        // The loss rate has no topic of its own: it is the first `.other` phrase after the latency.
         if network.loss > 0, let latency = phrases.firstIndex(where: { $0.topic == .latency }),
             let loss = phrases[latency...].firstIndex(where: { $0.topic == .other })
         {
@@ -78,14 +89,18 @@ struct HeaderPhrases {
         if scenario.workload.isStream {
             phrases = emphasizingLoad(in: phrases, of: scenario, isBrief: isBrief)
         }
+
+        // A scenario that selects a flawed model of an earlier release says so first.
         if let legacy = scenario.legacyPhrase {
             phrases.insert(ScenarioPhrase(.legacyModel, legacy), at: 0)
         }
         return phrases
     }
 
-    /// Moves the load next to the batches, because the dashboard may have started it by itself. If
-    /// `isBrief`, plain batches get a shorter phrase to make room.
+    /// Moves the clients' load from near the end to right after the dissemination, as `20
+    /// values/s`. The dashboard may have started that stream of values by itself, so the user
+    /// should see it even on a narrow screen. If `isBrief`, periodic batches get a shorter phrase
+    /// to make room.
     private static func emphasizingLoad(
         in original: [ScenarioPhrase], of scenario: Scenario, isBrief: Bool
     ) -> [ScenarioPhrase] {
@@ -98,9 +113,9 @@ struct HeaderPhrases {
         let rate = scenario.workload.valueRateText
         phrases.insert(ScenarioPhrase(.load, "\(rate) values/s"), at: dissemination + 1)
 
-        let spreading = scenario.broadcastProtocol
-        if isBrief, spreading.rule.floods, spreading.batchClock == .periodic,
-            case .every(let interval, sendsEmpty: false) = spreading.batching
+        let broadcastProtocol = scenario.broadcastProtocol
+        if isBrief, broadcastProtocol.rule.floods, broadcastProtocol.batchClock == .periodic,
+            case .every(let interval, sendsEmpty: false) = broadcastProtocol.batching
         {
             phrases[dissemination].text = "\(interval.spaced) batches"
         }
@@ -109,42 +124,49 @@ struct HeaderPhrases {
 
     // MARK: Shorter and longer forms
 
-    /// Returns ever shorter selections of `phrases`, by dropping phrases from the end. Before some
-    /// phrases are dropped, a shorter wording is tried. Each selection has the bandwidth, if there
-    /// is one.
+    /// Returns ever shorter selections of `phrases`, by dropping phrases from the end. Before a
+    /// phrase is dropped, its shorter wordings are tried. Each selection has the bandwidth, if
+    /// there is one, and none has the phrase for a repair that is part of the protocol.
     private func abridgements(of phrases: [ScenarioPhrase]) -> [[ScenarioPhrase]] {
         let rule = snapshot.scenario.broadcastProtocol.rule
+        let hasDissemination = !rule.sendsNothing
         let ruleName = ScenarioPhrase(.dissemination, rule.name)
         let phrases = phrases.filter { $0.topic != .ownRepair }
         let bandwidth = phrases.first { $0.topic == .bandwidth }
+        let hasBandwidthLimit = bandwidth != nil
 
         var selections: [[ScenarioPhrase]] = []
         for index in phrases.indices.reversed() {
+            let selection = Array(phrases[...index])
+            let earlier = Array(phrases[..<index])
             let last = phrases[index]
-            selections.append(Array(phrases[...index]))
-            // The shorter wordings are for protocols that do not rely on anti-entropy alone.
-            if rule.sendsNothing { continue }
+            selections.append(selection)
 
+            // If anti-entropy alone spreads the values, no phrase gets a shorter wording.
+            guard hasDissemination else { continue }
+
+            // Faults have the topic `.other`. Before a fault or the anti-entropy is dropped, try
+            // the word "gossip" in place of the anti-entropy's settings.
             if last.topic == .antiEntropy || last.topic == .other {
-                // That anti-entropy or a fault is on matters more than the settings of the gossip.
                 let gossip = ScenarioPhrase(.antiEntropy, "gossip")
-                selections.append(phrases[...index].map { $0.topic == .antiEntropy ? gossip : $0 })
-            } else if last.topic == .dissemination {
-                if bandwidth != nil {
-                    // Beside a bandwidth limit, the protocol outlasts the phrases before it.
-                    selections += [[last], [ruleName]]
-                    break
-                }
-                if let plainBatches { selections.append(Array(phrases[..<index]) + [plainBatches]) }
-                // The phrase of a protocol in rounds is long, but its name may still fit.
-                if rule.roundInterval != nil {
-                    selections.append(Array(phrases[..<index]) + [ruleName])
-                }
+                selections.append(selection.map { $0.topic == .antiEntropy ? gossip : $0 })
             }
+
+            guard last.topic == .dissemination else { continue }
+            if hasBandwidthLimit {
+                // Drop the earlier phrases, such as the topology, and keep the protocol instead.
+                selections += [[last], [ruleName]]
+                break
+            }
+            if let plainBatches { selections.append(earlier + [plainBatches]) }
+            // The phrase of a protocol that sends in rounds is long, but its name may still fit.
+            let sendsInRounds = rule.roundInterval != nil
+            if sendsInRounds { selections.append(earlier + [ruleName]) }
         }
 
         guard let bandwidth else { return selections }
-        return selections.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] } + [[bandwidth]]
+        let withBandwidth = selections.map { $0.contains(bandwidth) ? $0 : $0 + [bandwidth] }
+        return withBandwidth + [[bandwidth]]
     }
 
     /// The phrase for batches without its remark on empty batches; nil if it has no such remark.
@@ -157,26 +179,30 @@ struct HeaderPhrases {
         return scenario.phrases(isBrief: true).first { $0.topic == .dissemination }
     }
 
-    /// Returns the phrases with an explanation of flooding. Returns nil unless the cluster is as
-    /// simple as the one with which the dashboard opens, since any other has more to say.
+    /// Returns the phrases with an explanation of flooding in place of the second phrase, which
+    /// follows the topology. Returns nil unless the cluster is as simple as the one with which the
+    /// dashboard opens: other clusters need the room for their settings.
     private func explainingFlood(_ phrases: [ScenarioPhrase]) -> [ScenarioPhrase]? {
         let scenario = snapshot.scenario
-        let spreading = scenario.broadcastProtocol
-        guard spreading.rule.floods, phrases.count > 1, phrases[1].topic == .dissemination else {
+        let broadcastProtocol = scenario.broadcastProtocol
+        guard broadcastProtocol.rule.floods, phrases.count > 1, phrases[1].topic == .dissemination
+        else {
             return nil
         }
 
-        let isPlainFlood = spreading.batching == .eager && spreading.antiEntropy == nil
+        let isPlainFlood =
+            broadcastProtocol.batching == .eager && broadcastProtocol.antiEntropy == nil
+        // The nemesis is the source of random faults.
         let isUndisturbed =
             !scenario.network.hasBandwidthLimit && scenario.faults.isEmpty
             && scenario.nemesis.families.isEmpty
-        guard isPlainFlood, isUndisturbed, scenario.workload.rest != nil,
-            scenario.seed == Self.defaultSeed
+        let sendsOneValueAtATime = scenario.workload.rest != nil
+        guard isPlainFlood, isUndisturbed, sendsOneValueAtATime, scenario.seed == Self.defaultSeed
         else { return nil }
 
         var explained = phrases
         explained[1] = ScenarioPhrase(
-            .dissemination, "\(spreading.rule.name): forward to all neighbours")
+            .dissemination, "\(broadcastProtocol.rule.name): forward to all neighbours")
         return explained
     }
 }

@@ -4,10 +4,12 @@ import Engine
 /// The help for a beginner, which follows the main keys: how to use the arrows and the mouse, and
 /// some commands to type.
 extension HelpOverlay {
-    /// The two sections of the first page that are not rows of the key table.
+    /// The two sections for a beginner. Unlike the lists of keys, they are written by hand.
     var firstSteps: [Section] { [nodesAndMouse, exampleCommands] }
 
     private var nodesAndMouse: Section {
+        // The keys that move the selection, usually `←↑↓→`. `keys.watching` has the bindings of the
+        // main screen, which the user may have changed.
         let arrows = [Direction.left, .up, .down, .right].compactMap { direction in
             let binding = state.keys.watching.first { $0.action == .selection(.move(direction)) }
             return binding?.keys.first?.label
@@ -26,16 +28,22 @@ extension HelpOverlay {
 
     private var exampleCommands: Section {
         let context = state.context
+        // `typing` puts the key that opens the command line before a command.
         var rows = [
             (context.partitionExample, "cut nodes off"),
             (context.typing("cut n1|n2"), "cut one link"),
             (context.typing("heal"), "end all cuts"),
             (context.typing("latency 200"), "change a setting"),
         ]
-        if context.refusal(of: .cluster(.cycleBatchInterval)) == nil {
+
+        // A refusal is the reason why an action is not possible in this run. The key for batches
+        // stands for all changes of the protocol here.
+        let canChangeProtocol = context.refusal(of: .cluster(.cycleBatchInterval)) == nil
+        if canChangeProtocol {
             rows.append((context.typing("gossip-mode none"), "switch gossip off"))
         }
-        if context.refusal(of: .run(.reset)) == nil {
+        let canReset = context.refusal(of: .run(.reset)) == nil
+        if canReset {
             rows.append((context.typing("reset"), "back to the opening cluster"))
         }
         return section("Commands to type", rows)

@@ -4,26 +4,30 @@ import Text
 
 /// The content of the help: which sections it has, and which of their entries a search finds.
 extension HelpOverlay {
-    /// The key bindings that currently apply, by group, followed by the words and the legend. A
-    /// search also covers the commands.
+    /// The sections, with the entries that match the search if one is open.
     ///
-    /// The layout of the first page relies on the order: the main keys, the two `firstSteps`, and
-    /// then the other groups of keys.
+    /// The layout of the help relies on the order: the main keys, the two `firstSteps`, and then
+    /// the other groups of keys.
     var sections: [Section] {
+        let isSimulated = state.run.cluster.realNodes == nil
+        let isSearching = search != nil
+
         var all = keySections
+        // The first group has the main keys.
         all.insert(contentsOf: firstSteps, at: 1)
         all.append(Section(heading: "Words", entries: Self.words))
-        if state.run.cluster.realNodes == nil { all.append(challenge) }
+        if isSimulated { all.append(challenge) }
         all.append(legend)
-        if search != nil { all.append(commands) }
+        if isSearching { all.append(commands) }
 
         let found = all.map(matches(in:)).filter { !$0.entries.isEmpty }
         return found.isEmpty ? [Section(heading: "No matches.", entries: [])] : found
     }
 
-    /// A section for each group of the key table.
+    /// A section for each group of key bindings, with the keys that currently apply.
     private var keySections: [Section] {
         let inapplicableActions = state.context.inapplicableActions
+        // `watching` has the keys of the main screen.
         let bindings = (keys.watching + keys.partitionMenu).filter {
             !inapplicableActions.contains($0.action) && !$0.keys.isEmpty
         }
@@ -37,6 +41,8 @@ extension HelpOverlay {
         }
     }
 
+    /// Returns the name of a group. The keys of the partition menu work only while it is open, so
+    /// their heading also says how to get there.
     private func heading(of group: KeyBinding.Group) -> String {
         guard group == .partition else { return group.rawValue }
         let menuKey = keys.label(for: .cluster(.openPartitionMenu))
@@ -44,12 +50,14 @@ extension HelpOverlay {
         return "\(group.rawValue), after \(menuKey) or \(cutKey)"
     }
 
-    /// Returns other names of the action: in the footer, in a configuration file, and as a command.
+    /// Returns more words by which a search finds a key: its word in the footer, and its name in a
+    /// configuration file. The keys that skip time are also found by `seek`, the similar command.
     private static func keywords(for binding: KeyBinding) -> String {
         let command: String? = if case .time(.skip) = binding.action { "seek" } else { nil }
         return [binding.footer, binding.name, command].compactMap(\.self).joined(separator: " ")
     }
 
+    /// The way to try the Fly.io broadcast challenge, an exercise that limits latency and messages.
     private var challenge: Section {
         let menuKey = StyledText(keys.label(for: .menu(.open)), .key)
         let summary =
@@ -65,13 +73,14 @@ extension HelpOverlay {
 
     /// The commands and their arguments.
     private var commands: Section {
-        let entries = TypedCommand.all.map { word -> Entry in
-            let arguments =
-                word.choices.isEmpty ? (word.example ?? "") : word.choices.joined(separator: ", ")
-            return Entry(label: StyledText(word.name, .key), summary: arguments)
+        let entries = TypedCommand.all.map { command -> Entry in
+            let choices = command.choices.joined(separator: ", ")
+            let arguments = command.choices.isEmpty ? (command.example ?? "") : choices
+            return Entry(label: StyledText(command.name, .key), summary: arguments)
         }
+        let openCommandLine = Action.input(.type(""))
         return Section(
-            heading: "Commands, after \(keys.label(for: .input(.type(""))))", entries: entries)
+            heading: "Commands, after \(keys.label(for: openCommandLine))", entries: entries)
     }
 
     // MARK: Searching

@@ -14,8 +14,16 @@ import Text
 struct HelpOverlay {
     let state: DashboardState
 
-    /// The narrowest margin, in columns, in which the panes stay visible beside the help.
+    /// The fewest columns beside the help in which the panes behind it stay visible.
     private static let narrowestMargin = 8
+
+    /// The least and the greatest width of a column of text.
+    private static let minTextWidth = 12
+    private static let maxTextWidth = 52
+
+    /// The least room inside the frame for two and for three columns of text.
+    private static let minRoomForTwoColumns = 70
+    private static let minRoomForThreeColumns = 116
 
     /// The room between two columns of text.
     private static let gap = 2
@@ -32,7 +40,7 @@ struct HelpOverlay {
         var keywords = ""
     }
 
-    /// A section as lines of text, which are never divided between two columns.
+    /// A section as lines of text. A block is never divided between two columns.
     private typealias Block = [StyledText]
 
     /// The whole help in columns of text, which may be longer than the screen.
@@ -55,15 +63,18 @@ struct HelpOverlay {
     func draw(on canvas: inout Canvas, skipping skipped: Int = 0) {
         guard let page = page(in: canvas.bounds) else { return }
 
-        let title = title(isLong: page.framedHeight > canvas.rows)
-        let textColumns = page.texts.count * (page.width + Self.gap) + 2
-        let columns = max(textColumns, min(canvas.columns, title.columns + 6))
+        // The box is as wide as its text, or as its title if that is wider. The text has a border
+        // and a space on each side, and no gap after its last column.
+        let title = title(canScroll: page.framedHeight > canvas.rows)
+        let columnsForText = page.texts.count * (page.width + Self.gap) - Self.gap + 4
+        let columnsForTitle = min(canvas.columns, title.columns + 6)
+        let columns = max(columnsForText, columnsForTitle)
         let rows = min(canvas.rows, page.framedHeight)
         let box = Rect(
             column: (canvas.columns - columns) / 2, row: (canvas.rows - rows) / 2,
             columns: columns, rows: rows)
 
-        // Next to the edge of the screen, only a strip of the panes would be left.
+        // A narrow margin would show only scraps of the panes behind the help, so it is cleared.
         if box.column < Self.narrowestMargin { canvas.fill(canvas.bounds, with: .blank) }
         canvas.drawFrame(box, title: title)
 
@@ -74,8 +85,8 @@ struct HelpOverlay {
         }
     }
 
-    private func title(isLong: Bool) -> String {
-        let scrolling = isLong ? ", ↑ ↓ scroll" : ""
+    private func title(canScroll: Bool) -> String {
+        let scrolling = canScroll ? ", ↑ ↓ scroll" : ""
         guard let search else {
             return "help ── \(keys.label(for: .close)) closes, / searches\(scrolling)"
         }
@@ -95,20 +106,20 @@ struct HelpOverlay {
         let room = screen.inner
         let columnCount =
             switch room.columns {
-            case 116...: 3
-            case 70...: 2
+            case Self.minRoomForThreeColumns...: 3
+            case Self.minRoomForTwoColumns...: 2
             default: 1
             }
-        let width = min(52, (room.columns - Self.gap * columnCount) / columnCount)
-        guard width >= 12, room.rows >= 1 else { return nil }
+        let width = min(Self.maxTextWidth, (room.columns - Self.gap * columnCount) / columnCount)
+        guard width >= Self.minTextWidth, room.rows >= 1 else { return nil }
 
         let blocks: [Block] = sections.map { section in
             [StyledText(section.heading, .title)] + Self.lines(of: section.entries, width: width)
         }
-        let hasFirstPage = columnCount > 1 && search == nil
+        let isSearching = search != nil
         let texts =
-            hasFirstPage
-            ? Self.withFirstPage(blocks, over: columnCount)
+            columnCount > 1 && !isSearching
+            ? Self.withBasicsOnTop(blocks, over: columnCount)
             : Self.balanced(blocks, over: columnCount)
         return HelpPage(texts: texts, width: width)
     }
@@ -116,26 +127,38 @@ struct HelpOverlay {
     /// Returns the entries in lines of at most `width` columns, with their summaries aligned.
     static func lines(of entries: [Entry], width: Int) -> [StyledText] {
         let indent = (entries.map(\.label.columns).max() ?? 0) + 2
-        return entries.flatMap { entry in
-            entry.summary.wrapped(to: width - indent, style: .plain).enumerated().map { row, line in
-                (row == 0 ? entry.label : .empty).padded(to: indent, style: .plain) + line
+        var lines: [StyledText] = []
+        for entry in entries {
+            let summaryLines = entry.summary.wrapped(to: width - indent, style: .plain)
+            for (row, summaryLine) in summaryLines.enumerated() {
+                let label = row == 0 ? entry.label : .empty
+                lines.append(label.padded(to: indent, style: .plain) + summaryLine)
             }
         }
+        return lines
     }
 
-    /// Distributes the blocks over two or three columns, so that even a low screen begins with the
-    /// main keys, and beside them the two sections of `firstSteps`. The other blocks follow below.
-    private static func withFirstPage(_ blocks: [Block], over count: Int) -> [[StyledText]] {
+    /// Distributes the blocks over two or three columns, so that a beginner finds the basics
+    /// without scrolling. It relies on the order of `sections`. These are the blocks in three
+    /// columns:
+    ///
+    ///     0 main keys    1 nodes and mouse     3 next group of keys     the tops
+    ///                    2 commands to type
+    ///     4, 5, …        …                     …                        the rest, balanced
+    private static func withBasicsOnTop(_ blocks: [Block], over count: Int) -> [[StyledText]] {
         let mainKeys = blocks[0]
         let firstSteps = blocks[1] + [.empty] + blocks[2]
         let nextKeys = blocks[3]
         let tops = [mainKeys, firstSteps, nextKeys].prefix(count)
+        // A blank line follows the longest top.
         let topHeight = tops.map(\.count).reduce(0, max) + 1
 
         // The tops have used one block for each column, and one more in the second.
-        let rests = balanced(Array(blocks[(count + 1)...]), over: count)
-        // With few blocks, `rests` has fewer columns than `tops`.
-        return zip(tops, rests + [[]]).map { top, rest in
+        let usedCount = count + 1
+        let rests = balanced(Array(blocks[usedCount...]), over: count)
+        // With few blocks, `rests` lacks a column. An empty column keeps `zip` from dropping a top.
+        let emptyColumn: [StyledText] = []
+        return zip(tops, rests + [emptyColumn]).map { top, rest in
             top + Array(repeating: .empty, count: topHeight - top.count) + rest
         }
     }

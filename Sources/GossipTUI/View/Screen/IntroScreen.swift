@@ -6,16 +6,23 @@ import Text
 struct IntroScreen {
     let state: DashboardState
 
+    /// The least height at which the caption has the legend above it, and the keys below it.
+    private static let minRowsForLegendAndKeys = 12
+    /// The rows of the legend, the keys, and a blank line before the keys.
+    private static let legendAndKeyRows = 3
+
     func draw(on canvas: inout Canvas) {
         let screen = canvas.bounds
+
+        // The text stands at the bottom, with a margin of two columns on each side.
         let caption = Intro.caption(for: state.run.cluster.snapshot).wrapped(
             to: max(1, canvas.columns - 4))
-        // With enough room, there are three more lines: the legend above the caption, and a blank
-        // line and the keys below it.
-        let hasLegendAndKeys = canvas.rows >= 12
-        let textRow = canvas.rows - caption.count - (hasLegendAndKeys ? 3 : 0)
-        let pictureArea = screen.highest(textRow)
+        let hasLegendAndKeys = canvas.rows >= Self.minRowsForLegendAndKeys
+        let textRows = caption.count + (hasLegendAndKeys ? Self.legendAndKeyRows : 0)
+        let firstTextRow = canvas.rows - textRows
 
+        // The map takes the rest, and shows when the newest value has reached each node.
+        let pictureArea = screen.highest(firstTextRow)
         var pane = MapView.map(of: state)
         pane.focus = state.run.cluster.snapshot.recentValues.last
         pane.arrivals = state.run.cluster.details.arrivals
@@ -27,7 +34,7 @@ struct IntroScreen {
             lines = [legend] + lines + [.empty, .faint(IntroMode.keysText)]
         }
         for (offset, line) in lines.enumerated() {
-            canvas.write(line, centeredIn: screen.line(textRow + offset))
+            canvas.write(line, centeredIn: screen.line(firstTextRow + offset))
         }
     }
 }

@@ -5,15 +5,17 @@ import Engine
 /// link n1 and n7`. `NoticeLine` shows it.
 ///
 /// With the mouse, the user drags from one node to another. With keys, the user marks a node as
-/// `Selection.linkStart`, selects the other node, and presses the key again.
+/// `Selection.linkStart`, selects the other node, and presses the key again. In some puzzles, the
+/// same gestures choose a message to drop instead, by its sender and its receiver.
 struct LinkPrompt {
     let selection: Selection
     @Indirect var snapshot: ClusterSnapshot
-    /// The effect that a finished link has in the current mode.
+    /// The effect of the gesture in the current mode: `.link` adds or removes a link, `.cutOrLink`
+    /// also cuts or heals the topology's own links, and `.drop` drops a message.
     let meaning: ModeTraits.Drag
     let keys: KeyMap
-    /// False while a popup takes the keys.
-    let hasKeys: Bool
+    /// False while a popup is open, which gets the key presses instead.
+    let acceptsKeys: Bool
 
     private var drag: Selection.Drag { selection.drag }
 
@@ -21,7 +23,7 @@ struct LinkPrompt {
     var text: String? {
         if meaning == .drop { return dropPrompt }
         if let source = drag.node, isDragging { return mousePrompt(from: source) }
-        if let start = selection.linkStart, hasKeys { return keyPrompt(from: start) }
+        if let start = selection.linkStart, acceptsKeys { return keyPrompt(from: start) }
         return nil
     }
 
@@ -38,6 +40,8 @@ struct LinkPrompt {
         guard snapshot.hasLink(between: source, and: target) else {
             return "release to link \(ends)"
         }
+
+        // A link that the user has added is removed, and not cut.
         let removesLink =
             meaning == .link || snapshot.overlay.hasAddedLink(between: source, and: target)
         return removesLink
@@ -60,12 +64,15 @@ struct LinkPrompt {
     /// The instruction while the user chooses a message to drop in a puzzle, by its sender and its
     /// receiver; nil if no sender has been chosen.
     private var dropPrompt: String? {
-        guard let source = isDragging ? drag.node : selection.linkStart else { return nil }
-        let target = isDragging ? (drag.target ?? source) : selection.node
-        let start = "the first message from \(snapshot.names[source])"
-        guard target != source else { return "\(start): choose its receiver" }
+        let chosenSender = isDragging ? drag.node : selection.linkStart
+        guard let source = chosenSender else { return nil }
+        let chosenReceiver = isDragging ? drag.target : selection.node
+        let message = "the first message from \(snapshot.names[source])"
+        guard let target = chosenReceiver, target != source else {
+            return "\(message): choose its receiver"
+        }
 
         let verb = isDragging ? "release" : "press \(keys.label(for: .message(.alter(.drop))))"
-        return "\(verb) to drop or restore \(start) to \(snapshot.names[target])"
+        return "\(verb) to drop or restore \(message) to \(snapshot.names[target])"
     }
 }

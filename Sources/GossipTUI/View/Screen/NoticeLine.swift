@@ -8,20 +8,27 @@ struct NoticeLine {
     /// The parts of `text` that begin their own lines if it needs several; empty for none.
     var paragraphs: [String] = []
 
-    /// Draws the notice so that its last line is in `row`.
+    /// The blank columns that a notice of one line clears: one before it, and two after it.
+    private static let marginColumns = 3
+
+    /// Draws the notice so that its last line is in `row`, which it may share with the timeline.
     ///
-    /// `clearColumns` are the widths that a notice of one line can cover without cutting a word of
-    /// the timeline: at least the label before the line, and at most up to the words after it. A
-    /// wider notice clears the whole row.
+    ///      timeline ◀━━━━━━━━━━━━━━━━━━━━━━━━━━┃▶ live
+    ///     └────────┘ clearColumns.lowerBound
+    ///     └────────────────────────────────────┘ clearColumns.upperBound
+    ///
+    /// A notice of one line clears a width within `clearColumns`, so that it cuts no word of the
+    /// timeline in half. A notice that is wider than that clears the whole row.
     func draw(on canvas: inout Canvas, endingAt row: Int, clearColumns: ClosedRange<Int>) {
         let width = max(0, canvas.columns - 1)
-        let parts = text.columns > width && paragraphs.count > 1 ? paragraphs : [text]
+        let splitsIntoParagraphs = text.columns > width && paragraphs.count > 1
+        let parts = splitsIntoParagraphs ? paragraphs : [text]
         let lines = parts.flatMap { $0.wrapped(to: width, style: .notice) }
 
         let rows = min(lines.count, max(1, canvas.rows / 2))
         var area = canvas.bounds.highest(row + 1).lowest(rows)
         if lines.count == 1 {
-            let columnsWithMargins = lines[0].columns + 3
+            let columnsWithMargins = lines[0].columns + Self.marginColumns
             if columnsWithMargins <= clearColumns.upperBound {
                 area = area.leftmost(max(columnsWithMargins, clearColumns.lowerBound))
             }
@@ -37,10 +44,11 @@ struct NoticeLine {
         if let notice = state.notice.text { return notice }
 
         let run = state.run
-        guard run.selection.linkDraft != nil else { return nil }
+        let isDrawingLink = run.selection.linkDraft != nil
+        guard isDrawingLink else { return nil }
         return LinkPrompt(
             selection: run.selection, snapshot: run.cluster.snapshot, meaning: run.mode.traits.drag,
-            keys: state.keys, hasKeys: !state.input.popup.isOpen
+            keys: state.keys, acceptsKeys: !state.input.popup.isOpen
         ).text
     }
 }

@@ -2,7 +2,8 @@ import Drawing
 import Engine
 
 /// The outcome of a judged run, below the header in every view: in one line, or for a projector in
-/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason.
+/// large letters. Each `Outcome` has a word, such as `3d NOT PASSED`, and a reason. A run is judged
+/// if its nodes are real programs, or if it takes a challenge, an exercise with a name such as 3d.
 ///
 /// ```
 ///  challenge  3d NOT PASSED  77.6 msgs/op, limit 30
@@ -14,21 +15,27 @@ struct OutcomeBar {
     /// A key that is useful after this outcome; omitted if there is no room.
     var hint: StyledText?
 
+    /// The rows of the large letters, and a row for the reasons below them.
     private static let largeRows = LargeText.rows + 1
+    /// The least height of a screen that has the bar.
+    private static let minScreenRows = 10
 
-    /// Returns the rows that the bar takes; 0 if the run has no outcome.
+    /// Returns the rows that the bar takes; 0 if the run has no outcome, or the screen is too low.
     static func rows(for state: DashboardState) -> Int {
-        guard state.hasOutcome, state.rows >= 10 else { return 0 }
+        guard state.hasOutcome, state.rows >= minScreenRows else { return 0 }
         return LargeText.isOn(in: state) ? largeRows : 1
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard !outcomes.isEmpty, area.rows > 0 else { return }
-        guard area.rows >= Self.largeRows else {
-            let line = withHint(line(within: area.columns - 2), within: area.columns - 2)
-            return canvas.writeLine(line, in: area.inset(columns: 1))
+        if area.rows >= Self.largeRows {
+            drawLarge(on: &canvas, in: area)
+        } else {
+            // The line has a margin of one column on each side.
+            let width = area.columns - 2
+            let line = withHint(line(within: width), within: width)
+            canvas.writeLine(line, in: area.inset(columns: 1))
         }
-        drawLarge(on: &canvas, in: area)
     }
 
     /// Draws the outcomes side by side in large letters, each above its reason.
@@ -37,9 +44,10 @@ struct OutcomeBar {
         for (index, outcome) in outcomes.enumerated() {
             let part = area.droppingColumns(index * width).leftmost(width).inset(columns: 1)
             LargeText(outcome.word).draw(
-                on: &canvas, in: part, style: outcome.status.letters)
+                on: &canvas, in: part, style: outcome.status.largeLetterStyle)
             let reason = StyledText.metric(outcome.reason)
-            let line = index == outcomes.count - 1 ? withHint(reason, within: part.columns) : reason
+            let isLast = index == outcomes.count - 1
+            let line = isLast ? withHint(reason, within: part.columns) : reason
             canvas.writeLine(line, in: part.line(LargeText.rows))
         }
     }
@@ -49,7 +57,9 @@ struct OutcomeBar {
     /// 1. With the heading, and with or without padding around the words.
     /// 2. Without the heading, with padding. A single outcome is never shortened further.
     /// 3. Without padding, and with ever fewer reasons, which are dropped from the last to the
-    ///    first.
+    ///    first. If nothing fits, the result is the words alone.
+    ///
+    /// The padding is a space on each side of a word, inside its coloured background.
     private func line(within columns: Int) -> StyledText {
         let padded = line(reasonCount: outcomes.count, padding: " ")
         if !heading.isEmpty {
@@ -62,14 +72,17 @@ struct OutcomeBar {
 
         if outcomes.count <= 1 || padded.columns <= columns { return padded }
 
-        let shorter = (0...outcomes.count).reversed().map { line(reasonCount: $0, padding: "") }
-        return shorter.first { $0.columns <= columns } ?? shorter[outcomes.count]
+        for reasonCount in (1...outcomes.count).reversed() {
+            let shorter = line(reasonCount: reasonCount, padding: "")
+            if shorter.columns <= columns { return shorter }
+        }
+        return line(reasonCount: 0, padding: "")
     }
 
     /// Returns the words of all outcomes, and the reasons of the first `reasonCount`.
     private func line(reasonCount: Int, padding: String) -> StyledText {
         let parts = outcomes.enumerated().map { index, outcome -> StyledText in
-            let word = StyledText(padding + outcome.word + padding, outcome.status.badge)
+            let word = StyledText(padding + outcome.word + padding, outcome.status.badgeStyle)
             return .joining([word, .label(index < reasonCount ? outcome.reason : "")], by: " ")
         }
         return .joining(parts, by: "  " + padding)
@@ -83,9 +96,12 @@ struct OutcomeBar {
     }
 }
 
+/// The styles of an outcome: neutral while it is open, and then good or bad. The good and bad
+/// styles are borrowed from the map for their colours, which are usually green and red.
 extension LimitStatus {
-    /// The style of large letters; underlines would run through them.
-    fileprivate var letters: Style {
+    /// The style of large letters. It avoids `.fail`, which is underlined on a screen without
+    /// colours: a large letter has several rows, so the underlines would run through it.
+    fileprivate var largeLetterStyle: Style {
         switch self {
         case .unmeasured: .metric
         case .kept: .informed
@@ -94,7 +110,7 @@ extension LimitStatus {
     }
 
     /// The style of a word on a coloured background.
-    fileprivate var badge: Style {
+    fileprivate var badgeStyle: Style {
         switch self {
         case .unmeasured: .selected
         case .kept: .holder

@@ -5,7 +5,7 @@ import Text
 /// A part of the screen with a title, such as the log. `Screen` draws the frame and the title, and
 /// lets the pane fill the inside. If `ScreenLayout` has no room for a frame, it shows the summary.
 protocol Pane {
-    /// The name and, after ` ── `, a description.
+    /// The name and, after ` ── `, an optional description: `path to n5 ── value 3`.
     var title: String { get }
     /// Returns the title, shortened to `columns` if possible.
     func title(within columns: Int) -> String
@@ -19,6 +19,8 @@ extension Pane {
     func title(within columns: Int) -> String { title }
 }
 
+/// The map of the cluster is declared in the module `Drawing`, which does not know `Pane`. It
+/// already has a title, draws itself, and has its `summary` as a plain string.
 extension ClusterPane: Pane {
     func summary(within columns: Int) -> StyledText { .label(summary.shortened(to: columns)) }
 }

@@ -2,7 +2,8 @@ import Drawing
 import Text
 
 /// The menu of parameters and their values, one per line. The selected line also shows the previous
-/// and next values.
+/// and next values, and warns if a change restarts the run. `ParameterMenu` has the content; this
+/// type draws it, and finds the line under a click.
 ///
 /// ```
 /// ╭ menu ── ↑ ↓ choose  ← → change  Enter: type ───────────╮
@@ -15,9 +16,13 @@ struct ParameterMenuBox {
     /// The whole area, border included.
     let area: Rect
 
+    /// The width of the first column, which names the groups, such as `network`.
     private static let groupColumns = 11
+    /// The smallest box that is drawn at all.
+    private static let minColumns = 8
+    private static let minRows = 3
     /// The minimum inner width for showing the names of groups.
-    private static let fullColumns = 52
+    private static let minColumnsForGroups = 52
 
     /// Creates the menu at the lower edge of `area`, as tall as its content if that fits.
     init(_ menu: ParameterMenu, in area: Rect) {
@@ -26,20 +31,26 @@ struct ParameterMenuBox {
     }
 
     func draw(on canvas: inout Canvas) {
-        guard area.columns >= 8, area.rows >= 3 else { return }
+        guard area.columns >= Self.minColumns, area.rows >= Self.minRows else { return }
         canvas.drawFrame(area, title: "menu ── ↑ ↓ choose  ← → change  Enter: type")
-        let shown = shown
+        let visible = visibleParameters
+
         // Arrows in the border indicate more lines above or below.
-        if shown.first != menu.rows.first {
-            canvas[area.endColumn - 3, area.row] = Cell(glyph: "↑", style: .key)
+        let arrowColumn = area.endColumn - 3
+        if visible.first != menu.rows.first {
+            canvas[arrowColumn, area.row] = Cell(glyph: "↑", style: .key)
         }
-        if shown.last != menu.rows.last {
-            canvas[area.endColumn - 3, area.endRow - 1] = Cell(glyph: "↓", style: .key)
+        if visible.last != menu.rows.last {
+            canvas[arrowColumn, area.endRow - 1] = Cell(glyph: "↓", style: .key)
         }
 
         // A group is named only on the first of its visible lines.
-        let lines = zip(shown, [""] + shown.map(\.group)).map { parameter, groupAbove in
-            line(for: parameter, of: parameter.group == groupAbove ? "" : parameter.group)
+        var lines: [StyledText] = []
+        var groupAbove = ""
+        for parameter in visible {
+            let startsGroup = parameter.group != groupAbove
+            lines.append(line(for: parameter, groupLabel: startsGroup ? parameter.group : ""))
+            groupAbove = parameter.group
         }
         canvas.write(lines, in: PaneFrame.inside(of: area))
     }
@@ -47,37 +58,43 @@ struct ParameterMenuBox {
     /// Returns the parameter at `point`; nil if there is none.
     func parameter(at point: Point) -> Parameter? {
         guard area.inner.contains(point) else { return nil }
-        return shown.dropFirst(point.row - area.inner.row).first
+        return visibleParameters.dropFirst(point.row - area.inner.row).first
     }
 
     /// The parameters that fit, centred on the selected parameter.
-    private var shown: ArraySlice<Parameter> {
+    private var visibleParameters: ArraySlice<Parameter> {
         let all = menu.rows
-        let rows = min(max(0, area.rows - 2), all.count)
-        let chosen = all.firstIndex(of: menu.selected) ?? 0
-        let first = min(max(0, chosen - rows / 2), all.count - rows)
-        return all[first..<first + rows]
+        let count = min(max(0, area.rows - 2), all.count)
+        let selectedIndex = all.firstIndex(of: menu.selected) ?? 0
+        let first = min(max(0, selectedIndex - count / 2), all.count - count)
+        return all[first..<first + count]
     }
 
-    /// The columns for names and a space; fewer if values would have no room.
-    private var nameColumns: Int { area.columns >= 30 ? 21 : max(6, area.columns - 14) }
+    /// The columns for a parameter's name and a space. A narrow box shortens the names, so that the
+    /// values keep some room.
+    private var nameColumns: Int {
+        let isNarrow = area.columns < 30
+        guard isNarrow else { return 21 }
+        let columnsForBorderAndValue = 14
+        return max(6, area.columns - columnsForBorderAndValue)
+    }
 
     /// Returns the line of a parameter: its group, its name, and its value or the reason why it is
     /// inactive.
-    private func line(for parameter: Parameter, of group: String) -> StyledText {
-        let isChosen = parameter == menu.selected
+    private func line(for parameter: Parameter, groupLabel: String) -> StyledText {
+        let isSelected = parameter == menu.selected
         let inactiveReason = menu.inactiveReason(of: parameter)
 
-        let hasGroups = area.columns - 4 >= Self.fullColumns
-        let lead = hasGroups ? StyledText.faint(group.padded(to: Self.groupColumns)) : .empty
+        let hasGroups = PaneFrame.inside(of: area).columns >= Self.minColumnsForGroups
+        let group = hasGroups ? StyledText.faint(groupLabel.padded(to: Self.groupColumns)) : .empty
         let usualStyle: Style = inactiveReason == nil ? .label : .faint
         let name = StyledText(
-            parameter.label.shortened(to: nameColumns - 1), isChosen ? .selected : usualStyle)
-        let start = lead + name.padded(to: nameColumns)
+            parameter.label.shortened(to: nameColumns - 1), isSelected ? .selected : usualStyle)
+        let start = group + name.padded(to: nameColumns)
 
         if let inactiveReason { return start + .faint(inactiveReason) }
         let value = StyledText.metric(menu.phrase(of: parameter))
-        guard isChosen else { return start + value }
+        guard isSelected else { return start + value }
 
         let previous = neighboringValue(of: parameter, step: -1).map { "\($0) " } ?? ""
         let next = neighboringValue(of: parameter, step: 1).map { " \($0)" } ?? ""
@@ -92,6 +109,7 @@ struct ParameterMenuBox {
         guard let value = parameter.value(step, after: menu.value(of: parameter)) else {
             return nil
         }
+        // A neighbouring topology is described like the current one. Other values appear as typed.
         return parameter == .topology ? parameter.phrase(for: value) : value
     }
 }

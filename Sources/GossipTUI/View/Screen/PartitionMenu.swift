@@ -11,21 +11,39 @@ struct PartitionMenu {
     /// The whole area, border included.
     let area: Rect
     private let lines: [StyledText]
-    /// The columns from one entry with its description to the next; nil if there is only room for
-    /// short entries.
-    private let entryColumns: Int?
+    private let arrangement: Arrangement
+
+    private enum Arrangement {
+        /// `entryColumns` is the width of a cell: the widest entry and the gap after it.
+        case grid(entryColumns: Int)
+        case packed
+    }
+
+    /// The columns of the border and the padding, on both sides together.
+    private static let borderColumns = 4
+    /// The rows of the upper and the lower border.
+    private static let borderRows = 2
     /// The columns between entries on the same line.
     private static let gap = 2
 
     /// Places the menu at the lower edge of `area`, with as many entries on a line as fit.
     init(bindings: [KeyBinding], in area: Rect) {
         self.bindings = bindings
-        let columns = area.columns - 4
+        let columns = area.columns - Self.borderColumns
         let grid = Self.grid(bindings, within: columns)
-        let gridFits = grid.lines.count + 2 <= area.rows
-        entryColumns = gridFits ? grid.entryColumns : nil
-        lines = gridFits ? grid.lines : Self.packed(bindings, within: columns)
-        self.area = area.lowest(lines.count + 2)
+        if grid.lines.count + Self.borderRows <= area.rows {
+            arrangement = .grid(entryColumns: grid.entryColumns)
+            lines = grid.lines
+        } else {
+            arrangement = .packed
+            lines = Self.packed(bindings, within: columns)
+        }
+        self.area = area.lowest(lines.count + Self.borderRows)
+    }
+
+    /// Returns the number of the grid's cells on a line. The last cell needs no gap after it.
+    private static func entriesPerLine(entryColumns: Int, within columns: Int) -> Int {
+        max(1, (columns + gap) / entryColumns)
     }
 
     /// Returns the entries with their descriptions, row by row, in cells as wide as the widest.
@@ -38,7 +56,7 @@ struct PartitionMenu {
                 + StyledText("  \($0.summary)", .plain)
         }
         let entryColumns = (entries.map(\.columns).max() ?? 0) + gap
-        let perLine = max(1, (columns + gap) / entryColumns)
+        let perLine = entriesPerLine(entryColumns: entryColumns, within: columns)
 
         var lines: [StyledText] = []
         for first in stride(from: 0, to: entries.count, by: perLine) {
@@ -62,7 +80,8 @@ struct PartitionMenu {
 
     /// Draws the menu. Its title offers `command`, with which the user chooses the nodes.
     func draw(on canvas: inout Canvas, command: String) {
-        guard area.columns >= 6, area.rows >= 3 else { return }
+        let hasRoomForText = area.columns >= Self.borderColumns + 2 && area.rows > Self.borderRows
+        guard hasRoomForText else { return }
         let title = "partitions ── or type \(command)"
         let fits = title.columns <= PaneFrame.titleColumns(in: area)
         canvas.drawFrame(area, title: fits ? title : "partitions")
@@ -72,12 +91,12 @@ struct PartitionMenu {
     /// Returns the action of the entry at `point`; nil if there is none.
     func action(at point: Point) -> Action? {
         let inside = PaneFrame.inside(of: area)
-        guard let entryColumns, inside.contains(point) else { return nil }
-        let perLine = max(1, (inside.columns + Self.gap) / entryColumns)
+        guard case .grid(let entryColumns) = arrangement, inside.contains(point) else { return nil }
+        let perLine = Self.entriesPerLine(entryColumns: entryColumns, within: inside.columns)
         let place = (point.column - inside.column) / entryColumns
         guard place < perLine else { return nil }
 
         let index = (point.row - inside.row) * perLine + place
-        return bindings.dropFirst(index).first?.action
+        return index < bindings.count ? bindings[index].action : nil
     }
 }

@@ -8,10 +8,10 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 
 /// The main screen, and the menus and overlays above it.
 ///
-/// The mode of the run decides what is drawn: the intro, a lesson, or the main screen with the
-/// panes of a view or with a race. A run that is judged has its outcome below the header.
-/// `ScreenLayout` places the panes of the current view. This is the map view; a smaller screen has
-/// one column and summary lines, and a tiny screen only the lines:
+/// The mode of the run decides what is drawn: the intro, a lesson, or the main screen. The *body*
+/// of the main screen, between the header and the timeline, has the panes of a view or a race.
+/// `ScreenLayout` gives each pane a frame or, on a small screen, one line of summary. This is the
+/// map view:
 ///
 /// ```
 ///  GossipTUI  grid · flood · …                             ▶ x1  0:12.34
@@ -27,12 +27,19 @@ func render(_ state: DashboardState) -> Canvas { Screen(state: state).canvas }
 struct Screen {
     let state: DashboardState
 
+    /// The screen widths at which the row of views names the key for the next view.
+    private static let widthsWithKeyInViewBar = 80..<89
+    /// The width for which a summary is chosen even if its line has less room.
+    private static let minSummaryColumns = 12
+    /// The width from which a window without room for frames is called too low, and not too small.
+    private static let minColumnsToAskForHeight = 30
+
     private var cluster: ClusterState { state.run.cluster }
 
-    /// The picture in characters that the terminal can show.
+    /// The `drawing`, with the characters that the terminal cannot show replaced.
     var canvas: Canvas { drawing.shown(with: state.glyphs) }
 
-    /// The picture in Unicode.
+    /// The whole screen in Unicode.
     var drawing: Canvas {
         var canvas = Canvas(columns: state.columns, rows: state.rows)
         switch state.run.mode {
@@ -60,8 +67,11 @@ struct Screen {
         Header(context: state.context, clock: state.run.clock, glyphs: state.glyphs).draw(
             on: &canvas)
 
-        // The heading explains names such as `3d`.
-        let isChallenge = cluster.realNodes == nil && cluster.fileStatus.failure == nil
+        // The heading "challenge" explains an outcome such as `3d PASSED`. It is left out for real
+        // nodes, the user's own programs, and after a mistake in a protocol file.
+        let isSimulated = cluster.realNodes == nil
+        let hasProtocolFileFailed = cluster.fileStatus.failure != nil
+        let isChallenge = isSimulated && !hasProtocolFileFailed
         OutcomeBar(outcomes: state.outcomes, heading: isChallenge ? "challenge" : "", hint: hint)
             .draw(on: &canvas, in: layout.outcome)
 
@@ -71,14 +81,19 @@ struct Screen {
 
         // On a screen too low for a footer, the command line takes the last row.
         let isTyping = state.input.popup.commandLine != nil
-        if let row = layout.footerRow ?? (isTyping ? canvas.rows - 1 : nil) {
+        if let row = layout.footerRow {
             Footer(state).draw(on: &canvas, row: row)
+        } else if isTyping {
+            Footer(state).draw(on: &canvas, row: canvas.rows - 1)
         }
     }
 
-    /// Draws the timeline, and over its start the notice or else the tour's next key.
+    /// Draws the timeline, and over its start the notice. Without a notice, that place suggests the
+    /// next key of the tour for new users.
     private func drawTimelineAndNotice(of layout: ScreenLayout, on canvas: inout Canvas) {
         let notice = NoticeLine.text(of: state)
+        // The widths that a notice can clear without cutting a word of the timeline in half.
+        // Without a timeline, no notice is that narrow, so it clears its whole row.
         var clearColumns = 0...0
         if let row = layout.timelineRow {
             let timeline = TimelineBar(
@@ -100,9 +115,11 @@ struct Screen {
 
     /// True if a box, a popup or a long notice may lie over the picture of the cluster.
     private var mayCoverPicture: Bool {
+        // A notice grows upwards from its row. It counts as long from two screen widths on.
         let hasLongNotice = (state.notice.text?.columns ?? 0) >= 2 * state.columns
-        return state.run.selectedMessage != nil || cluster.fileStatus.rejectedSave != nil
-            || state.input.popup.isOpen || hasLongNotice
+        let hasMessageBox = state.run.selectedMessage != nil
+        let hasBoxForRejectedSave = cluster.fileStatus.rejectedSave != nil
+        return hasMessageBox || hasBoxForRejectedSave || state.input.popup.isOpen || hasLongNotice
     }
 
     /// Redraws only the clusters on the previous frame's canvas. Returns false if the whole screen
@@ -122,6 +139,7 @@ struct Screen {
 
         guard let frame = layout.frame(of: .cluster) else { return false }
         let area = ClusterPane.pictureArea(in: frame.inner)
+        // The spread, the tree along which a value travelled, may take the place of the map.
         if let spread = MapView.spreads(of: state).first {
             spread.drawPicture(on: &canvas, in: area)
         } else {
@@ -136,13 +154,17 @@ struct Screen {
     private func drawPanes(of layout: ScreenLayout, on canvas: inout Canvas) {
         for slot in layout.slots { draw(slot, of: layout, on: &canvas) }
 
-        // On a narrow screen, the map's footer has no room for this key.
-        let needsKey = state.run.views.current == .map && (80..<89).contains(canvas.columns)
+        // On a narrow screen, the map's footer may have no room for the key that switches views.
+        // The row of views names that key instead.
+        let needsKey =
+            state.run.views.current == .map && Self.widthsWithKeyInViewBar.contains(canvas.columns)
         layout.viewBar?.draw(on: &canvas, key: needsKey ? state.keys.label(for: .view(.next)) : nil)
+
         if let edge = layout.counterEdge {
-            let showsCost =
-                !layout.shows(.statistics) && cluster.comparison?.change.kind != .batching
-            TrafficCounter(snapshot: cluster.snapshot, showsCost: showsCost).draw(
+            // The statistics and a comparison of batch intervals have their own count of messages.
+            let comparesBatching = cluster.comparison?.change.kind == .batching
+            let isCostShownElsewhere = layout.shows(.statistics) || comparesBatching
+            TrafficCounter(snapshot: cluster.snapshot, showsCost: !isCostShownElsewhere).draw(
                 on: &canvas, in: edge)
         }
 
@@ -158,26 +180,31 @@ struct Screen {
             let name = StyledText(name(of: line.pane).padded(to: nameColumns + 2), .title)
             let area = canvas.bounds.line(line.row).inset(columns: 1)
             let pane = pane(line.pane, in: layout)
-            let brief = pane.summary(within: max(12, area.columns - name.columns))
-            // The start of a long summary is better than nothing.
-            let summary = brief.columns > 0 ? brief : pane.summary(within: .max)
+            let room = max(Self.minSummaryColumns, area.columns - name.columns)
+            let fitting = pane.summary(within: room)
+            // If no form of the summary fits, the longest form is cut off at the end of the line.
+            let summary = fitting.columns > 0 ? fitting : pane.summary(within: .max)
             canvas.writeLine(name + summary, in: area)
         }
 
-        if layout.slots.isEmpty, let last = layout.lines.last, last.row + 1 < layout.body.endRow {
-            let size = canvas.columns >= 30 ? "taller" : "larger"
+        guard layout.slots.isEmpty, let lastLine = layout.lines.last else { return }
+        let hasFreeRow = lastLine.row + 1 < layout.body.endRow
+        if hasFreeRow {
+            let size = canvas.columns >= Self.minColumnsToAskForHeight ? "taller" : "larger"
             let subject = state.run.views.current == .map ? "map needs" : "panes need"
             let hint = StyledText.faint("The \(subject) a \(size) window.")
             canvas.writeLine(hint, in: layout.body.lowest(1).inset(columns: 1))
         }
     }
 
-    /// Draws the panes of a chapter, whose map has no frame unless it is part of another view.
+    /// Draws the panes of a lesson. The lesson's own map is drawn without a frame, but a map in
+    /// another view, such as beside the log, has its frame.
     func drawLessonPanes(on canvas: inout Canvas) {
         let layout = ScreenLayout(state)
         for slot in layout.slots {
-            // The slot of a map without a frame begins above the body.
-            if slot.pane == .cluster, slot.frame.row < layout.body.row {
+            // The layout puts the unseen upper edge of the lesson's own map above the body.
+            let isFramelessMap = slot.pane == .cluster && slot.frame.row < layout.body.row
+            if isFramelessMap {
                 pane(.cluster, in: layout).draw(on: &canvas, in: slot.frame.inner)
             } else {
                 draw(slot, of: layout, on: &canvas)
@@ -189,6 +216,7 @@ struct Screen {
         let pane = pane(slot.pane, in: layout)
         let title = pane.title(within: PaneFrame.titleColumns(in: slot.frame))
         canvas.drawFrame(slot.frame, title: title, isFirst: slot.isFirst)
+        // The map uses the whole inside of its frame. Other panes have a column of padding.
         let inside = slot.pane == .cluster ? slot.frame.inner : PaneFrame.inside(of: slot.frame)
         pane.draw(on: &canvas, in: inside)
     }

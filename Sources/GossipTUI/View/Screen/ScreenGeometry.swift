@@ -3,7 +3,7 @@ import Engine
 
 /// The places of nodes, links, messages and values on the screen, for the mouse and the arrows.
 ///
-/// It keeps nothing from drawing: each question computes the `ScreenLayout` of `state` again. A
+/// Nothing is remembered from drawing: each call computes the `ScreenLayout` of `state` again. A
 /// cluster's *picture* is either its map or its *spread*, the tree along which a value travelled. A
 /// race has a picture for each cluster.
 struct ScreenGeometry {
@@ -21,7 +21,7 @@ struct ScreenGeometry {
         ScreenLayout(state).frame(of: .cluster).map { ClusterPane.pictureArea(in: $0.inner) }
     }
 
-    /// The places of the nodes in that area.
+    /// The places of the nodes in `clusterArea` or, if there is none, on the whole screen.
     var clusterLayout: ClusterLayout {
         let area = clusterArea
         return ClusterLayout(
@@ -35,7 +35,8 @@ struct ScreenGeometry {
         let areas = pictureAreas
         guard case .race(let mode) = run.mode else { return areas.map { ($0, clusterLayout) } }
         let maps = RaceScreen(state: state, race: mode.race).maps(in: areas)
-        return zip(areas, maps).map { ($0, $1.restingLayout(in: $0)) }
+        // Nodes may be moving to new places. The resting layout has the places where they stop.
+        return zip(areas, maps).map { area, map in (area, map.restingLayout(in: area)) }
     }
 
     /// Returns the next node in a direction in the first picture; `node` itself if there is none.
@@ -62,13 +63,17 @@ struct ScreenGeometry {
 
     /// Returns the node whose symbol or name is at this cell or near it; nil if there is none.
     func node(at point: Point) -> NodeID? {
-        guard !run.views.showsSpread else {
-            return spreads.lazy.compactMap { spread, area in spread.node(at: point, in: area) }
-                .first
+        if run.views.showsSpread {
+            for (spread, area) in spreads {
+                if let node = spread.node(at: point, in: area) { return node }
+            }
+        } else {
+            for (area, layout) in pictures {
+                let place = point.relative(to: area)
+                if let node = layout.node(near: place, reach: Self.reach) { return node }
+            }
         }
-        return pictures.lazy.compactMap { area, layout in
-            layout.node(near: point.relative(to: area), reach: Self.reach)
-        }.first
+        return nil
     }
 
     /// Returns the message that the map shows at this cell or beside it; nil if there is none.
@@ -79,14 +84,17 @@ struct ScreenGeometry {
             .message(atColumn: point.column, row: point.row, in: area)
     }
 
-    /// Returns the value at this place; nil if there is none.
+    /// Returns the value at this cell of the pane of value sets; nil if there is none.
     func value(at point: Point) -> ValueID? {
+        // The map view may show which nodes are suspected of having failed, instead of values.
         let showsSuspicion = run.views.current == .map && run.suspicionView != nil
-        guard !showsSuspicion,
-            let area = ScreenLayout(state).frame(of: .values).map(PaneFrame.inside(of:)),
-            area.contains(point)
-        else { return nil }
-        return NodesView.valueSets(of: state, in: ScreenLayout(state)).value(at: point, in: area)
+        guard !showsSuspicion else { return nil }
+
+        let layout = ScreenLayout(state)
+        guard let frame = layout.frame(of: .values) else { return nil }
+        let area = PaneFrame.inside(of: frame)
+        guard area.contains(point) else { return nil }
+        return NodesView.valueSets(of: state, in: layout).value(at: point, in: area)
     }
 
     /// Returns the time at a position on the timeline; nil outside the timeline.
@@ -98,13 +106,16 @@ struct ScreenGeometry {
 
     // MARK: Cutting links
 
-    /// Returns the links that a straight line crosses, without those of a node at either end of it.
+    /// Returns the links that a stroke of the mouse crosses: a straight line from `start` to `end`.
+    /// A link does not count if the stroke begins or ends exactly at one of its nodes.
     func linksCrossed(from start: Point, to end: Point) -> [LinkGroup] {
         guard let area = clusterArea else { return [] }
         let layout = clusterLayout
         let start = start.relative(to: area)
         let end = end.relative(to: area)
-        guard !layout.isGrouped else {
+
+        // If the map draws groups of nodes, one line stands for all links between two groups.
+        if layout.isGrouped {
             return layout.groupsCrossed(from: start, to: end).map { one, other in
                 LinkGroup(from: .nodes(one), to: .nodes(other), isMutual: true)
             }
@@ -118,18 +129,21 @@ struct ScreenGeometry {
         for (index, destinations) in neighbors.enumerated() {
             let source = NodeID(index)
             for destination in destinations where destination != source {
-                // A link in both directions is examined once, from its lower node.
-                let isReverse =
+                // A link in both directions is examined once, from the node with the lower index.
+                let wasExamined =
                     destination.index < index && neighbors[destination.index].contains(source)
                 let link = Segment(start: positions[index], end: positions[destination.index])
-                guard !isReverse, !stroke.sharesEnd(with: link) else { continue }
+                guard !wasExamined, !stroke.sharesEnd(with: link) else { continue }
 
-                // A drawn link may bend. In a territory, where each node is an area and no link is
-                // drawn, a link counts as straight.
-                let cells: [Point]? =
-                    layout.isTerritory
-                    ? [] : pane.line(from: source, to: destination, inPicture: area)
-                guard let cells else { continue }
+                // The stroke must cross the link as it is drawn, and a drawn link may bend. But a
+                // territory, a map in which each node is an area, draws no links. There a link
+                // counts as the straight line between its nodes.
+                var cells: [Point] = []
+                if !layout.isTerritory {
+                    let drawnLine = pane.line(from: source, to: destination, inPicture: area)
+                    guard let drawnLine else { continue }
+                    cells = drawnLine
+                }
                 if stroke.crosses(polyline: [link.start] + cells + [link.end]) {
                     links.append(LinkGroup(between: source, and: destination))
                 }
@@ -158,16 +172,18 @@ struct ScreenGeometry {
             let startSide = side(of: other.start)
             let endSide = side(of: other.end)
             let isCollinear = startSide == 0 && endSide == 0
-            return !isCollinear && startSide * endSide <= 0
-                && other.side(of: start) * other.side(of: end) <= 0
+            // A product is positive only if both ends are on the same side.
+            let otherReachesThisLine = startSide * endSide <= 0
+            let thisReachesOtherLine = other.side(of: start) * other.side(of: end) <= 0
+            return !isCollinear && otherReachesThisLine && thisReachesOtherLine
         }
 
         /// Returns the sign of the cross product: -1 or 1 for the two sides of the segment's line,
         /// and 0 for a point on that line.
         private func side(of point: Point) -> Int {
-            let across = (end.column - start.column) * (point.row - start.row)
-            let down = (end.row - start.row) * (point.column - start.column)
-            return (across - down).signum()
+            let direction = (x: end.column - start.column, y: end.row - start.row)
+            let offset = (x: point.column - start.column, y: point.row - start.row)
+            return (direction.x * offset.y - direction.y * offset.x).signum()
         }
     }
 }

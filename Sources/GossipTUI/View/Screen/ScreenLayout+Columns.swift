@@ -25,25 +25,36 @@ extension ScreenLayout {
     private static let minColumnsSideBySide = 76
     /// The width of each column without the main pane, in percent, if there are three columns.
     private static let sidePercentOfThree = 31
-    /// The additional rows of a main pane that is not the usual main pane of its view.
+    /// The rows that the main pane gets beyond its minimum if the user has asked for that very
+    /// pane, and not merely for its view.
     private static let rowsForRequestedPane = 7
+    /// The width of a small map beside another pane, in percent of the screen.
+    private static let smallMapPercent = 36
+    private static let minColumnsForThree = 150
 
     /// True if the screen has room for three columns.
-    var isWide: Bool { columns >= 150 }
+    var isWide: Bool { columns >= Self.minColumnsForThree }
 
     /// Gives the whole body to the main pane.
-    mutating func fillWithMainPane() { stack([(content.mainPane, body.rows - 2)], in: body) }
+    mutating func fillWithMainPane() {
+        // The upper and the lower edge of the frame take a row each.
+        stack([(content.mainPane, body.rows - 2)], in: body)
+    }
 
     /// Places one pane, beside a small map if the screen has at least `minColumns`.
     mutating func layOutBesideMap(_ pane: PaneKind, from minColumns: Int) {
-        let own = [PaneClaim(pane, rows: 1, weight: 1)]
-        layOutColumns(columns >= minColumns ? [[.map], own] : [own], sidePercent: 36)
+        let paneColumn = [PaneClaim(pane, rows: 1, weight: 1)]
+        let mapColumn = [PaneClaim.map]
+        let claims = columns >= minColumns ? [mapColumn, paneColumn] : [paneColumn]
+        layOutColumns(claims, sidePercent: Self.smallMapPercent)
     }
 
-    /// Places columns of panes, each from its most important pane to its least important. The main
-    /// pane's column is the widest; of two columns, the other has `sidePercent` of the width.
+    /// Places up to three *stacks* of panes side by side. Each lists its panes from the most
+    /// important to the least. The main pane's stack is the widest; of two stacks, the other has
+    /// `sidePercent` of the width. A narrow screen joins all panes in one stack.
     mutating func layOutColumns(_ claims: [[PaneClaim]], sidePercent: Int = 45) {
-        var stacks = claims.map { $0.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
+        // Leave out the panes that the run does not have, and the stacks that are then empty.
+        var stacks = claims.map { stack in stack.filter { $0.rows > 0 } }.filter { !$0.isEmpty }
         if columns < Self.minColumnsSideBySide { stacks = [Array(stacks.joined())] }
 
         let mainIndex = stacks.firstIndex { $0.contains { $0.pane == content.mainPane } }
@@ -59,40 +70,48 @@ extension ScreenLayout {
         }
     }
 
-    /// Returns the panes of a column that fit, with heights that fill it. The main pane is served
-    /// first, and gets more than its minimum if the user has asked for it by name.
+    /// Returns the panes of a stack that fit, in their order, with heights that fill the body.
     private func heights(for claims: [PaneClaim]) -> [PaneHeight] {
         let main = content.mainPane
+        // A view opens with its usual main pane, so any other main pane was asked for by name.
         let isRequestedByName = main != main.view.mainPane
         var claims = claims
-        // The column's lower edge takes a row, and each pane takes a row for its upper edge.
+        // The stack's lower edge takes a row.
         var spare = body.rows - 1
 
-        // 1. Grant each pane its minimum, or drop it. The first pane shrinks instead.
-        let order =
+        // 1. Grant each pane its minimum, or drop it. The main pane is served first. The pane that
+        // is served first is not dropped, but shrinks to the rows that there are.
+        let servingOrder =
             claims.indices.filter { claims[$0].pane == main }
             + claims.indices.filter { claims[$0].pane != main }
-        for index in order {
+        for index in servingOrder {
+            // Each pane also takes a row for its upper edge.
+            let available = spare - 1
             var wanted = claims[index].rows
             if claims[index].pane == main && isRequestedByName {
                 wanted += Self.rowsForRequestedPane
             }
-            if index == order[0] { wanted = min(wanted, spare - 1) }
+            if index == servingOrder.first { wanted = min(wanted, available) }
 
-            let fits = wanted < spare
-            claims[index].rows = fits ? wanted : 0
-            if fits { spare -= wanted + 1 }
+            if wanted <= available {
+                claims[index].rows = wanted
+                spare = available - wanted
+            } else {
+                claims[index].rows = 0
+            }
         }
         claims.removeAll { $0.rows == 0 }
 
         // 2. Share the spare rows by weight. If no pane has a weight, the last takes them all.
         if claims.allSatisfy({ $0.weight == 0 }) { claims[claims.count - 1].weight = 1 }
         var remainingWeight = claims.reduce(0) { $0 + $1.weight }
-        return claims.map { claim in
-            let extra = claim.weight == 0 ? 0 : spare * claim.weight / remainingWeight
+        for index in claims.indices where claims[index].weight != 0 {
+            // Each share is taken from what is left, so that no row is lost to rounding.
+            let extra = spare * claims[index].weight / remainingWeight
+            claims[index].rows += extra
             spare -= extra
-            remainingWeight -= claim.weight
-            return (claim.pane, claim.rows + extra)
+            remainingWeight -= claims[index].weight
         }
+        return claims.map { ($0.pane, $0.rows) }
     }
 }

@@ -1,9 +1,11 @@
 import Engine
 import Lessons
 
+/// The input of a layout, and how it is taken from the dashboard's state. The *body* is the part of
+/// the screen that has the panes, and the *map* is the pane with the picture of the cluster.
 extension ScreenLayout {
     /// The parts of the screen around the body.
-    enum Frame: Hashable {
+    enum Surroundings: Hashable {
         /// The header, the outcome, the row of views, the timeline and the footer.
         case main
         /// The title and the text of a lesson's chapter.
@@ -14,7 +16,7 @@ extension ScreenLayout {
     enum Filling: Hashable {
         /// The panes of the current view.
         case view
-        /// The same, with the events of the minimal failing run beside the map.
+        /// The same, and beside the map the events of the smallest run found that still fails.
         case minimalRun
         /// The picture that a lesson's chapter asks for.
         case chapter(Chapter.View)
@@ -30,19 +32,21 @@ extension ScreenLayout {
         var mainPane = PaneKind.cluster
         /// True if the spread, the tree along which a value travelled, takes the place of the map.
         var hasSpread = false
-        /// True if the main pane has the whole screen.
+        /// True if the main pane has the whole body.
         var isZoomed = false
-        /// The rows for the `OutcomeBar` below the header; 0 if the run has no outcome.
+        /// The rows for the `OutcomeBar` below the header; 0 if the screen has no such bar.
         var outcomeRows = 0
         /// The rows that a mistake in a protocol file takes above the body.
         var failureRows = 0
-        /// The rows for the reasons of the outcome.
+        /// The rows of the pane that explains the outcome, such as why a challenge was not passed.
         var verdictRows = 4
         /// True if there is advice for real nodes, the programs under test.
         var hasAdvice = false
-        /// The rows for the replies of real nodes that broadcast no values; otherwise nil.
+        /// The rows of the pane that counts each node's replies to clients. Only a run of real
+        /// nodes that broadcast no values has that pane; nil in any other run.
         var answerRows: Int?
-        /// True if the pane of values has a row for each key instead of each node.
+        /// True if real nodes store data under keys, such as registers. The pane of values then has
+        /// a row for each key instead of each node.
         var hasKeys = false
         /// The rows that the whole table of topologies needs; 0 if there is no table.
         var topologyRows = 0
@@ -52,7 +56,7 @@ extension ScreenLayout {
         var hasProtocolCharts = false
         /// True if the nodes keep member lists.
         var hasMembership = false
-        /// True if the path to the last node has a pane.
+        /// True if a pane explains the path by which a value reached its last node.
         var hasPath = false
         /// True if nodes have uplinks, the outgoing connections in which messages queue.
         var hasUplinks = false
@@ -60,11 +64,17 @@ extension ScreenLayout {
         var hasUplinkBesideMap = false
         /// True if the statistics count per delivery, and not per client operation.
         var measuresDeliveries = false
-        /// True if a search has given the trade-off chart something to compare, or is about to.
+        /// True if a search for good settings is running or has a choice, so that the chart of the
+        /// trade-off between latency and messages has something to show.
         var hasTradeOff = false
-        var frame = Frame.main
+        var surroundings = Surroundings.main
         var filling = Filling.view
     }
+
+    /// The `verdictRows` for real nodes, without and with a counterexample: the evidence of a
+    /// mistake.
+    private static let verdictRowsOfRealNodes = 7
+    private static let verdictRowsWithCounterexample = 11
 
     /// Creates the layout of the dashboard's current screen.
     init(_ state: DashboardState) {
@@ -73,7 +83,8 @@ extension ScreenLayout {
 
         // The user's choices.
         content.mainPane = state.run.views.mainPane
-        content.hasTradeOff = state.paretoSearch.isSearching || state.paretoSearch.choice != nil
+        let hasSearchResult = state.paretoSearch.choice != nil
+        content.hasTradeOff = state.paretoSearch.isSearching || hasSearchResult
         content.isZoomed = state.run.views.isZoomed
         content.hasSpread = state.run.views.spread.isShown
 
@@ -81,13 +92,18 @@ extension ScreenLayout {
         content.outcomeRows = OutcomeBar.rows(for: state)
         content.failureRows = FailureBox(state)?.reservedRows ?? 0
         if let realNodes = cluster.realNodes {
-            content.verdictRows = realNodes.counterexample == nil ? 7 : 11
+            let hasCounterexample = realNodes.counterexample != nil
+            content.verdictRows =
+                hasCounterexample ? Self.verdictRowsWithCounterexample : Self.verdictRowsOfRealNodes
+            content.hasAdvice = realNodes.advice != nil
         }
-        content.hasAdvice = cluster.realNodes?.advice != nil
 
         // The panes that only some runs have.
-        content.answerRows = cluster.snapshot.answers.map { ($0.counts.count + 1) / 2 }
-        content.hasKeys = cluster.snapshot.answers?.haveKeys ?? false
+        if let answers = cluster.snapshot.answers {
+            // There is a count for each node. Plan for two nodes in a row, rounding up.
+            content.answerRows = (answers.counts.count + 1) / 2
+            content.hasKeys = answers.haveKeys
+        }
         content.hasMembership = cluster.hasMembership
         content.hasPath = cluster.showsHopTimes
         content.measuresDeliveries = cluster.measuresDeliveries
@@ -96,7 +112,9 @@ extension ScreenLayout {
         content.topologyRows =
             cluster.snapshot.ignoresTopology
             ? 0 : TopologiesPane.rows(for: state.run.exploration.topologies)
-        content.hasChangeSummary = cluster.comparison?.change.hasSummary == true
+        if let comparison = cluster.comparison {
+            content.hasChangeSummary = comparison.change.hasSummary
+        }
         content.hasProtocolCharts = !cluster.snapshot.protocolState.charts.isEmpty
 
         switch state.run.mode {
@@ -104,8 +122,10 @@ extension ScreenLayout {
         case .minimalRun: content.filling = .minimalRun
         case .race: content.filling = .clusters
         case .lesson(let mode):
-            content.frame = .lesson(LessonLayout(state, mode.shown))
-            content.filling = cluster.rivals.isEmpty ? .chapter(mode.shown.paneView) : .clusters
+            let chapter = mode.shown
+            let hasSingleCluster = cluster.rivals.isEmpty
+            content.surroundings = .lesson(LessonLayout(state, chapter))
+            content.filling = hasSingleCluster ? .chapter(chapter.paneView) : .clusters
         }
         self.init(columns: state.columns, rows: state.rows, content)
     }

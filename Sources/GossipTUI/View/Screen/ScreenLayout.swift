@@ -15,7 +15,7 @@ import Drawing
 ///
 /// The initializer lets the current `DashboardView` fill the body, with `stack`, `place` and
 /// `addLines`. A pane that does not fit is reduced to a summary line or omitted. The main pane,
-/// which the user has asked for, is the last to give way.
+/// which the user has asked for, is the last to give way. The pane `.cluster` is the map.
 struct ScreenLayout: Hashable {
     /// A pane with a frame.
     struct Slot: Hashable {
@@ -35,6 +35,16 @@ struct ScreenLayout: Hashable {
     /// A pane with its height inside the frame, for `stack`. A height of 0 leaves the pane out.
     typealias PaneHeight = (pane: PaneKind, rows: Int)
 
+    /// The smallest body in which panes get frames.
+    private static let minColumnsForFrames = 20
+    private static let minRowsForFrames = 4
+    /// The smallest screen that has a timeline.
+    private static let minColumnsForTimeline = 40
+    private static let minRowsForTimeline = 24
+    private static let minRowsForFooter = 4
+    /// The narrowest part of the lower edge that gets the `TrafficCounter`.
+    private static let minCounterColumns = 17
+
     let columns: Int
     let rows: Int
     let content: Content
@@ -49,109 +59,130 @@ struct ScreenLayout: Hashable {
         switch content.filling {
         case .view, .minimalRun: layOutView()
         case .chapter(let view): layOutLesson(view)
+        // Several clusters side by side have a layout of their own, without panes.
         case .clusters: break
         }
     }
 
     private mutating func layOutView() {
         let main = content.mainPane
-        let hasRoomForFrames = columns >= 20 && body.rows >= 4
+        let hasRoomForFrames =
+            columns >= Self.minColumnsForFrames && body.rows >= Self.minRowsForFrames
         guard hasRoomForFrames else {
-            let others: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
-            let first = main == .cluster ? [] : [main]
-            addLines(first + others.filter { !first.contains($0) }, row: body.row)
+            // The main pane gets the first line. Only the map stays last even if it is the main
+            // pane.
+            let usual: [PaneKind] = [.latency, .traffic, .values, .messages, .cluster]
+            let panes = main == .cluster ? usual : [main] + usual.filter { $0 != main }
+            addLines(panes, row: body.row)
             return
         }
-        if content.isZoomed { fillWithMainPane() } else { main.view.definition.layOut(&self) }
+
+        if content.isZoomed {
+            fillWithMainPane()
+        } else {
+            // The view to which the main pane belongs places the panes.
+            main.view.definition.layOut(&self)
+        }
     }
 
     // MARK: Menus
 
-    /// The area for menus, which hides as little of the cluster as possible: the panes beside it,
-    /// or else the lower part of the screen.
+    /// The area for menus, by the first rule that applies:
+    ///
+    /// 1. With several clusters, the lower part of the body.
+    /// 2. In a lesson, the middle of the body, if that is high enough.
+    /// 3. Without a map, the body, or the whole screen if the body is too low.
+    /// 4. The panes beside the map, if they are wide enough, so that the map stays visible.
+    /// 5. The lower part of the body.
     var popupArea: Rect {
         if content.filling == .clusters { return lowerPart }
-        let isLesson = content.frame != .main
-        if isLesson, body.rows >= Self.minMenuRows {
-            // Centre the menu, about 80 columns wide.
-            return body.inset(columns: max(0, (body.columns - 80) / 2))
+        let isBodyHighEnough = body.rows >= Self.minMenuRows
+        if isLesson, isBodyHighEnough {
+            return body.inset(columns: max(0, (body.columns - Self.lessonMenuColumns) / 2))
         }
-        guard let cluster = frame(of: .cluster) else {
-            return body.rows >= Self.minMenuRows ? body : Rect(columns: columns, rows: rows)
+        guard let map = frame(of: .cluster) else {
+            return isBodyHighEnough ? body : Rect(columns: columns, rows: rows)
         }
 
-        let beside = slots.map(\.frame).filter { $0.column == cluster.endColumn }
-        guard let first = beside.first, let last = beside.last, first.columns >= Self.minMenuColumns
-        else {
-            return lowerPart
-        }
-        return body.droppingColumns(first.column).leftmost(first.columns)
-            .highest(last.endRow - body.row)
+        let framesBesideMap = slots.map(\.frame).filter { $0.column == map.endColumn }
+        guard let top = framesBesideMap.first, let bottom = framesBesideMap.last,
+            top.columns >= Self.minMenuColumns
+        else { return lowerPart }
+        return body.droppingColumns(top.column).leftmost(top.columns)
+            .highest(bottom.endRow - body.row)
     }
 
-    /// The lower part of the screen, without the timeline and the footer.
+    /// The lower two fifths of the body, or more if a menu needs more.
     private var lowerPart: Rect { body.lowest(max(Self.minMenuRows, body.rows * 2 / 5)) }
 
     private static let minMenuRows = 6
     private static let minMenuColumns = 46
+    private static let lessonMenuColumns = 80
 
     // MARK: Panes
 
     /// Returns the frame of a pane; nil if it has only a line, or is left out.
     func frame(of pane: PaneKind) -> Rect? { slots.first { $0.pane == pane }?.frame }
 
-    /// The frame of the map; nil if it is left out, or if the spread takes its place.
+    /// The frame of the map; nil if it is left out, or if the frame shows the spread instead, the
+    /// tree along which a value travelled.
     var mapFrame: Rect? {
-        content.hasSpread && content.mainPane.view == .map ? nil : frame(of: .cluster)
+        let showsSpread = content.hasSpread && content.mainPane.view == .map
+        return showsSpread ? nil : frame(of: .cluster)
     }
 
-    /// True if the pane has more than a line.
+    /// Returns true if the pane has a frame. Compare `includes`.
     func shows(_ pane: PaneKind) -> Bool { frame(of: pane) != nil }
 
-    /// True if the pane has a frame or a line. Only then are its details fetched.
+    /// Returns true if the pane is on the screen at all, with a frame or as a summary line.
     func includes(_ pane: PaneKind) -> Bool { shows(pane) || lines.contains { $0.pane == pane } }
 
     // MARK: Areas of the screen
 
-    /// The row of views; nil if the screen is too small for frames.
+    private var isLesson: Bool { content.surroundings != .main }
+
+    /// The row of views; nil in a lesson, or if no pane has a frame.
     var viewBar: ViewBar? {
-        guard content.frame == .main else { return nil }
-        return slots.last.map {
-            ViewBar(
-                edge: Rect(row: $0.frame.endRow - 1, columns: columns, rows: 1),
-                current: content.mainPane.view, hasSpread: content.hasSpread)
-        }
+        guard !isLesson, let lastFrame = slots.last?.frame else { return nil }
+        return ViewBar(
+            edge: Rect(row: lastFrame.endRow - 1, columns: columns, rows: 1),
+            current: content.mainPane.view, hasSpread: content.hasSpread)
     }
 
-    /// The part of the lower edge for the `TrafficCounter`; nil outside the map view, or if there
-    /// is no room for it.
+    /// The part of the lower edge for the `TrafficCounter`: below the last pane, and to the right
+    /// of the views' names. It is nil unless the map view has a `viewBar` with room for the
+    /// counter.
     var counterEdge: Rect? {
-        guard content.mainPane.view == .map, let bar = viewBar,
-            let last = slots.last?.frame
+        guard content.mainPane.view == .map, let bar = viewBar, let lastFrame = slots.last?.frame
         else { return nil }
-        let start = max(last.column, bar.entries.last?.area.endColumn ?? 0)
-        let edge = bar.edge.droppingColumns(start)
-        return edge.columns >= 17 ? edge : nil
+        let endOfNames = bar.entries.last?.area.endColumn ?? 0
+        let edge = bar.edge.droppingColumns(max(lastFrame.column, endOfNames))
+        return edge.columns >= Self.minCounterColumns ? edge : nil
     }
 
     /// The row of the footer; nil if the screen is too short.
-    var footerRow: Int? { rows >= 4 ? rows - 1 : nil }
+    var footerRow: Int? { rows >= Self.minRowsForFooter ? rows - 1 : nil }
 
-    /// The row of the timeline; nil if there is no room.
-    var timelineRow: Int? { rows >= 24 && columns >= 40 && content.frame == .main ? rows - 2 : nil }
+    /// The row of the timeline; nil in a lesson, or if there is no room.
+    var timelineRow: Int? {
+        let hasRoom = rows >= Self.minRowsForTimeline && columns >= Self.minColumnsForTimeline
+        return hasRoom && !isLesson ? rows - 2 : nil
+    }
 
-    /// The last row of a notice.
+    /// The last row of a notice, the response to a key. It is the row above the footer, if any.
     var noticeRow: Int { (footerRow ?? rows) - 1 }
 
     /// The area of the outcome.
     var outcome: Rect { Rect(row: 1, columns: columns, rows: content.outcomeRows) }
 
-    /// The area between the outcome and the timeline or footer.
+    /// The area for the panes. It begins below the header, the outcome and the `FailureBox`, and
+    /// ends above the timeline or the footer. A lesson has its own area.
     var body: Rect {
-        if case .lesson(let lesson) = content.frame { return lesson.picture }
-        let top = 1 + content.outcomeRows + content.failureRows
-        return Rect(
-            row: top, columns: columns, rows: max(0, (timelineRow ?? footerRow ?? rows) - top))
+        if case .lesson(let lesson) = content.surroundings { return lesson.picture }
+        let headerRows = 1
+        let top = headerRows + content.outcomeRows + content.failureRows
+        let endRow = timelineRow ?? footerRow ?? rows
+        return Rect(row: top, columns: columns, rows: max(0, endRow - top))
     }
 
     // MARK: Placing panes
@@ -172,7 +203,7 @@ struct ScreenLayout: Hashable {
         slots.append(Slot(pane: pane, frame: frame, isFirst: true))
     }
 
-    /// Gives panes one line each, from `row` down to the footer.
+    /// Gives panes one line each, from `row` down to the end of the body.
     mutating func addLines(_ panes: [PaneKind], row: Int) {
         for (offset, pane) in panes.enumerated() where row + offset < body.endRow {
             lines.append(Line(pane: pane, row: row + offset))

@@ -23,13 +23,17 @@ struct TimelineBar {
     /// The words after the line.
     private let status: StyledText
 
+    private static let minColumnsForName = 60
+
     init(_ cluster: ClusterState, _ clock: PlaybackClock, _ preferences: Preferences, columns: Int)
     {
         self.cluster = cluster
         self.preferences = preferences
-        name = columns >= 60 ? .faint("timeline ") : .empty
+        name = columns >= Self.minColumnsForName ? .faint("timeline ") : .empty
+        // Before the line stand a margin, the name and `◀`.
         start = name.columns + 2
         status = Self.status(of: cluster, clock, keys: preferences.keys)
+        // After the line stand `▶`, a space, the status, and a margin of two columns.
         length = max(0, columns - start - status.columns - 4)
     }
 
@@ -37,14 +41,14 @@ struct TimelineBar {
     private static func status(of cluster: ClusterState, _ clock: PlaybackClock, keys: KeyMap)
         -> StyledText
     {
-        guard cluster.timeline.isLive else {
+        if cluster.isPast {
             return .metric(cluster.now.fineClock)
                 + .label(" of \(cluster.timeline.end.fineClock)  ")
                 + .key(keys.label(for: .time(.goLive)), "back to now")
         }
 
-        // The header already shows the time. Repeating it here would only add output for the
-        // terminal.
+        // The header already shows the time. A second clock here would change in every frame, and
+        // so add to the output for the terminal.
         return switch clock.pacing {
         case .usual: .faint("live")
         case .autoPaused: .label("auto-paused")
@@ -52,10 +56,10 @@ struct TimelineBar {
         }
     }
 
-    /// The columns up to the end of the word before the line.
+    /// The columns from the left edge of the screen up to `◀`. A notice covers at least these.
     var labelColumns: Int { start - 1 }
 
-    /// The columns before the words at the right end.
+    /// The columns from the left edge up to `▶`. A notice within these leaves the status visible.
     var lineColumns: Int { start + length }
 
     func draw(on canvas: inout Canvas, row: Int) {
@@ -79,23 +83,29 @@ struct TimelineBar {
     private var marks: [(instant: Instant, cell: Cell)] {
         let timeline = cluster.timeline
         let glyphs = ClusterGlyphs(preferences.glyphs)
-        // The values of a race start by themselves.
-        let broadcasts = cluster.rivals.isEmpty ? timeline.broadcasts : []
-        var marks = broadcasts.map { ($0, key(of: .cluster(.broadcast(at: nil)))) }
+        // The values of a race start by themselves, so they are not marked as the user's
+        // broadcasts.
+        let hasSingleCluster = cluster.rivals.isEmpty
+        let broadcasts = hasSingleCluster ? timeline.broadcasts : []
+        var marks = broadcasts.map { ($0, keyMark(of: .cluster(.broadcast(at: nil)))) }
 
+        // A change of the protocol carries the whole new protocol. To tell whether it has changed
+        // the batching, the loop keeps track of the batching in effect.
         var batching = timeline.firstBatching
         for mark in timeline.marks {
             switch mark.event {
-            // The dashboard itself changes the load, as a part of `t` and `i`.
-            case .changed(let change) where change.changesLoad: break
+            case .changed(let change) where change.changesLoad:
+                // The dashboard itself changes the clients' load when the user switches the
+                // topology or the batches, so such a change gets no mark.
+                break
             case .changed(.broadcastProtocol(let next)) where next.batching != batching:
                 batching = next.batching
-                marks.append((mark.instant, key(of: .cluster(.cycleBatchInterval))))
+                marks.append((mark.instant, keyMark(of: .cluster(.cycleBatchInterval))))
             case .changed(let change):
-                // Any change but that of the topology gets the key that opens the command line.
-                let action: Action =
-                    change.overlay != nil ? .cluster(.nextTopology) : .input(.type(""))
-                marks.append((mark.instant, key(of: action)))
+                let changesTopology = change.overlay != nil
+                let openCommandLine = Action.input(.type(""))
+                let action: Action = changesTopology ? .cluster(.nextTopology) : openCommandLine
+                marks.append((mark.instant, keyMark(of: action)))
             default:
                 if let cell = mark.event.faultMark(in: glyphs) {
                     marks.append((mark.instant, cell))
@@ -106,14 +116,14 @@ struct TimelineBar {
     }
 
     /// Returns the key of `action` as a mark; `|` if its name needs more than one cell.
-    private func key(of action: Action) -> Cell {
+    private func keyMark(of action: Action) -> Cell {
         let label = preferences.keys.label(for: action)
         let glyph = label.columns == 1 ? label.unicodeScalars.first : nil
         return Cell(glyph: glyph ?? "|", style: .key)
     }
 
-    /// Names the key for the next idea that the user has not tried yet. Like a notice, the hint
-    /// covers the start of the line, so that the line stays in its place.
+    /// Suggests the key for the next step of the tour for new users. The hint is written over the
+    /// start of the line, like a notice, so that the line does not move when a hint comes or goes.
     func drawHint(for step: TourStep, on canvas: inout Canvas, row: Int) {
         guard length > 0, !cluster.isPast else { return }
 
@@ -141,7 +151,8 @@ struct TimelineBar {
 }
 
 extension RunEvent {
-    /// Returns the timeline symbol for a fault or a recovery; nil for other events.
+    /// Returns the timeline symbol for a fault or a recovery; nil for other events. The events
+    /// `cut` and `impaired` list the faults now in effect, so an empty list is a recovery.
     fileprivate func faultMark(in glyphs: ClusterGlyphs) -> Cell? {
         switch self {
         case .cut(let links) where !links.isEmpty: Cell(glyph: glyphs.cut, style: .cut)
@@ -149,6 +160,7 @@ extension RunEvent {
             Cell(glyph: glyphs.loss, style: .warning)
         case .nodes(_, .killed): Cell(glyph: glyphs.down, style: .crashed)
         case .nodes(_, .paused): Cell(glyph: glyphs.paused, style: .paused)
+        // The remaining cases of these events are recoveries.
         case .cut, .impaired, .nodes: Cell(glyph: "✓", style: .pass)
         default: nil
         }

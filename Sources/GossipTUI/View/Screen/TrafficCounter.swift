@@ -10,19 +10,26 @@ import Text
 /// ```
 struct TrafficCounter {
     let snapshot: ClusterSnapshot
-    /// False if a pane on the screen has the cost.
+    /// False to leave out the cost, because a pane on the screen has it.
     var showsCost = true
 
-    /// The messages per value or, as a challenge counts them, per operation; nil if unknown.
+    /// The cost in messages, and what it is counted per; nil if there is none, or none yet.
     private var cost: (number: String, unit: String)? {
-        guard snapshot.answers == nil else { return nil }
-        guard ChallengeLimits.areMeant(for: snapshot.scenario) else {
-            return snapshot.settled(.messagesPerValue).map { ($0.whole, "value") }
+        // A snapshot has `answers` only if its nodes are real programs that broadcast no values.
+        let broadcastsValues = snapshot.answers == nil
+        guard broadcastsValues else { return nil }
+
+        // The Fly.io challenges limit the messages per client operation, so their runs count those.
+        let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
+        if isChallenge {
+            guard let perOperation = Cost(snapshot) else { return nil }
+            return (perOperation.text, "operation")
         }
-        return Cost(snapshot).map { ($0.text, "operation") }
+        guard let perValue = snapshot.settled(.messagesPerValue) else { return nil }
+        return (perValue.whole, "value")
     }
 
-    /// Draws the longest form that fits between the corners of `edge`.
+    /// Draws the first of the `texts` that fits between the corners of `edge`.
     func draw(on canvas: inout Canvas, in edge: Rect) {
         // The text needs a space and a corner on each side.
         guard let text = texts.first(where: { $0.columns + 4 <= edge.columns }) else { return }
@@ -34,6 +41,7 @@ struct TrafficCounter {
     /// The forms of the counter in order of preference: first those with the cost, then those
     /// without.
     private var texts: [StyledText] {
+        // A snapshot of a busy cluster lists only some of its messages, and counts the others.
         let messageCount = snapshot.messages.count + snapshot.omittedMessageCount
         let count = StyledText.metric(messageCount.grouped)
         let noun = messageCount == 1 ? "message" : "messages"

@@ -12,25 +12,29 @@ struct ViewBar {
     /// The lower edge of the panes, corners included.
     let edge: Rect
     let current: ViewKind
-    /// True if the map view shows a value's tree instead of the map, and is then named `spread`.
+    /// True if the map view shows the tree along which a value travelled, instead of the map. The
+    /// row then calls that view `spread`.
     let hasSpread: Bool
 
     /// The views with their cells, left to right.
     var entries: [(view: ViewKind, area: Rect)] {
+        // The names stand between the corners, and begin after one column of the edge: `╰─`.
         let room = edge.inset(columns: 1).droppingColumns(1)
-        let choices = [ViewKind.allCases, [current]]
-        let fitting = choices.first { views in
-            views.reduce(0) { $0 + columns(of: $1) } <= room.columns
-        }
-
         var rest = room
         var entries: [(view: ViewKind, area: Rect)] = []
-        for view in fitting ?? [] {
+        for view in views(fitting: room.columns) {
             let width = columns(of: view)
             entries.append((view, rest.leftmost(width)))
             rest = rest.droppingColumns(width)
         }
         return entries
+    }
+
+    /// Returns all views if their names fit, or else the current view if its name fits, or none.
+    private func views(fitting width: Int) -> [ViewKind] {
+        let columnsOfAll = ViewKind.allCases.reduce(0) { $0 + columns(of: $1) }
+        if columnsOfAll <= width { return ViewKind.allCases }
+        return columns(of: current) <= width ? [current] : []
     }
 
     /// Returns the view at `point`; nil if there is none.
@@ -51,7 +55,8 @@ struct ViewBar {
     }
 
     private func name(of view: ViewKind) -> String {
-        (view == .map && hasSpread ? .spread : view).rawValue
+        let isSpread = view == .map && hasSpread
+        return isSpread ? ViewKind.spread.rawValue : view.rawValue
     }
 
     /// Returns the width of a view's name with its brackets or spaces.

@@ -26,6 +26,8 @@ struct PathPane: Pane {
     static let rows = (least: 5, usual: 10)
     /// The width from which a row names its receiver too.
     private static let wideColumns = 40
+    /// The width below which the pane has only the sentence.
+    private static let minChartColumns = 20
 
     var title: String { title(within: .max) }
 
@@ -38,27 +40,31 @@ struct PathPane: Pane {
             long.columns <= columns ? long : short
         }
 
+        // The user has chosen the node. The close key returns to the node that got the value last.
         if path.isChosen {
             return fitting("\(neutral), \(keys.label(for: .close)): last node", else: neutral)
         }
+        // Some live nodes still lack the value, so another node may yet be the last.
         if let spread = snapshot.spread(of: path.value), spread.holderCount < snapshot.liveCount {
             return fitting("path to \(node) ── the last so far with \(value)", else: neutral)
         }
 
-        let statistics = snapshot.statistics
-        let isSlowest = statistics.propagation.count > 1 && statistics.slowestValue == path.value
+        let isSlowest = completeValueCount > 1 && snapshot.statistics.slowestValue == path.value
         let title = "why \(node) was last ── \(value)"
         return isSlowest ? fitting("\(title), the slowest", else: title) : title
     }
 
     func summary(within columns: Int) -> StyledText {
-        .label(
-            (path.map { PathCause(path: $0, snapshot: snapshot).text } ?? placeholder)
-                .abridged(to: columns))
+        guard let path else { return .label(placeholder.abridged(to: columns)) }
+        return .label(PathCause(path: path, snapshot: snapshot).text.abridged(to: columns))
     }
 
+    /// The number of values in the statistics that have reached every node.
+    private var completeValueCount: Int { snapshot.statistics.propagation.count }
+
+    /// The text in place of a path.
     private var placeholder: String {
-        snapshot.statistics.propagation.count == 0
+        completeValueCount == 0
             ? "Once a value has reached every node, this pane shows why the last node got it late."
             : "The path of this value is unknown: it is too old, or has no hop."
     }
@@ -67,12 +73,12 @@ struct PathPane: Pane {
         guard let path else { return canvas.write(placeholder, wrappedIn: area) }
         let cause = PathCause(path: path, snapshot: snapshot)
 
-        // The sentence comes first, then the legend, and then as many hops as fit.
+        // Rows are granted to the sentence first, then to the legend, and then to the hops.
         var rest = area
         let sentence = cause.text.wrapped(to: area.columns, style: .metric)
         canvas.append(sentence.abridged(toRows: area.rows), to: &rest)
         let legend = legend(of: cause, within: area.columns)
-        guard rest.rows > legend.count, area.columns >= 20 else { return }
+        guard rest.rows > legend.count, area.columns >= Self.minChartColumns else { return }
         let rowCount = min(path.hops.count, rest.rows - legend.count)
 
         // Spare rows go to the axis, the remark and a free line, in that order.
@@ -90,14 +96,19 @@ struct PathPane: Pane {
         canvas.write(remark + gap + chart.rows + axis + legend, in: rest)
     }
 
-    /// Returns a row for each hop, or for several if they are more than `rowCount`, and the axis.
+    /// Returns `rowCount` rows of bars, and the time axis. If there are more hops than rows,
+    /// consecutive hops share a row.
     private func chart(of cause: PathCause, rowCount: Int, columns: Int)
         -> (rows: [StyledText], axis: StyledText)
     {
         let path = cause.path
         let hopCount = path.hops.count
-        let groups = (0..<rowCount).map { row in
-            path.hops[(row * hopCount / rowCount)..<((row + 1) * hopCount / rowCount)]
+        // Divide the hops evenly: 5 hops in 2 rows give hops 0-1 and 2-4. A slice keeps the indices
+        // that its hops have in the path.
+        let groups = (0..<rowCount).map { row -> ArraySlice<ValuePath.Hop> in
+            let firstHop = row * hopCount / rowCount
+            let endHop = (row + 1) * hopCount / rowCount
+            return path.hops[firstHop..<endHop]
         }
 
         // The bars get the width between the labels and the numbers.
@@ -110,7 +121,7 @@ struct PathPane: Pane {
         // Each bar begins where the previous bar has ended. Its end is rounded from the time since
         // the origin, so that rounding errors do not add up.
         let total = max(1, path.times.total.microseconds)
-        let slowHop = cause.slowHop ?? -1
+        let slowHop = cause.slowHop
         var elapsed: Int64 = 0
         var column = 0
         var rows: [StyledText] = []
@@ -118,18 +129,22 @@ struct PathPane: Pane {
             var bar = StyledText.sign(" ", .plain, count: column)
             for hop in hops {
                 elapsed += hop.times.total.microseconds
+                // Adding half of the divisor rounds to the nearest column.
                 let end = Int((elapsed * Int64(barColumns) + total / 2) / total)
                 bar += self.bar(of: hop.times, cells: end - column)
                 column = end
             }
 
-            let style: Style = hops.indices.contains(slowHop) ? .metric : .label
+            // The row of the hop that the sentence blames is highlighted.
+            let hasSlowHop = hops.indices.contains { $0 == slowHop }
+            let style: Style = hasSlowHop ? .metric : .label
             rows.append(
                 StyledText("\(labels[index]) ".rightAligned(to: labelColumns), style)
                     + bar.padded(to: barColumns)
                     + StyledText(numbers[index].rightAligned(to: numberColumns), style))
         }
 
+        // The 0 stands below the first cell of the bars, and the total at their right end.
         let end = "\(cause.number(path.times.total)) ms"
         let axis = "0".rightAligned(to: labelColumns + 1) + end.rightAligned(to: barColumns + 2)
         return (rows, .faint(axis))
@@ -137,6 +152,7 @@ struct PathPane: Pane {
 
     /// Returns `n3→n7` for one hop, and `n3…n12` for several. A narrow pane omits the receiver.
     private func label(of hops: ArraySlice<ValuePath.Hop>, paneColumns: Int) -> String {
+        // A name may take a fifth of the pane's width.
         func name(_ node: NodeID) -> String { snapshot.names[node].shortened(to: paneColumns / 5) }
 
         let start = name(hops[hops.startIndex].source) + (hops.count > 1 ? "…" : "→")
@@ -147,12 +163,14 @@ struct PathPane: Pane {
     /// Returns the bar of a hop, divided into its parts.
     private func bar(of times: HopTimes, cells: Int) -> StyledText {
         let parts = times.parts
-        let counts = parts.map { Int($0.span.microseconds) }.apportioning(cells)
-        return parts.indices.reduce(StyledText.empty) { bar, index in
+        let cellCounts = parts.map { Int($0.span.microseconds) }.apportioning(cells)
+
+        var bar = StyledText.empty
+        for (index, count) in cellCounts.enumerated() where count != 0 {
             let look = cell(of: parts[index].part)
-            let count = counts[index]
-            return count == 0 ? bar : bar + .sign(look.glyph, look.style, count: count)
+            bar += .sign(look.glyph, look.style, count: count)
         }
+        return bar
     }
 
     /// Returns the lines with the symbol and the sum of each part whose time does not round to 0.
@@ -167,7 +185,7 @@ struct PathPane: Pane {
         return StyledText.packing(entries, within: columns)
     }
 
-    /// Returns the cell of a part. The parts differ in their glyphs, and so need no colour.
+    /// Returns the cell of a part. Each has its own glyph, for screens without colours.
     private func cell(of part: HopTimes.Part) -> Cell {
         switch part {
         case .validation: Cell(glyph: "✓", style: .pass)
