@@ -1,8 +1,9 @@
 extension Array<Int> {
     /// Divides `cellCount` cells in proportion to the elements, which must not be negative.
     ///
-    /// For example, `[5, 3, 1]` divides 4 cells into `[2, 1, 1]`. This is the largest remainder
-    /// method, with which a smaller element never gets more cells than a larger element.
+    /// This is the largest remainder method, with which a smaller element never gets more cells
+    /// than a larger element. For example, `[5, 3, 1]` has the exact shares 2.22, 1.33 and 0.44 of
+    /// 4 cells. Rounding down uses 3 cells, and the fourth goes to the 0.44: `[2, 1, 1]`.
     package func apportioning(_ cellCount: Int) -> [Int] {
         // Each element gets its exact share, rounded down.
         let total = Swift.max(1, reduce(0, +))

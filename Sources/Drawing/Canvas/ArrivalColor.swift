@@ -1,21 +1,23 @@
 /// The background colour of a node, which shows when a value arrived there. `Theme` maps the styles
 /// `heard0` to `heard9` to the colours in `all`.
 ///
-/// Orange means that a fault has made it late, and blue that none has. Both run from bright (early)
-/// to dark, and the darkest is still visible on a projector. The scale is safe for red-green colour
-/// blindness. It avoids black and white, the usual backgrounds, and the colours that have other
-/// meanings: green for complete values, and red for faults.
+/// A node is orange if a fault has delayed the arrival, and blue otherwise. Both scales run from
+/// bright (early) to dark, and the darkest colours are still visible on a projector. The scales are
+/// safe for red-green colour blindness. They avoid black and white, which terminals use as
+/// backgrounds, and the colours with other meanings: green for complete values, and red for faults.
 package struct ArrivalColor: Hashable, Sendable {
     /// The index in the 256-colour palette.
     package let number: Int16
-    /// The nearest of the basic terminal colours, for terminals without that palette.
+    /// The ANSI number of the colour for terminals without that palette: 3 is yellow, 6 is cyan,
+    /// and 7 is white.
     package let basic: Int16
-    /// The density of the stipple that darkens the basic colour, 0...2. More would hide the colour.
+    /// The density, 0...2, of the dots that such a terminal draws over the `basic` colour to make
+    /// it look darker. Denser dots would hide the colour.
     package let dots: Int
-    /// True if dark text can be read on it.
+    /// True if dark text can be read on this colour.
     package let isBright: Bool
 
-    /// The colours from the earliest to the latest moment.
+    /// The blue scale, followed by the orange scale.
     package static let all = usual + late
 
     /// The grey of a node at which the value has not arrived.
@@ -26,7 +28,7 @@ package struct ArrivalColor: Hashable, Sendable {
     /// All colours that serve as backgrounds.
     package static let backgrounds = all + [absent, batch]
 
-    /// The colours for arrivals that are not late.
+    /// The blue scale, for arrivals that no fault has delayed; earliest first.
     package static let usual = [
         ArrivalColor(number: 189, basic: 6, dots: 0, isBright: true),
         ArrivalColor(number: 81, basic: 6, dots: 0, isBright: true),
@@ -36,7 +38,7 @@ package struct ArrivalColor: Hashable, Sendable {
         ArrivalColor(number: 25, basic: 6, dots: 2, isBright: false),
     ]
 
-    /// The colours for late arrivals.
+    /// The orange scale, for arrivals that a fault has delayed; earliest first.
     package static let late = [
         ArrivalColor(number: 215, basic: 3, dots: 0, isBright: true),
         ArrivalColor(number: 208, basic: 3, dots: 0, isBright: true),
@@ -44,7 +46,7 @@ package struct ArrivalColor: Hashable, Sendable {
         ArrivalColor(number: 130, basic: 3, dots: 2, isBright: false),
     ]
 
-    /// The palette index for text on this background: black or white.
+    /// The palette index for text on this background: black (16) or white (231).
     package var ink: Int16 { isBright ? 16 : 231 }
 
     /// The colour in RGB notation: `#00af87`.
@@ -55,13 +57,17 @@ package struct ArrivalColor: Hashable, Sendable {
         // The grey ramp, 232...255, starts at 8 and rises in steps of 10.
         if number >= 232 {
             let level = 8 + 10 * (Int(number) - 232)
-            // The level is repeated for red, green and blue. The extra digit keeps leading zeros.
-            return "#" + String(0x100_0000 + level * 0x01_0101, radix: 16).dropFirst()
+            let twoDigits = (level < 0x10 ? "0" : "") + String(level, radix: 16)
+            return "#" + String(repeating: twoDigits, count: 3)
         }
 
-        // In the cube, red, green and blue are the three digits of the index in base 6.
+        // The cube, 16...231, combines six levels each of red, green and blue. These are the three
+        // digits of `index` in base 6.
         let index = Int(number) - 16
         let levels = ["00", "5f", "87", "af", "d7", "ff"]
-        return "#" + [index / 36, index / 6 % 6, index % 6].map { levels[$0] }.joined()
+        let red = levels[index / 36]
+        let green = levels[index / 6 % 6]
+        let blue = levels[index % 6]
+        return "#\(red)\(green)\(blue)"
     }
 }

@@ -2,12 +2,13 @@ import Synchronization
 
 /// The most recently used results of a pure function, so that frames need not compute them again.
 ///
-/// Views keep a cache in a static constant, for results such as the layout of a cluster. When it is
-/// full, the least recently used entry is dropped.
+/// Views keep a cache in a static constant, for results such as the layout of a cluster. When the
+/// cache is full, the least recently used entry is dropped.
 package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     /// The entries, most recently used first.
     private let entries = Mutex<[(key: Key, value: Value)]>([])
-    /// The most entries: enough for the four clusters of a race, each in two sizes.
+    /// The maximum number of entries. A race shows up to four clusters side by side, and this is
+    /// enough for the layout of each in two sizes.
     private let capacity = 8
 
     package init() {}
@@ -18,12 +19,13 @@ package final class Cache<Key: Equatable & Sendable, Value: Sendable>: Sendable 
     package func value(for key: Key, compute: () -> Value) -> Value {
         let stored: Value? = entries.withLock { entries in
             guard let index = entries.firstIndex(where: { $0.key == key }) else { return nil }
+            // Move the entry to the front, as the most recently used.
             if index > 0 { entries.insert(entries.remove(at: index), at: 0) }
             return entries[0].value
         }
         if let stored { return stored }
 
-        // The lock is not held during the computation.
+        // The lock is not held during the computation, so two threads may compute the same value.
         let value = compute()
         entries.withLock { $0 = [(key, value)] + $0.prefix(capacity - 1) }
         return value

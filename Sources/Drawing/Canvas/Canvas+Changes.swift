@@ -1,5 +1,6 @@
 /// The difference between two frames, so that only the cells that have changed are redrawn. The
-/// dashboard's terminal uses `changes(since:)`, and a recording (asciicast) `output(since:in:)`.
+/// dashboard draws on its terminal with `changes(since:)`. A screen recording in the asciicast
+/// format stores the result of `output(since:in:)`.
 extension Canvas {
     /// A run of adjacent changed cells in one row.
     package struct Change: Hashable {
@@ -23,11 +24,12 @@ extension Canvas {
                 var start = index
                 while index < end && cells[index] != previous.cells[index] { index += 1 }
                 if index > start {
-                    // A wide glyph is drawn as a whole.
+                    // If the run begins in the right half of a wide glyph, include the left half.
                     if cells[start].glyph == Cell.covered { start -= 1 }
                     changes.append(
                         Change(row: row, column: start % columns, cells: cells[start..<index]))
                 }
+                // Skip the unchanged cell that has ended the run.
                 index += 1
             }
         }
@@ -38,18 +40,19 @@ extension Canvas {
     /// Both have the same size; nil is a blank screen.
     package func output(since previous: Canvas?, in theme: Theme) -> String {
         var output = ""
-        var style: Style?
+        // The style that the terminal is set to; nil before the first cell.
+        var currentStyle: Style?
         // The escape sequence of each style that has occurred.
         var sequences: [Style: String] = [:]
         for change in changes(since: previous) {
             // Move the cursor. The terminal counts rows and columns from 1.
             output += "\u{1b}[\(change.row + 1);\(change.column + 1)H"
             for cell in change.cells where cell.glyph != Cell.covered {
-                if cell.style != style {
+                if cell.style != currentStyle {
                     let sequence = sequences[cell.style] ?? theme.look(of: cell.style).sequence
                     sequences[cell.style] = sequence
                     output += sequence
-                    style = cell.style
+                    currentStyle = cell.style
                 }
                 output.unicodeScalars.append(cell.glyph)
             }
@@ -61,7 +64,8 @@ extension Canvas {
 extension Appearance {
     /// The ANSI escape sequence (SGR) for this appearance.
     fileprivate var sequence: String {
-        // 0 resets everything. 38;5 and 48;5 choose the text and the background among 256 colours.
+        // Each sequence begins with the code 0, which resets the previous appearance. The codes
+        // 38;5 and 48;5 choose the colours of the text and the background from the palette of 256.
         if let background { return "\u{1b}[0;38;5;\(background.ink);48;5;\(background.number)m" }
 
         var codes = [0]
@@ -69,6 +73,7 @@ extension Appearance {
         if attributes.contains(.dim) { codes.append(2) }
         if attributes.contains(.underline) { codes.append(4) }
         if attributes.contains(.reverse) { codes.append(7) }
+        // The codes 30...37 choose a basic colour for the text.
         if let color { codes.append(30 + Int(color.rawValue)) }
         return "\u{1b}[" + codes.map { "\($0)" }.joined(separator: ";") + "m"
     }

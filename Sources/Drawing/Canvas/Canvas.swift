@@ -13,7 +13,7 @@ package struct Cell: Hashable, Sendable {
     package static let blank = Cell(glyph: " ", style: .plain)
     /// The placeholder in the right cell of a double-width glyph.
     package static let covered: Unicode.Scalar = "\0"
-    /// The dashes of an earlier run in a chart.
+    /// The line with which a chart shows an earlier run, for comparison with the present run.
     package static let comparison = Cell(glyph: "═", style: .comparison)
 }
 
@@ -42,8 +42,9 @@ package struct Canvas: Hashable, Sendable {
         set {
             guard isInBounds(column, row) else { return }
             let index = row * columns + column
-            // Overwriting half of a wide glyph erases the other half.
+            // If this cell is the right half of a wide glyph, erase the left half.
             if cells[index].glyph == Cell.covered { cells[index - 1].glyph = " " }
+            // If this cell is the left half, erase the right half.
             if column + 1 < columns, cells[index + 1].glyph == Cell.covered {
                 cells[index + 1].glyph = " "
             }
@@ -71,7 +72,8 @@ package struct Canvas: Hashable, Sendable {
             guard cellCount > 0 else { continue }
             guard next + cellCount <= end else { return }
 
-            // A wide glyph that starts left of the canvas cannot be shown in half.
+            // Line breaks and tabs become blanks. So does a wide glyph that starts left of the
+            // canvas, because a terminal cannot show its right half alone.
             let isWide = cellCount == 2
             let isBlank = glyph == "\n" || glyph == "\t" || (isWide && next < 0)
             self[next, row] = Cell(glyph: isBlank ? " " : glyph, style: style)
@@ -84,8 +86,9 @@ package struct Canvas: Hashable, Sendable {
 
     package mutating func fill(_ area: Rect, with cell: Cell) {
         for row in area.rowRange.clamped(to: 0..<rows) {
-            let indices = clearedIndices(of: area, inRow: row)
-            // An array is copied in one piece. `repeatElement` is far slower without optimization.
+            let indices = prepareToOverwrite(area, inRow: row)
+            // `Array(repeating:)` is copied in one piece. `repeatElement` would save the array, but
+            // is far slower in builds without optimization.
             cells.replaceSubrange(indices, with: Array(repeating: cell, count: indices.count))
         }
     }
@@ -94,15 +97,18 @@ package struct Canvas: Hashable, Sendable {
     package mutating func draw(_ picture: Canvas, column: Int, row: Int) {
         let area = Rect(column: column, row: row, columns: picture.columns, rows: picture.rows)
         for targetRow in area.rowRange.clamped(to: 0..<rows) {
-            let indices = clearedIndices(of: area, inRow: targetRow)
-            let line = picture.row(targetRow - row).dropFirst(max(0, -column))
+            let indices = prepareToOverwrite(area, inRow: targetRow)
+            let columnsLeftOfCanvas = max(0, -column)
+            let line = picture.row(targetRow - row).dropFirst(columnsLeftOfCanvas)
             cells.replaceSubrange(indices, with: line.prefix(indices.count))
         }
     }
 
-    /// Returns the cell indices of one row of `area`, clipped to the canvas, and erases wide glyphs
-    /// that straddle its edges.
-    private mutating func clearedIndices(of area: Rect, inRow row: Int) -> Range<Int> {
+    /// Prepares one row of `area` for being overwritten: if a wide glyph straddles the left or the
+    /// right edge, its half outside the area is erased.
+    ///
+    /// - Returns: The indices in `cells` to overwrite, clipped to the canvas.
+    private mutating func prepareToOverwrite(_ area: Rect, inRow row: Int) -> Range<Int> {
         let shown = area.columnRange.clamped(to: 0..<columns)
         let first = row * columns + shown.lowerBound
         let end = row * columns + shown.upperBound
@@ -118,7 +124,8 @@ package struct Canvas: Hashable, Sendable {
         let right = area.endColumn - 1
         let bottom = area.endRow - 1
 
-        // Fill everything with `─`, all but the top and bottom rows with `│`, and then the inside.
+        // Each fill overwrites a part of the previous fill. What remains is `─` in the top and
+        // bottom rows, and `│` in the first and last columns.
         fill(area, with: Cell(glyph: "─", style: style))
         fill(area.inset(columns: 0, rows: 1), with: Cell(glyph: "│", style: style))
         fill(area.inner, with: .blank)

@@ -2,7 +2,7 @@
 package enum GlyphSet: String, CaseIterable, Hashable, Sendable {
     /// All the Unicode that the dashboard uses, braille included.
     case braille
-    /// Box drawing and block elements, but no braille and no quartered circles.
+    /// Box drawing and block elements, but no braille.
     case blocks
     /// Nothing beyond ASCII.
     case ascii
@@ -12,16 +12,17 @@ extension GlyphSet {
     /// Returns the character to show instead of `glyph` on a terminal with this set; `glyph` itself
     /// if it can be shown.
     ///
-    /// Views draw in Unicode. The finished screen is translated character by character, so that all
-    /// sets have the same layout.
+    /// Views draw in Unicode. The finished screen is translated character by character, which
+    /// keeps its layout. Braille has no stand-ins, so views that use it look at the set themselves.
     package func fallback(for glyph: Unicode.Scalar) -> Unicode.Scalar {
         if glyph.isASCII || self == .braille { return glyph }
         if let index = Self.raisedDigits.firstIndex(of: glyph) { return Self.digits[index] }
         return self == .blocks ? Self.block(for: glyph) : Self.ascii(for: glyph)
     }
 
-    /// The digits and a plus sign for more than nine, in normal and superscript form.
+    /// The digits, followed by a plus sign that stands for any number above nine.
     static let digits = Array("0123456789+".unicodeScalars)
+    /// The same characters as superscripts, which only the set `braille` has.
     static let raisedDigits = Array("⁰¹²³⁴⁵⁶⁷⁸⁹⁺".unicodeScalars)
 
     /// The arrow between the sender and the receiver of a message.

@@ -1,24 +1,33 @@
 /// The border around a pane, with its title in the upper edge.
 ///
 /// ```
-/// ╭ cluster ── 25 nodes ─────╮      isFirst
+/// ╭ cluster ── 25 nodes ─────╮   the first pane of a column
 /// │                          │
-/// ├ values ── the newest 60 ─┤      not isFirst: the upper edge is the lower one of the pane above
+/// ├ values ── the newest 60 ─┤   a later pane shares this edge with the pane above it
 /// │                          │
 /// ╰──────────────────────────╯
 /// ```
+///
+/// A title consists of the pane's name and, optionally, ` ── ` and a note.
 package enum PaneFrame {
-    /// The maximum length of a full title.
-    package static func titleColumns(in area: Rect) -> Int { max(0, area.columns - 5) }
+    /// The columns of the upper edge that a title cannot cover: `╭` at the left, `─╮` at the right.
+    fileprivate static let cornerColumns = 3
+    /// The blanks before and after a title.
+    private static let blankColumns = 2
 
-    /// Returns the content area of a pane, with one column of padding on each side. The cluster
-    /// pane uses no padding.
+    /// Returns the maximum width of a title that is shown in full.
+    package static func titleColumns(in area: Rect) -> Int {
+        max(0, area.columns - cornerColumns - blankColumns)
+    }
+
+    /// Returns the content area of a pane: `frame` without the border, and without one column of
+    /// padding on each side.
     package static func inside(of frame: Rect) -> Rect { frame.inset(columns: 2, rows: 1) }
 }
 
 extension Canvas {
-    /// Draws the border of a pane along the edges of `area`, and clears the inside. `title` is its
-    /// name and, after ` ── `, a note.
+    /// Draws the border of a pane along the edges of `area`, and clears the inside. `isFirst` is
+    /// false if the upper edge is also the lower edge of another pane.
     package mutating func drawFrame(_ area: Rect, title: String, isFirst: Bool = true) {
         drawBox(area, style: .frame)
         if !isFirst {
@@ -26,18 +35,27 @@ extension Canvas {
             self[area.endColumn - 1, area.row].glyph = "┤"
         }
 
+        let room = area.columns - PaneFrame.cornerColumns
+        let heading = Self.heading(for: title, within: room)
+        write(heading, column: area.column + 1, row: area.row, width: max(0, room))
+    }
+
+    /// Returns `title` in its styles, with a blank at each end. The note is left out if not even
+    /// its first word fits into `room`.
+    private static func heading(for title: String, within room: Int) -> StyledText {
         let words = title.split(separator: " ", omittingEmptySubsequences: false)
-        let name = words.prefix { $0 != "──" }
-        var heading = StyledText(" \(name.joined(separator: " ")) ", .title)
-        if name.count < words.count {
-            let note = words.dropFirst(name.count + 1).joined(separator: " ")
-            let whole = heading + StyledText("── ", .frame) + .label("\(note) ")
-            // A note of which not even the first word fits is left out.
-            // The 5 columns are for `── ` before the word, and a blank and an ellipsis after it.
-            let firstWord = note.prefix { $0 != " " }
-            let leastColumns = heading.columns + 5 + firstWord.count
-            if min(leastColumns, whole.columns) <= area.columns - 3 { heading = whole }
-        }
-        write(heading, column: area.column + 1, row: area.row, width: max(0, area.columns - 3))
+        let nameWords = words.prefix { $0 != "──" }
+        let name = StyledText(" \(nameWords.joined(separator: " ")) ", .title)
+        let hasNote = nameWords.count < words.count
+        guard hasNote else { return name }
+
+        let note = words.dropFirst(nameWords.count + 1).joined(separator: " ")
+        let whole = name + StyledText("── ", .frame) + .label("\(note) ")
+
+        // A note that is cut after its first word needs `── ` before the word (3 columns), and
+        // room for a blank and an ellipsis after it (2 columns).
+        let firstWord = note.prefix { $0 != " " }
+        let shortenedColumns = name.columns + 3 + firstWord.count + 2
+        return min(shortenedColumns, whole.columns) <= room ? whole : name
     }
 }

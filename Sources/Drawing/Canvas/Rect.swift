@@ -24,12 +24,15 @@ package struct Rect: Hashable, Sendable {
         self.rows = rows
     }
 
-    /// The first column to the right of the rectangle, and the first row below it.
+    /// The first column to the right of the rectangle.
     package var endColumn: Int { column + columns }
+    /// The first row below the rectangle.
     package var endRow: Int { row + rows }
 
+    /// The columns and the rows that the rectangle covers; empty if its size is negative.
     var columnRange: Range<Int> { column..<max(column, endColumn) }
     var rowRange: Range<Int> { row..<max(row, endRow) }
+
     package var middle: Point { Point(column: column + columns / 2, row: row + rows / 2) }
 
     /// The rectangle without a border one cell wide.
@@ -38,28 +41,35 @@ package struct Rect: Hashable, Sendable {
     /// The left and the right half.
     package var halves: [Rect] { [leftmost(columns / 2), droppingColumns(columns / 2)] }
 
-    /// Returns the rectangle without margins of this size on both sides.
+    /// Returns the rectangle without `across` columns at the left and at the right, and without
+    /// `down` rows at the top and at the bottom.
     package func inset(columns across: Int, rows down: Int = 0) -> Rect {
         Rect(
             column: column + across, row: row + down, columns: max(0, columns - 2 * across),
             rows: max(0, rows - 2 * down))
     }
 
-    /// Returns the rectangle without its first rows, or columns.
+    /// Returns the rectangle without its first `count` rows.
     package func droppingRows(_ count: Int) -> Rect {
         Rect(
             column: column, row: row + min(count, rows), columns: columns,
             rows: max(0, rows - count))
     }
+
+    /// Returns the rectangle without its first `count` columns.
     package func droppingColumns(_ count: Int) -> Rect {
         Rect(column: column + count, row: row, columns: max(0, columns - count), rows: rows)
     }
 
-    /// Returns a part at an edge of the rectangle, at most `count` rows high or columns wide.
+    /// Returns the top `count` rows, or all rows if there are fewer.
     package func highest(_ count: Int) -> Rect {
         Rect(column: column, row: row, columns: columns, rows: max(0, min(count, rows)))
     }
+
+    /// Returns the bottom `count` rows, or all rows if there are fewer.
     package func lowest(_ count: Int) -> Rect { droppingRows(max(0, rows - count)) }
+
+    /// Returns the first `count` columns, or all columns if there are fewer.
     package func leftmost(_ count: Int) -> Rect {
         Rect(column: column, row: row, columns: max(0, min(count, columns)), rows: rows)
     }

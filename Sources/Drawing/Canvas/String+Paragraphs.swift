@@ -18,54 +18,80 @@ extension String {
 }
 
 extension [StyledText] {
-    /// The fewest words of a clause that can stand alone. Fewer are a label, such as `3d:`.
+    /// A word of a paragraph. `text` is a part of the text of the line at index `row`.
+    private struct Word {
+        let row: Int
+        let text: Substring
+
+        /// The number of characters from the start of the line to the end of the word.
+        var endOffset: Int { text.base[..<text.endIndex].count }
+    }
+
+    /// A place to end a paragraph: `row` keeps `length` characters, followed by `ending`.
+    private struct Cut {
+        let row: Int
+        let length: Int
+        let ending: String
+    }
+
+    /// The fewest words of a clause that can stand alone. Fewer words are a label, such as `3d:`.
     private static let minClauseWords = 3
 
     /// Returns at most `rows` lines. A paragraph that does not fit ends with its last whole
-    /// sentence or main clause, or in an ellipsis if not even the first one fits.
+    /// sentence or main clause, or in an ellipsis if not even the first clause fits.
+    ///
+    /// For example, "The link is cut, so n3 lacks the value." may become "The link is cut."
     package func abridged(toRows rows: Int) -> [StyledText] {
-        guard count > rows, rows > 0, self[rows - 1].isContinued else {
-            return Array(prefix(Swift.max(0, rows)))
-        }
+        let splitsParagraph = count > rows && rows > 0 && self[rows - 1].isContinued
+        guard splitsParagraph else { return Array(prefix(Swift.max(0, rows))) }
 
-        // The words of the paragraph that is cut. They include the first row that does not fit, so
-        // that the last visible word has a successor.
-        let firstRow = self[..<rows].lastIndex { !$0.isContinued }.map { $0 + 1 } ?? 0
+        let cut = lastCut(withinRows: rows)
+        return self[..<cut.row] + [self[cut.row].prefix(cut.length, ending: cut.ending)]
+    }
+
+    /// Returns the last good place to end the paragraph that continues beyond the first `rows`.
+    private func lastCut(withinRows rows: Int) -> Cut {
+        // Collect the words of that paragraph. They include the first row that does not fit,
+        // because the word after a comma decides whether a clause ends there.
+        let endOfPreviousParagraph = self[..<rows].lastIndex { !$0.isContinued }
+        let firstRow = endOfPreviousParagraph.map { $0 + 1 } ?? 0
         let words = (firstRow...rows).flatMap { row in
-            self[row].text.split { $0 == " " }.map { (row: row, text: $0) }
+            self[row].text.split { $0 == " " }.map { Word(row: row, text: $0) }
         }
 
-        // Find the last place to cut: after `length` characters of `row`, followed by `ending`.
-        var cut = (row: rows - 1, length: self[rows - 1].text.count, ending: "…")
-        var sentence: [Substring] = []
-        for ((row, word), next) in zip(words, words.dropFirst()) where row < rows {
-            let lengthThroughWord = word.base[..<word.endIndex].count
-            if word.endsSentence || next.text == "·" {
-                cut = (row: row, length: lengthThroughWord, ending: "")
-                sentence = []
+        // Start with an ellipsis after the last row. Each end of a sentence or clause replaces it.
+        var cut = Cut(row: rows - 1, length: self[rows - 1].text.count, ending: "…")
+        var sentenceSoFar: [Substring] = []
+        for (word, next) in zip(words, words.dropFirst()) where word.row < rows {
+            // A `·` separates the items of a list, each of which counts as a sentence.
+            if word.text.endsSentence || next.text == "·" {
+                cut = Cut(row: word.row, length: word.endOffset, ending: "")
+                sentenceSoFar = []
                 continue
             }
 
-            sentence.append(word)
-            if Self.isClause(sentence, before: next.text) {
+            sentenceSoFar.append(word.text)
+            if Self.isClause(sentenceSoFar, before: next.text) {
                 // A full stop replaces the comma, colon or semicolon.
-                cut = (row: row, length: lengthThroughWord - 1, ending: ".")
+                cut = Cut(row: word.row, length: word.endOffset - 1, ending: ".")
             }
         }
-        return self[..<cut.row] + [self[cut.row].prefix(cut.length, ending: cut.ending)]
+        return cut
     }
 
     /// Returns true if the first `words` of a sentence are complete without `next` and the rest:
     /// they end in a semicolon or a colon, or in a comma before `so`, `because`, `which` or `and`.
     private static func isClause(_ words: [Substring], before next: Substring) -> Bool {
         let hasOpenBracket = words.count { $0.contains("(") } > words.count { $0.contains(")") }
-        guard words.count >= minClauseWords, !hasOpenBracket, let last = words.last, last.count > 1
-        else { return false }
+        guard words.count >= minClauseWords, !hasOpenBracket else { return false }
+        // A punctuation mark on its own ends nothing, as in `endsSentence`.
+        guard let last = words.last, last.count > 1 else { return false }
 
         guard last.hasSuffix(",") else { return last.hasSuffix(";") || last.hasSuffix(":") }
-        // After an earlier comma, `and` may end a list.
-        return ["so", "because", "which"].contains(next)
-            || (next == "and" && words.count { $0.hasSuffix(",") } == 1)
+        if ["so", "because", "which"].contains(next) { return true }
+
+        // `and` counts only after the first comma. Later, it may end a list: "a, b, and c".
+        return next == "and" && words.count { $0.hasSuffix(",") } == 1
     }
 }
 

@@ -4,6 +4,8 @@
 /// The *value in focus* is the broadcast value whose spread the dashboard follows. A *filled* node
 /// is drawn in reverse video. `Theme` has the colours.
 package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
+    // MARK: Text and lines
+
     case plain = "."
     /// The name of the program or of a pane.
     case title = "T"
@@ -17,9 +19,12 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case metric = "F"
     /// A key to press.
     case key = "k"
-    /// A filled node with its name: it holds the value in focus.
+
+    // MARK: Nodes and values
+
+    /// A filled node that holds the value in focus.
     case holder = "H"
-    /// The tile of a node that lacks the value in focus.
+    /// The grey background of a node that lacks the value in focus.
     case tile = "n"
     /// A filled node that made a mistake, or has been declared dead.
     case outdated = "O"
@@ -35,13 +40,16 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case crashed = "C"
     /// A node that is paused, and messages that wait for it.
     case paused = "Z"
+
+    // MARK: Links and messages
+
     /// A link between two nodes.
     case link = "L"
     /// A link that the user has added, or is drawing.
     case addedLink = "A"
-    /// The best of several results.
+    /// The best of several results, such as the recommended settings.
     case best = "W"
-    /// A link over which the followed value spread.
+    /// A link over which the value in focus has spread.
     case tree = "t"
     /// A link that a partition blocks.
     case cut = "X"
@@ -49,17 +57,21 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case useful = "u"
     /// A redundant message.
     case redundant = "r"
-    /// An anti-entropy message.
+    /// An anti-entropy message, with which nodes find and send the values that one of them lacks.
     case repair = "R"
-    /// The message that brought the value in focus across a healed cut.
+    /// The message that brought the value in focus to the other side of a healed partition.
     case crossing = "G"
-    /// The sender and the receiver of that message, if no line joins them.
+    /// The sender and the receiver of a `crossing` message, if no line joins them on the map.
     case crossingEnd = "E"
-    /// A batch with the value in focus.
+    /// A message with a batch of values that includes the value in focus.
     case batch = "B"
+
+    // MARK: Results and interaction
+
     /// A bar of a chart.
     case bar = "b"
-    /// The heading of a baseline, and the run as it was before the user rewound and changed it.
+    /// Something that the present run is compared with: the heading of the results without a
+    /// change, or the run as it was before the user rewound and changed it.
     case comparison = "g"
     /// A limit that is met.
     case pass = "p"
@@ -73,10 +85,14 @@ package enum Style: Unicode.Scalar, CaseIterable, Hashable, Sendable {
     case selected = "s"
     /// The value in focus, wherever it appears. Other values have no colour.
     case focus = "a"
-    /// The background of a node by the value's arrival time, earliest first.
+
+    // MARK: Arrival times
+
+    /// The background of a node by the time at which it heard of the value in focus. The
+    /// styles stand for the colours in `ArrivalColor.all`, in the same order.
     case heard0 = "0", heard1 = "1", heard2 = "2", heard3 = "3", heard4 = "4"
     case heard5 = "5", heard6 = "6", heard7 = "7", heard8 = "8", heard9 = "9"
 
-    /// The styles from `heard0` to `heard9`.
+    /// The styles from `heard0` to `heard9`, which must therefore be the last cases.
     package static let heard = Array(allCases.drop { $0 != .heard0 })
 }

@@ -21,7 +21,7 @@ package struct StyledText: Hashable {
 
     package static func faint(_ text: String) -> StyledText { StyledText(text, .faint) }
 
-    /// Returns a key and the words that explain it.
+    /// Returns the name of a key on the keyboard and the words that explain it: `q quit`.
     package static func key(_ key: String, _ words: String) -> StyledText {
         StyledText(key, .key) + .label(" \(words)")
     }
@@ -32,7 +32,8 @@ package struct StyledText: Hashable {
         StyledText(String(repeating: String(glyph), count: max(0, count)), style)
     }
 
-    /// Returns a bar of `cells` cells, the first `filled` of them filled. Progress bars are thin.
+    /// Returns a bar of `cells` cells, the first `filled` of them filled. A thin bar looks
+    /// like `▰▰▱▱`, and any other bar like `██░░`.
     package static func bar(
         _ filled: Int, of cells: Int, _ style: Style, isThin: Bool = false
     ) -> StyledText {
@@ -49,9 +50,8 @@ package struct StyledText: Hashable {
         left.isContinued = right.isContinued
     }
 
-    /// Joins the parts with `separator` between them, as many as fit into `columns`.
-    ///
-    /// Empty parts are left out.
+    /// Joins the parts with `separator`, in `style`, between them. Empty parts are left out, and
+    /// the line ends before the first part that does not fit into `columns`.
     package static func joining(
         _ parts: [StyledText], by separator: String = "  ", style: Style = .label,
         within columns: Int = .max
@@ -61,14 +61,16 @@ package struct StyledText: Hashable {
         for part in parts {
             let width = part.columns
             guard width > 0 else { continue }
-            room -= line.spans.isEmpty ? width : separator.columns + width
+            let isFirst = line.spans.isEmpty
+            room -= isFirst ? width : separator.columns + width
             if room < 0 { break }
-            line += line.spans.isEmpty ? part : StyledText(separator, style) + part
+            line += isFirst ? part : StyledText(separator, style) + part
         }
         return line
     }
 
-    /// Joins the parts into lines of at most `columns`, without breaking any part.
+    /// Joins the parts into lines of at most `columns`, without breaking any part. A part that is
+    /// wider than that gets a line of its own.
     package static func packing(
         _ parts: [StyledText], by separator: String = "  ", within columns: Int
     ) -> [StyledText] {
@@ -112,15 +114,16 @@ extension StyledText {
 }
 
 extension [StyledText] {
-    /// Returns the index of the part at a column of a line in which the parts are `gap` cells
-    /// apart; nil if there is none.
+    /// Returns the index of the part at `column`, if the parts are written in one line with `gap`
+    /// cells between them; nil if `column` is in a gap or outside the line.
     package func index(atColumn column: Int, gap: Int) -> Int? {
-        // The column after the current part. The first part has no gap before it.
-        var end = -gap
-        return firstIndex { part in
-            end += gap + part.columns
-            return (end - part.columns..<end).contains(column)
+        var start = 0
+        for (index, part) in enumerated() {
+            let end = start + part.columns
+            if (start..<end).contains(column) { return index }
+            start = end + gap
         }
+        return nil
     }
 }
 
@@ -146,7 +149,7 @@ extension Canvas {
         if area.rows > 0 { write(line, column: area.column, row: area.row, width: area.columns) }
     }
 
-    /// Writes a whole line in the middle of `area`.
+    /// Writes a line in the middle of `area`. The line is not cut, even if it is wider.
     package mutating func write(_ line: StyledText, centeredIn area: Rect) {
         let start = area.column + (area.columns - line.columns) / 2
         write(line, column: start, row: area.middle.row, width: line.columns)
@@ -159,7 +162,8 @@ extension Canvas {
         }
     }
 
-    /// Writes lines at the top of `area`, and removes their rows from it.
+    /// Writes lines at the top of `area`, and shrinks `area` to the rows below them, so that the
+    /// next call continues there.
     package mutating func append(_ lines: [StyledText], to area: inout Rect) {
         write(lines, in: area)
         area = area.droppingRows(lines.count)

@@ -11,22 +11,28 @@ package enum Theme: String, CaseIterable, Hashable, Sendable {
     case monochrome
 }
 
-/// Each colour has one meaning: blue is the value in focus (which the dashboard follows) and its
-/// timely arrival, yellow is delay, red is broken, green is complete or passed, and magenta is
-/// anti-entropy.
+/// In the theme `terminal`, the colours have these main meanings:
 ///
-/// Colour never carries information alone: the character, position or an attribute repeats it.
-/// Black, white and bright colours are avoided, because many palettes use them as backgrounds.
+///     cyan       the value that the dashboard follows, and the bars of charts
+///     yellow     delayed, paused or suspect
+///     red        broken or missing
+///     green      complete or passed
+///     magenta    repair by anti-entropy
+///
+/// Views repeat the meaning of a colour in a character, a position or an attribute, so that they
+/// also work in `monochrome`. Black, white and bright colours are avoided for text on the
+/// terminal's own background, because that background may have just such a colour.
 extension Theme {
+    /// Returns the colours and attributes with which this theme shows `style`.
     package func look(of style: Style) -> Appearance {
         if self != .monochrome, let background = Self.background(of: style) {
             return Appearance(background: background)
         }
         return switch self {
-        case .terminal: Self.colored(style)
-        case .highContrast: Self.contrasting(style)
-        case .colorBlind: Self.colorBlindAppearance(style)
-        case .monochrome: Appearance(nil, Self.colorless(style))
+        case .terminal: Self.terminalLook(of: style)
+        case .highContrast: Self.highContrastLook(of: style)
+        case .colorBlind: Self.colorBlindLook(of: style)
+        case .monochrome: Appearance(nil, Self.monochromeAttributes(of: style))
         }
     }
 
@@ -40,20 +46,21 @@ extension Theme {
     }
 
     /// Returns the appearance in `highContrast`: nothing is dim, and colours are bold.
-    private static func contrasting(_ style: Style) -> Appearance {
+    private static func highContrastLook(of style: Style) -> Appearance {
         switch style {
         case .frame, .faint, .link, .redundant: return Appearance(nil)
         case .crashed: return Appearance(.red, [.bold, .underline])
         case .plain, .label, .title, .metric, .key, .useful, .selected, .comparison:
-            return colored(style)
+            return terminalLook(of: style)
         default:
-            let look = colored(style)
+            let look = terminalLook(of: style)
             return Appearance(look.color, look.attributes.union(.bold))
         }
     }
 
-    /// Returns the appearance in `colorBlind`, which has no red or green.
-    private static func colorBlindAppearance(_ style: Style) -> Appearance {
+    /// Returns the appearance in `colorBlind`, which has no red or green. Magenta replaces red, so
+    /// anti-entropy, which is magenta otherwise, becomes yellow.
+    private static func colorBlindLook(of style: Style) -> Appearance {
         switch style {
         case .holder: Appearance(.cyan, .reverse)
         case .outdated: Appearance(.magenta, .reverse)
@@ -63,12 +70,12 @@ extension Theme {
         case .repair: Appearance(.yellow, .underline)
         case .crossing: Appearance(.yellow, .bold)
         case .crossingEnd: Appearance(.yellow, [.reverse, .underline])
-        default: colored(style)
+        default: terminalLook(of: style)
         }
     }
 
     /// Returns the appearance in `terminal`, from which the other coloured themes are derived.
-    private static func colored(_ style: Style) -> Appearance {
+    private static func terminalLook(of style: Style) -> Appearance {
         switch style {
         case .plain, .label, .comparison: Appearance(nil)
         case .title, .metric, .key: Appearance(nil, .bold)
@@ -81,7 +88,7 @@ extension Theme {
         case .missing: Appearance(.red)
         case .cut, .fail, .crashed: Appearance(.red, .bold)
         case .paused: Appearance(.yellow, [.bold, .underline])
-        // The strongest contrast on both dark and light backgrounds.
+        // Bold text in the terminal's own colour stands out on both dark and light backgrounds.
         case .useful, .addedLink: Appearance(nil, .bold)
         case .focus, .tree: Appearance(.cyan, .bold)
         case .best: Appearance(.green, .bold)
@@ -92,12 +99,13 @@ extension Theme {
         case .warning: Appearance(.yellow, .underline)
         case .notice: Appearance(nil, .underline)
         case .selected: Appearance(nil, .reverse)
+        // `tile`, `batch` and the `heard` styles, which `look(of:)` gives a background instead.
         default: Appearance(nil)
         }
     }
 
     /// Returns the attributes in `monochrome`.
-    private static func colorless(_ style: Style) -> Appearance.Attributes {
+    private static func monochromeAttributes(of style: Style) -> Appearance.Attributes {
         switch style {
         case .plain, .label, .lagging, .bar, .pass, .comparison, .tile: []
         case .title, .metric, .key, .informed, .cut, .useful, .tree, .addedLink: .bold
@@ -109,7 +117,7 @@ extension Theme {
         case .holder: .reverse
         case .batch: [.reverse, .bold]
         case .outdated, .crossingEnd: [.reverse, .underline]
-        // `suspect`, and the `heard` styles, for which digits show the arrival time.
+        // `suspect` and the `heard` styles. Without colours, the map shows arrival times as digits.
         default: .reverse
         }
     }
@@ -141,8 +149,8 @@ package struct Appearance: Hashable {
         case magenta = 5
         case cyan = 6
 
-        /// The number among 256 colours. The basic yellow, green and cyan are often too light on
-        /// white.
+        /// The number to use on a terminal with 256 colours. The basic yellow, green and cyan are
+        /// often too light on a white background, so darker shades replace them.
         package var extendedNumber: Int16 {
             switch self {
             case .yellow: 136

@@ -6,15 +6,18 @@ extension TimeSpan {
     /// The time rounded to whole milliseconds, without a unit: `476`.
     package var wholeMilliseconds: String { Int((microseconds + 500) / 1_000).grouped }
 
-    /// The time in two or three digits: `340 ms`, `5.4 s`.
+    /// The time in few digits: `340 ms`, `5.4 s` or, from 100 seconds on, `120 s`.
     var brief: String {
         if self < .seconds(1) { return "\(wholeMilliseconds) ms" }
 
+        // The time is rounded to the nearest tenth of a second.
         let tenths = (microseconds + 50_000) / 100_000
-        return tenths < 1_000 ? "\((Double(tenths) / 10).fixed(1)) s" : "\(tenths / 10) s"
+        let showsTenths = tenths < 1_000
+        return showsTenths ? "\((Double(tenths) / 10).fixed(1)) s" : "\(tenths / 10) s"
     }
 
-    /// The number and the unit of a result: `1,200 ms` and, from ten seconds, `12.3 s`.
+    /// The number and the unit with which a measured time is shown. Milliseconds have at most four
+    /// digits, `1,200 ms`; from 9,999 ms on, the time is in seconds, `12.3 s`.
     package var reading: (number: String, unit: String) {
         self < .milliseconds(9_999) ? (wholeMilliseconds, "ms") : (inSeconds.fixed(1), "s")
     }

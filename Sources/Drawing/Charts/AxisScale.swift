@@ -34,10 +34,12 @@ package struct AxisScale {
             let least = finite.min() ?? 0
             let greatest = finite.max() ?? 0
             let span = greatest - least
-            let room = span > 0 ? 0.05 * span : max(0.1 * greatest.magnitude, 1)
+            // The margin is 5 % of the span. If all values are equal, it is a tenth of the value,
+            // and at least 1.
+            let margin = span > 0 ? 0.05 * span : max(0.1 * greatest.magnitude, 1)
             // Values that are never negative need no axis below 0.
-            let lower = least >= 0 ? max(0, least - room) : least - room
-            self.init(.linear, range: lower...(greatest + room))
+            let lower = least >= 0 ? max(0, least - margin) : least - margin
+            self.init(.linear, range: lower...(greatest + margin))
         }
     }
 
@@ -66,27 +68,42 @@ package struct AxisScale {
     }
 
     /// Returns the round values in `range` to be shown beside the axis, ascending, and about
-    /// `count` at most. They are 1, 2 or 5 times a power of ten, or multiples of such a number if
-    /// there would be too few.
+    /// `count` at most.
+    ///
+    /// A linear axis has evenly spaced ticks. A logarithmic axis takes the first of these kinds
+    /// that gives a suitable number of ticks:
+    ///
+    ///     1, 2, 5, 10, 20 …
+    ///     1, 10, 100 …
+    ///     30, 35, 40 …         for a range that is too short for powers of ten
+    ///     1, 100, 10,000 …     for a range with too many powers of ten
     package func ticks(atMost count: Int = 10) -> [Double] {
         guard kind == .logarithmic else { return multiples(atMost: count) }
 
-        // Prefer 1, 2, 5, 10, 20 …, then 1, 10, 100 …, if that gives from 3 to `count` ticks.
-        for factors in [[1, 2, 5], [1]] {
-            let ticks = powers(times: factors)
-            if ticks.count < 3 { break }
-            if ticks.count <= count { return ticks }
+        func isSuitable(_ ticks: [Double]) -> Bool {
+            ticks.count >= Self.minLogarithmicTicks && ticks.count <= count
         }
+        let fineTicks = powersOfTen(times: [1, 2, 5])
+        if isSuitable(fineTicks) { return fineTicks }
 
-        // A short range gets evenly spaced values instead, and a long range skips powers of ten.
-        let powers = powers(times: [1])
-        guard powers.count > count else { return multiples(atMost: min(count, 5)) }
+        let powers = powersOfTen(times: [1])
+        if isSuitable(powers) { return powers }
+
+        let hasTooManyPowers = powers.count > count
+        guard hasTooManyPowers else { return multiples(atMost: min(count, Self.maxEvenTicks)) }
+
+        // Keep every `step`th power. The division rounds up.
         let step = (powers.count + count - 1) / max(1, count)
         return stride(from: 0, to: powers.count, by: step).map { powers[$0] }
     }
 
+    /// The fewest ticks of the first two kinds that are enough for a logarithmic axis.
+    private static let minLogarithmicTicks = 3
+    /// The most ticks on a logarithmic axis that falls back on evenly spaced values.
+    private static let maxEvenTicks = 5
+
     /// Returns the products in `range` of `factors` and powers of ten.
-    private func powers(times factors: [Int]) -> [Double] {
+    private func powersOfTen(times factors: [Int]) -> [Double] {
         let first = Int(log10(range.lowerBound).rounded(.down))
         let last = Int(log10(range.upperBound).rounded(.up))
         return (first...last).flatMap { power in
@@ -95,16 +112,18 @@ package struct AxisScale {
         .filter(range.contains)
     }
 
-    /// Returns the multiples in `range` of the smallest step that has at most `count` of them. A
-    /// step is 1, 2 or 5 times a power of ten.
+    /// Returns at most `count` evenly spaced values in `range`, such as 0, 20, 40, 60. They are the
+    /// multiples of a step, which is 1, 2 or 5 times a power of ten.
     private func multiples(atMost count: Int) -> [Double] {
         let span = range.upperBound - range.lowerBound
         guard span > 0, count > 0 else { return [] }
 
+        // Try ever larger steps, from the power of ten at or below `span / count`.
         let leastPower = Int(log10(span / Double(count)).rounded(.down))
         for power in leastPower...(leastPower + 2) {
             for factor in [1.0, 2, 5] {
                 let step = Self.scaled(factor, byPowerOfTen: power)
+                // The multiples in `range` run from `first * step` to `last * step`.
                 let first = (range.lowerBound / step).rounded(.up)
                 let last = (range.upperBound / step).rounded(.down)
                 guard last - first < Double(count) else { continue }
@@ -116,8 +135,8 @@ package struct AxisScale {
         return []
     }
 
-    /// Returns `value` times a power of ten. It uses a division for negative powers, which is exact
-    /// where a multiplication by 0.1 is not.
+    /// Returns `value` times a power of ten. Negative powers use a division, because 0.1 has no
+    /// exact binary form: 3 / 10 gives 0.3, but 3 * 0.1 gives 0.30000000000000004.
     private static func scaled(_ value: Double, byPowerOfTen power: Int) -> Double {
         let scale = pow(10, Double(power.magnitude))
         return power < 0 ? value / scale : value * scale

@@ -5,9 +5,12 @@ package import Engine
 /// `ChartLayout` decides where everything goes. The initializer then draws the whole chart into
 /// `rows`. Each cell records the `Part` that it belongs to, so that the caller can colour it.
 ///
+/// In this example, `a` and `●` are points of two series, and the dots are the reference curve. The
+/// dashed corner encloses the results that the challenge allows.
+///
 /// ```
-///   50│         a
-///   20┤╌╌╌╌╌╌╌╌╌╌challenge 3e┐
+///   50┤         a
+///   20┤╌╌╌╌╌╌╌╌╌╌╌challenge 3e┐
 ///     │    ·  ·  ·   ● now    ┊
 ///    5┤             ·  ·  ·   ┊
 ///     └────┬──────┬──────┬──────
@@ -16,9 +19,11 @@ package import Engine
 package struct CellChart {
     /// The part of the chart that a cell belongs to.
     package enum Part: Hashable {
+        /// The axes, and the dots that connect the points of a series.
         case frame
+        /// The numbers and the unit beside the axes, and the caption.
         case tickLabel
-        /// The `ReferenceCurve`: the cost of an efficient hub.
+        /// The `ReferenceCurve`: the messages needed if all values go through one efficient hub.
         case reference
         /// The border of the area that a challenge allows, and its name.
         case limit(ChallengeLimits)
@@ -37,37 +42,48 @@ package struct CellChart {
     ]
     /// The columns left of the plot: labels and the axis.
     private static let margin = 6
+    /// The rows below the plot: the axis and its labels.
+    private static let rowsBelowPlot = 2
+    /// The size of the plot if the grid has no room for more.
+    private static let smallestPlot = (columns: 4, rows: 2)
 
     /// The cells of each row, from the top; nil for empty ones.
     package private(set) var rows: [[Cell?]]
     private let layout: ChartLayout
     private let isASCII: Bool
 
+    /// The row of the horizontal axis.
+    private var axisRow: Int { rows.count - Self.rowsBelowPlot }
+
     /// Draws `chart` in a grid of this size, or a little more if that is too small for the axes.
     package init(_ chart: TradeOffChart, columns: Int, rows: Int, isASCII: Bool) {
         self.isASCII = isASCII
+        let plotColumns = max(Self.smallestPlot.columns, columns - Self.margin)
+        let plotRows = max(Self.smallestPlot.rows, rows - Self.rowsBelowPlot)
         let plot = ChartLayout.Box(
-            x: Double(Self.margin), y: 0, width: Double(max(4, columns - Self.margin)),
-            height: Double(max(2, rows - 2)))
+            x: Double(Self.margin), y: 0, width: Double(plotColumns), height: Double(plotRows))
         layout = ChartLayout(chart, in: plot, unit: .cell)
-        let emptyRow = [Cell?](repeating: nil, count: Self.margin + Int(plot.width))
-        self.rows = Array(repeating: emptyRow, count: Int(plot.height) + 2)
+        let emptyRow = [Cell?](repeating: nil, count: Self.margin + plotColumns)
+        self.rows = Array(repeating: emptyRow, count: plotRows + Self.rowsBelowPlot)
 
         // From the back to the front: each step may cover the steps before it.
         drawAxes()
-        for limits in chart.limits.reversed() { draw(limits) }
+        for limits in chart.limits.reversed() { drawBorder(of: limits) }
         for place in layout.reference { draw("·", at: place, .reference) }
-        if chart.axes != nil { drawLines() }
+        let hasAxesChosenByUser = chart.axes != nil
+        if hasAxesChosenByUser { drawLines() }
         for mark in layout.marks { draw(mark) }
-        if layout.joinsLabels { joinLabels() }
+        if layout.joinsLabels { writeLabelsAfterSigns() }
         write(chart.caption, column: Self.margin + 1, row: 0, .tickLabel)
         for label in layout.labels {
-            if chart.isSmall { clear(around: label) }
+            if chart.isSmall { clearBackground(beside: label) }
             write(label.text, column: Int(label.box.x), row: Int(label.box.y), part(of: label))
         }
     }
 
-    /// Draws a point as the sign of its series, which is a capital on the Pareto front.
+    /// Draws a point as the sign of its series, such as `a`. On the Pareto front, where no other
+    /// point is better, the sign is a capital. A point is an `x` if some of its runs lost values or
+    /// could not be measured.
     private mutating func draw(_ mark: ChartLayout.Mark) {
         let sign = layout.chart.series[mark.series].sign
         let character: Character =
@@ -82,6 +98,8 @@ package struct CellChart {
     /// Returns the series or the challenge that `label` belongs to.
     private func part(of label: ChartLayout.Label) -> Part {
         if let series = label.series { return .series(series) }
+
+        // Any other label is the name of a challenge.
         let chart = layout.chart
         let limits = chart.limits.first { chart.name(of: $0) == label.text }
         return limits.map(Part.limit) ?? .frame
@@ -101,23 +119,29 @@ package struct CellChart {
         }
     }
 
-    /// Writes the label of each visible point after its sign, unless it would cover another point.
-    private mutating func joinLabels() {
-        // Of several marks in one place, the last is visible.
-        var places: Set<ChartLayout.Point> = []
-        for mark in layout.marks.reversed() where places.insert(mark.place).inserted {
+    /// Writes the label of each visible point after its sign, unless the label would leave
+    /// the grid, or cover anything but the `frame`.
+    private mutating func writeLabelsAfterSigns() {
+        // Of several marks in one place, the last is visible, so go through the marks backwards.
+        var seenPlaces: Set<ChartLayout.Point> = []
+        for mark in layout.marks.reversed() {
+            let isVisible = seenPlaces.insert(mark.place).inserted
+            guard isVisible else { continue }
+
             let row = Int(mark.place.y)
             let start = Int(mark.place.x) + 1
             let label = mark.point.label
             let cells = rows[row].dropFirst(start).prefix(label.count)
             let areCellsFree = cells.allSatisfy { $0 == nil || $0?.part == .frame }
-            guard cells.count == label.count, areCellsFree else { continue }
+            let fitsInRow = cells.count == label.count
+            guard fitsInRow, areCellsFree else { continue }
             write(label, column: start, row: row, .series(mark.series))
         }
     }
 
-    /// Removes points in the background that would touch a label.
-    private mutating func clear(around label: ChartLayout.Label) {
+    /// Empties the cells directly before and after `label` if they hold points of a background
+    /// series, whose points labels may cover.
+    private mutating func clearBackground(beside label: ChartLayout.Label) {
         let row = Int(label.box.y)
         let start = Int(label.box.x)
         let adjacentColumns = [start - 1, start + label.text.count]
@@ -134,8 +158,8 @@ package struct CellChart {
         rows.joined().lazy.compactMap(\.self).first { $0.part == .reference }?.character
     }
 
-    /// Returns the character that covers the series at `index`; nil if a part of the series is
-    /// visible.
+    /// Returns the character that hides the first point of the series at `index`, if the whole
+    /// series is hidden; nil if a part of the series is visible, or if it has no points.
     package func cover(ofSeries index: Int) -> Character? {
         guard !rows.joined().contains(where: { $0?.part == .series(index) }),
             let mark = layout.marks.first(where: { $0.series == index })
@@ -145,7 +169,6 @@ package struct CellChart {
 
     private mutating func drawAxes() {
         let axisColumn = Self.margin - 1
-        let axisRow = rows.count - 2
         let endColumn = rows[0].count
         for row in 0..<axisRow { draw("│", column: axisColumn, row: row, .frame) }
         for column in axisColumn..<endColumn { draw("─", column: column, row: axisRow, .frame) }
@@ -157,9 +180,12 @@ package struct CellChart {
             write(label, column: max(0, axisColumn - label.count), row: Int(y), .tickLabel)
         }
 
-        // A label below the axis is left out if it would touch the previous label or the unit.
-        let unitColumn = endColumn - 2
+        // The unit goes below the right end of the axis. No unit is longer than `ms`.
+        let unitColumn = endColumn - "ms".count
         write(layout.chart.xUnit, column: unitColumn, row: axisRow + 1, .tickLabel)
+
+        // A label is centred below its tick. It is left out if it would touch the previous label or
+        // the unit.
         var firstFreeColumn = 0
         for (tick, x) in layout.xTicks {
             let label = layout.chart.label(ofTick: tick)
@@ -172,12 +198,12 @@ package struct CellChart {
     }
 
     /// Draws the upper and the right border of the area that a challenge allows.
-    private mutating func draw(_ limits: ChallengeLimits) {
+    private mutating func drawBorder(of limits: ChallengeLimits) {
         let corner = layout.corner(of: limits)
         let column = Int(corner.x)
         let row = Int(corner.y)
         for column in Self.margin..<column { draw("╌", column: column, row: row, .limit(limits)) }
-        for row in row..<rows.count - 2 { draw("┊", column: column, row: row, .limit(limits)) }
+        for row in row..<axisRow { draw("┊", column: column, row: row, .limit(limits)) }
         draw("┐", column: column, row: row, .limit(limits))
     }
 

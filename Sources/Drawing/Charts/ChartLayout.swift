@@ -5,17 +5,20 @@ import Engine
 ///
 /// The initializer does the work. It places the points (`marks`) and the reference curve by their
 /// values. Then it places the labels greedily, the most important first: each label has a list of
-/// candidate boxes, and takes the first box that covers nothing in `taken`.
+/// candidate boxes, and takes the first box that covers none of the `reservedBoxes`.
+///
+/// Besides points, a chart may have the `limits` of challenges. Each is drawn as the upper and the
+/// right border of the area that the challenge allows. A *small* chart is the one in the dashboard.
 struct ChartLayout {
     enum Unit {
         case pixel
         case cell
 
-        /// The resolution of the layout: a point is placed in the middle of a square of this size.
+        /// The side of the squares into which the plot is divided. Points snap to their middles.
         var step: Double { self == .cell ? 1 : 0.5 }
         /// The size of a character of a label.
         var letter: (width: Double, height: Double) { self == .cell ? (1, 1) : (7, 13) }
-        /// The free space around a point.
+        /// The distance from the middle of a point to its label.
         var gap: (x: Double, y: Double) { self == .cell ? (1.5, 0.5) : (8, 7) }
     }
 
@@ -30,7 +33,7 @@ struct ChartLayout {
         var width: Double
         var height: Double
 
-        /// True if the two have more than an edge in common.
+        /// Returns true if the two boxes have more than an edge in common.
         func overlaps(_ other: Box) -> Bool {
             x < other.x + other.width && other.x < x + width
                 && y < other.y + other.height && other.y < y + height
@@ -44,16 +47,21 @@ struct ChartLayout {
 
     /// A plotted point. If marks coincide, the last mark covers the others.
     struct Mark {
+        /// The position in the picture.
         let place: Point
         /// The index of the point's series in the chart.
         let series: Int
+        /// The data of the point. Its own `place` has the measured values, not a position.
         let point: TradeOffChart.Point
+
+        /// True if the point is the cheapest that passes some challenge. In SVG, it has a ring.
+        fileprivate var isBestForChallenge: Bool { !point.bestFor.isEmpty }
     }
 
     struct Label {
         let text: String
         let box: Box
-        /// The series that it belongs to; nil for the name of a challenge.
+        /// The index of the label's series; nil for the name of a challenge.
         let series: Int?
         let isBold: Bool
     }
@@ -65,13 +73,14 @@ struct ChartLayout {
     /// True if `CellChart` writes the label of each point right after its sign. These labels are
     /// then not among the `labels`.
     let joinsLabels: Bool
-    /// The marks in the order to draw them: those on the Pareto front are last.
+    /// The marks in the order to draw them: those on the Pareto front, which no other point beats,
+    /// are last, and so on top.
     private(set) var marks: [Mark] = []
     /// The visible points of the reference curve, about one character apart.
     private(set) var reference: [Point] = []
     private(set) var labels: [Label] = []
     /// The boxes that labels must not cover.
-    private var taken: [Box] = []
+    private var reservedBoxes: [Box] = []
 
     /// Creates the layout of `chart` with its axes around `plot`.
     init(_ chart: TradeOffChart, in plot: Box, unit: Unit) {
@@ -85,6 +94,7 @@ struct ChartLayout {
         }
         marks = all.filter { $0.point.rank != .front } + all.filter { $0.point.rank == .front }
 
+        // Sample the reference curve once for each character across the plot.
         let columns = Int((plot.width - unit.step) / unit.letter.width)
         reference = (0...columns).compactMap { column in
             chart.reference(at: Double(column) / Double(max(1, columns))).map(place)
@@ -94,19 +104,26 @@ struct ChartLayout {
         reserveCaption()
         // The names of the challenges come before the lines are reserved, because in cells a name
         // lies on the border of its area.
-        for limits in chart.limits { label(limits) }
+        for limits in chart.limits { addName(of: limits) }
         reserveLines()
-        // Joined labels leave no room for the names of the series, which the legend shows too.
+        // Labels right after the signs leave no room for the names of the series. The legend shows
+        // those names too.
         if !joinsLabels { labelMarks() }
     }
 
-    /// The tick values with their positions.
+    /// The values and positions of the horizontal ticks: at most one for every 8 characters of
+    /// width, with that limit kept between 2 and 10.
     var xTicks: [(tick: Double, x: Double)] {
-        chart.xScale.ticks(atMost: min(10, max(2, Int(plot.width / unit.letter.width / 8))))
+        let fittingCount = Int(plot.width / unit.letter.width / 8)
+        return chart.xScale.ticks(atMost: min(10, max(2, fittingCount)))
             .map { ($0, place(of: TradeOff(x: $0, y: 0)).x) }
     }
+
+    /// The values and positions of the vertical ticks: at most one for every 2 lines of height,
+    /// with that limit kept between 2 and 8.
     var yTicks: [(tick: Double, y: Double)] {
-        chart.yScale.ticks(atMost: min(8, max(2, Int(plot.height / unit.letter.height / 2))))
+        let fittingCount = Int(plot.height / unit.letter.height / 2)
+        return chart.yScale.ticks(atMost: min(8, max(2, fittingCount)))
             .map { ($0, place(of: TradeOff(x: 0, y: $0)).y) }
     }
 
@@ -128,9 +145,10 @@ struct ChartLayout {
 
     /// Returns the position of a point, clamped to the plot.
     func place(of point: TradeOff) -> Point {
+        // `across` and `down` count squares of the size `unit.step`, from 0 to the last square.
         let across = chart.xScale.position(of: point.x) * (plot.width / unit.step - 1)
         let down = (1 - chart.yScale.position(of: point.y)) * (plot.height / unit.step - 1)
-        // Adding half a step gives the middle of a cell.
+        // Adding half a step gives the middle of the square.
         return Point(
             x: plot.x + (across.rounded() + 0.5) * unit.step,
             y: plot.y + (down.rounded() + 0.5) * unit.step)
@@ -139,13 +157,15 @@ struct ChartLayout {
     // MARK: Labels
 
     /// Names a challenge at the upper border of its area, near the corner if possible.
-    private mutating func label(_ limits: ChallengeLimits) {
+    private mutating func addName(of limits: ChallengeLimits) {
         let corner = corner(of: limits)
         let name = chart.name(of: limits)
         let width = Double(name.count) * unit.letter.width
 
-        // In cells, the name goes on the border. In SVG, it goes below or, failing that, above it.
-        // Each further candidate is one width of the name further left.
+        // In cells, the name goes on the border. In SVG, it goes 4 pixels below the border or,
+        // failing that, above it. At each height, there are five candidates, from right to left:
+        //
+        //     ╌╌╌╌[ 5 ][ 4 ][ 3 ][ 2 ][ 1 ]┐
         let yOffsets = unit == .cell ? [-0.5] : [4, -4 - unit.letter.height]
         let right = corner.x - unit.letter.width / 2
         let boxes = yOffsets.flatMap { yOffset in
@@ -154,7 +174,7 @@ struct ChartLayout {
                 return Box(x: left, y: corner.y + yOffset, width: width, height: unit.letter.height)
             }
         }
-        write(name, in: boxes, series: nil, isBold: true)
+        addLabel(name, in: boxes, series: nil, isBold: true)
     }
 
     /// Places the labels of lines and points. Earlier labels take the room of later ones.
@@ -168,28 +188,31 @@ struct ChartLayout {
                 visible.first { $0.series == index && $0.place == end }
             }
             let boxes = ends.flatMap { self.boxes(for: name, beside: $0) }
-            write(name, in: boxes, series: index, isBold: true)
+            addLabel(name, in: boxes, series: index, isBold: true)
         }
 
-        // 2. The points whose labels have priority, even if another mark covers the point.
+        // 2. The points whose labels claim priority, even if another mark covers the point. An
+        // absolute claim gets its label even if no box is free.
         for claim in [TradeOffChart.Point.Claim.absolute, .high] {
             for mark in marks where mark.point.claim == claim {
-                write(
+                addLabel(
                     mark.point.label, in: boxes(for: mark.point.label, beside: mark),
                     series: mark.series, isBold: true, force: claim == .absolute)
             }
         }
 
         // 3. The Pareto front, and then the other points. Cells have no room for the labels of all
-        // points, so there the others get labels only if these are the values of an option.
+        // points. There, the others are labelled only if the labels are the values of one option,
+        // such as the fanout.
         let front = visible.filter { $0.point.rank == .front && $0.point.claim == .usual }
-        let labelsOthers = unit == .pixel || chart.labelName != nil
+        let areLabelsOptionValues = chart.labelName != nil
+        let labelsOthers = unit == .pixel || areLabelsOptionValues
         let others = labelsOthers ? visible.filter { $0.point.rank != .front } : []
         for mark in front + others {
             let boxes = boxes(for: mark.point.label, beside: mark)
-            write(
+            addLabel(
                 mark.point.label, in: boxes.filter { !isMisleading($0, for: mark) },
-                series: mark.series, isBold: !mark.point.bestFor.isEmpty)
+                series: mark.series, isBold: mark.isBestForChallenge)
         }
     }
 
@@ -200,36 +223,43 @@ struct ChartLayout {
         return marks.indices.filter { topmostIndices[marks[$0].place] == $0 }.map { marks[$0] }
     }
 
-    /// True if the label could be mistaken for another point's: it is above or below `mark`, and in
-    /// the same row as a nearby point. Large charts have colours and letters that prevent this
-    /// confusion.
+    /// Returns true if a label in `box` could be mistaken for another point's: the box is above or
+    /// below `mark`, and in the same row as a nearby point. This applies only to small charts.
+    /// Large charts have colours and letters that prevent the confusion.
     private func isMisleading(_ box: Box, for mark: Mark) -> Bool {
-        let isBeside = box.y <= mark.place.y && mark.place.y <= box.y + box.height
-        guard chart.isSmall, !isBeside else { return false }
-        let reach = 8 * unit.letter.width
+        func isInRowOfBox(_ place: Point) -> Bool {
+            box.y <= place.y && place.y <= box.y + box.height
+        }
+        guard chart.isSmall, !isInRowOfBox(mark.place) else { return false }
+
+        let nearDistance = 8 * unit.letter.width
         return marks.contains { other in
-            other.place != mark.place && !chart.series[other.series].isBackground
-                && box.y <= other.place.y && other.place.y <= box.y + box.height
-                && box.x - reach <= other.place.x && other.place.x <= box.x + box.width + reach
+            guard other.place != mark.place, !chart.series[other.series].isBackground,
+                isInRowOfBox(other.place)
+            else { return false }
+            let x = other.place.x
+            return box.x - nearDistance <= x && x <= box.x + box.width + nearDistance
         }
     }
 
-    /// Writes `text` in the first free box. If no box is free, omits the text or, with `force`,
-    /// uses the box with the fewest overlaps.
-    private mutating func write(
+    /// Adds a label in the first free box inside the plot. If no box is free, omits the label or,
+    /// with `force`, uses the box with the fewest overlaps.
+    private mutating func addLabel(
         _ text: String, in boxes: [Box], series: Int?, isBold: Bool, force: Bool = false
     ) {
         let choices = boxes.filter(plot.contains).map { box in
-            (box: box, coveredCount: taken.count { $0.overlaps(box) })
+            (box: box, coveredCount: reservedBoxes.count { $0.overlaps(box) })
         }
+        // Among equally good choices, `min` returns the first.
         guard let (box, coveredCount) = choices.min(by: { $0.coveredCount < $1.coveredCount }),
             coveredCount == 0 || force, !text.isEmpty
         else { return }
         labels.append(Label(text: text, box: box, series: series, isBold: isBold))
 
-        // In a small picture, labels with a single blank between them would read as one.
+        // Reserve the box and a margin at each end. In a small chart, two labels with a single
+        // blank between them would read as one label, so the margin is three characters.
         let margin = (chart.isSmall ? 3 : 1) * unit.letter.width
-        taken.append(
+        reservedBoxes.append(
             Box(x: box.x - margin, y: box.y, width: box.width + 2 * margin, height: box.height))
     }
 
@@ -248,28 +278,33 @@ struct ChartLayout {
         let middleX = place.x - width / 2
         let middleY = place.y - height / 2
 
-        // Right of the point, above, left and below; then the four diagonals.
-        let places = [
+        // Right of the point, above, left and below; then the four diagonals, which are a third of
+        // a line closer to the point's row.
+        let usualCorners = [
             (right, middleY), (middleX, above), (left, middleY), (middleX, below),
             (right, above + height / 3), (right, below - height / 3),
             (left, above + height / 3), (left, below - height / 3),
         ]
-        // In a small picture, a long name may also start or end at its point.
-        let start = place.x - 0.5
-        let end = place.x + 0.5 - width
-        let others = [(end, below), (start, above), (start, below), (end, above)]
+        // In a small chart, a label above or below may also start or end in the column of its
+        // point. That column reaches half a cell to each side of `place`.
+        let starting = place.x - 0.5
+        let ending = place.x + 0.5 - width
+        let alignedCorners = [
+            (ending, below), (starting, above), (starting, below), (ending, above),
+        ]
 
-        return (places + (chart.isSmall ? others : [])).map { x, y in
+        return (usualCorners + (chart.isSmall ? alignedCorners : [])).map { x, y in
             Box(
                 x: unit == .cell ? x.rounded() : x, y: unit == .cell ? y.rounded() : y,
                 width: width, height: height)
         }
     }
 
-    /// Returns the free space around `mark`, including the ring around the best points in SVG.
+    /// Returns the distance from `mark` to its label, which is larger if the mark has a ring.
     private func gap(around mark: Mark) -> (x: Double, y: Double) {
-        let ring = unit == .cell || mark.point.bestFor.isEmpty ? 0.0 : 5
-        return (unit.gap.x + ring, unit.gap.y + ring)
+        let hasRing = unit == .pixel && mark.isBestForChallenge
+        let ringWidth = hasRing ? 5.0 : 0
+        return (unit.gap.x + ringWidth, unit.gap.y + ringWidth)
     }
 
     // MARK: Room that labels must not cover
@@ -277,18 +312,19 @@ struct ChartLayout {
     /// Keeps labels off the points, except those in the background.
     private mutating func reserveMarks() {
         for mark in marks where !chart.series[mark.series].isBackground {
-            // A bit less than the distance of the mark's own label.
+            // Reserve slightly less than the gap, so that the mark's own label stays clear of it.
             let x = gap(around: mark).x - 0.1
             let y = gap(around: mark).y - 0.1
-            taken.append(
+            reservedBoxes.append(
                 Box(x: mark.place.x - x, y: mark.place.y - y, width: 2 * x, height: 2 * y))
         }
     }
 
+    /// Keeps labels off the caption at the top left of the plot, with three characters for blanks.
     private mutating func reserveCaption() {
         guard !chart.caption.isEmpty else { return }
         let width = Double(chart.caption.count + 3) * unit.letter.width
-        taken.append(Box(x: plot.x, y: plot.y, width: width, height: unit.letter.height))
+        reservedBoxes.append(Box(x: plot.x, y: plot.y, width: width, height: unit.letter.height))
     }
 
     /// Keeps labels off the borders of the challenges. In SVG, it also keeps them off the reference
@@ -301,8 +337,11 @@ struct ChartLayout {
         }
 
         guard unit == .pixel else { return }
+        // A line from a place to itself reserves just that place.
         for place in reference { reserveLine(from: place, to: place) }
-        for line in (chart.axes == nil ? chart.points.map(xBar) : []) + lines {
+        let hasDefaultAxes = chart.axes == nil
+        let errorBars = hasDefaultAxes ? chart.points.map(xBar) : []
+        for line in errorBars + lines {
             for (start, end) in zip(line, line.dropFirst()) { reserveLine(from: start, to: end) }
         }
     }
@@ -316,7 +355,7 @@ struct ChartLayout {
         for part in stride(from: 0, through: count, by: 1) {
             let x = start.x + part / count * width
             let y = start.y + part / count * height
-            taken.append(Box(x: x - 0.1, y: y - 0.1, width: 0.2, height: 0.2))
+            reservedBoxes.append(Box(x: x - 0.1, y: y - 0.1, width: 0.2, height: 0.2))
         }
     }
 }
