@@ -5,22 +5,30 @@ import Text
 /// The tree along which the shown value has spread in one cluster, with each node below the node
 /// that told it. The pane replaces the cluster's map, and keeps the map's caption.
 ///
-/// `SpreadPicture` draws the tree. In a race, each cluster (or *side*) has a pane, and the panes
-/// share one `HopScale`, so that their hops line up.
+/// `SpreadPicture` draws the tree. If the screen shows several clusters, as in a race of protocols,
+/// each cluster (or *side*) has a pane. The panes compute their `HopScale` from the same trees, so
+/// that their hops line up.
 struct SpreadPane: Pane {
-    /// The picture; nil if there is no value to show.
+    /// The picture; nil if there is no tree to show.
     private let picture: SpreadPicture?
-    /// The final trees of all clusters on the screen, which share the scale of hops.
-    private let plans: [SpreadTree]
+    /// The trees of all clusters on the screen, as they will be once the value has spread, as far
+    /// as that is known. `SpreadPicture` calls such a tree its `plan`.
+    private let finalTrees: [SpreadTree]
     private let value: ValueID?
-    /// The reason why there is no picture.
+    /// The reason why there is no picture; empty if there is a picture.
     private let placeholder: String
     /// The sentence below the picture.
     var caption = StyledText.empty
-    /// The smallest height among the pictures that share the scale.
+    /// The height of the shortest picture on the screen. The hops of all pictures must fit into it.
     var commonLines = Int.max
 
-    /// Returns a pane for each cluster, with the marks of its `map`.
+    /// The most hops that the summary considers. It shows those of them that fit into its line.
+    private static let maxHopsInSummary = 200
+    /// The narrowest summary that has the long form of its heading.
+    private static let minColumnsForLongHeading = 32
+
+    /// Returns a pane for each cluster. `map` returns the map of a cluster, from which the tree
+    /// takes the appearance of the nodes.
     static func panes(
         _ shown: ShownValue, _ spread: SpreadState, in context: ActionContext,
         map: (_ side: Int) -> ClusterPane
@@ -28,6 +36,7 @@ struct SpreadPane: Pane {
         let cluster = shown.cluster
         let forecasts = spread.forecasts
         var pictures: [SpreadPicture?] = shown.arrivals.enumerated().map { side, arrivals in
+            // While a requested value has yet to start, the placeholder announces that value.
             guard let arrivals, cluster.awaitedValue == nil else { return nil }
             var map = map(side)
             map.selectedNode = shown.selection.markedNode
@@ -35,29 +44,36 @@ struct SpreadPane: Pane {
             // A forecast has the arrivals still to come, so that nodes keep their places as the
             // tree grows. It is used only if it agrees with the arrivals so far.
             let forecast = side < forecasts.count ? forecasts[side] : nil
-            let expected = forecast.flatMap { $0.agrees(with: arrivals) ? $0.arrivals : nil }
+            var expected: ValueArrivals?
+            if let forecast, forecast.agrees(with: arrivals) { expected = forecast.arrivals }
 
             var picture = SpreadPicture(arrivals, expected: expected, on: map)
-            picture.rival = rival(from: arrivals.origin, in: cluster)
+            picture.rival = rivalTopology(from: arrivals.origin, in: cluster)
+            // If the dashboard explains the path of this value to a node, highlight that path.
             if let path = cluster.details.path, path.value == arrivals.value {
                 picture.highlightedNode = path.destination
             }
             return picture
         }
 
-        let plans = pictures.compactMap { $0?.plan }
-        if plans.count > 1 {
-            for side in pictures.indices { pictures[side]?.otherPlans = plans }
+        // Pictures beside each other must take the same form, so each gets to know all trees.
+        let finalTrees = pictures.compactMap { $0?.plan }
+        if finalTrees.count > 1 {
+            for side in pictures.indices { pictures[side]?.otherPlans = finalTrees }
         }
-        return pictures.map {
+
+        let value = shown.selection.value
+        return pictures.map { picture in
             SpreadPane(
-                picture: $0, plans: plans, value: shown.selection.value,
-                placeholder: $0 == nil ? placeholder(for: shown.selection.value, in: context) : "")
+                picture: picture, finalTrees: finalTrees, value: value,
+                placeholder: picture == nil ? placeholder(for: value, in: context) : "")
         }
     }
 
-    /// Returns the topology with which the screen compares the cluster, and its hops from `origin`.
-    private static func rival(from origin: NodeID, in cluster: ClusterState)
+    /// Returns the name of the topology with which the screen compares the cluster's topology, and
+    /// the hops that a flood from `origin` needs there; nil if either is unknown. The picture marks
+    /// that depth.
+    private static func rivalTopology(from origin: NodeID, in cluster: ClusterState)
         -> (name: String, depth: Int)?
     {
         guard let other = cluster.comparison?.change.topologies?.graphs.baseline,
@@ -76,40 +92,46 @@ struct SpreadPane: Pane {
             return works && !key.isEmpty ? " \(key) \(words)." : ""
         }
 
-        if cluster.snapshot.answers != nil {
+        if !cluster.snapshot.hasSpreadingWorkload {
             return "The nodes of this workload spread no values, so there is no tree."
                 + hint(.view(.toggleSpread), "shows the map")
         }
         if let awaited = cluster.awaitedValue {
             return "The next value starts at \(cluster.snapshot.label(of: awaited.origin))."
         }
+        // Values are numbered in the order of their broadcasts, so this value has started.
         if let value, value.index < cluster.snapshot.valueCount {
             return "The path of value \(value) is unknown: it is too old, or no node accepted it."
         }
-        guard value == nil, !cluster.snapshot.recentValues.isEmpty else {
-            return "No value has started yet. Its tree will grow here, a row for each hop."
-                + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
+        let areAllValuesUnfollowed = value == nil && !cluster.snapshot.recentValues.isEmpty
+        if areAllValuesUnfollowed {
+            return "At this speed, no value is followed."
+                + hint(.selection(.toggleValue), "shows the tree of the newest value")
         }
-        return "At this speed, no value is followed."
-            + hint(.selection(.toggleValue), "shows the tree of the newest value")
+        return "No value has started yet. Its tree will grow here, a row for each hop."
+            + hint(.cluster(.broadcast(at: nil)), "broadcasts a value")
     }
 
     var title: String { title(within: .max) }
 
     func title(within columns: Int) -> String {
-        let name = picture == nil ? "spread" : "spread of value \(value.map { "\($0)" } ?? "")"
+        let valueName = value.map { "\($0)" } ?? ""
+        let name = picture == nil ? "spread" : "spread of value \(valueName)"
+        let isTreeLarge = picture?.tree.isLarge ?? false
         let notes =
-            picture?.tree.isLarge == true
+            isTreeLarge
             ? ["the new nodes of each hop", "hop by hop"]
             : ["each node below the node that told it", "who told whom"]
         return notes.map { "\(name) ── \($0)" }.first { $0.columns <= columns } ?? name
     }
 
-    /// The new nodes of each hop: `new nodes by hop: 1 2 4 8 10`.
+    /// Returns the number of new nodes at each hop: `new nodes by hop: 1 2 4 8 10`.
     func summary(within columns: Int) -> StyledText {
         guard let picture else { return .label(placeholder.shortened(to: columns)) }
-        let counts = picture.tree.hops.prefix(200).map { StyledText.metric($0.nodes.count.grouped) }
-        let heading = columns >= 32 ? "new nodes by hop:" : "by hop:"
+        let counts = picture.tree.hops.prefix(Self.maxHopsInSummary).map {
+            StyledText.metric($0.nodes.count.grouped)
+        }
+        let heading = columns >= Self.minColumnsForLongHeading ? "new nodes by hop:" : "by hop:"
         return .joining([.label(heading)] + counts, by: " ", within: columns)
     }
 
@@ -118,6 +140,7 @@ struct SpreadPane: Pane {
         drawPicture(on: &canvas, in: top)
         let below = area.droppingRows(top.rows).inset(columns: 1)
         let lines = [legend(ofPictureIn: top, within: below.columns), caption]
+        // If there is only one row, it goes to the caption.
         canvas.write(Array(lines.suffix(below.rows)), in: below)
     }
 
@@ -144,12 +167,14 @@ struct SpreadPane: Pane {
     }
 
     private func scale(in area: Rect) -> HopScale {
-        HopScale(plans, lines: min(area.rows, commonLines), otherDepth: picture?.rival?.depth ?? 0)
+        // The scale also leaves room for the mark of the rival topology, if there is one.
+        let rivalDepth = picture?.rival?.depth ?? 0
+        return HopScale(finalTrees, lines: min(area.rows, commonLines), otherDepth: rivalDepth)
     }
 }
 
 extension SpreadPane {
-    /// Returns the pane with the caption of `map`.
+    /// Returns the pane ready to take the place of `map`, whose caption it keeps.
     func replacing(_ map: ClusterPane) -> SpreadPane {
         var pane = self
         pane.caption = map.caption ?? .empty

@@ -3,38 +3,42 @@ import Engine
 import Text
 
 /// The number of replies from each real node (a program under test), for workloads that broadcast
-/// no values. It takes the place of the latency histogram. For counters, it also shows the node's
-/// latest read and its difference from the true sum.
+/// no values. It takes the place of the latency histogram. If the nodes keep a shared counter,
+/// it also shows what each node last read, out of the sum of all acknowledged additions. Here, n0
+/// lags behind by 3:
 ///
 /// ```
-///  n0  57 of 60, -3    118 replies
-///  n1  60 of 60        121 replies
+///  n0  57 of 60, -3  118 replies
+///  n1  60 of 60  121 replies
 /// ```
 struct AnswersPane: Pane {
     let snapshot: ClusterSnapshot
 
+    /// The summary of the nodes' replies to clients; empty if the snapshot has none.
     private var answers: NodeAnswers {
         snapshot.answers ?? NodeAnswers(nodeCount: snapshot.neighbors.count)
     }
 
-    private var total: Int { answers.counts.reduce(0, +) }
+    private var nodeIndices: Range<Int> { snapshot.neighbors.indices }
 
-    var title: String { "replies ── \(total.grouped) so far" }
+    private var replyCount: Int { answers.counts.reduce(0, +) }
+
+    var title: String { "replies ── \(replyCount.grouped) so far" }
 
     func summary(within columns: Int) -> StyledText {
-        guard total > 0 else { return .faint("none yet") }
+        guard replyCount > 0 else { return .faint("none yet") }
         let parts =
-            [.metric(total.grouped) + .label(" so far")]
-            + snapshot.neighbors.indices.map(latestRead)
+            [.metric(replyCount.grouped) + .label(" so far")]
+            + nodeIndices.map(latestRead)
         return .joining(parts, within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard total > 0 else {
+        guard replyCount > 0 else {
             return canvas.write("No replies yet. Each node will have a line.", wrappedIn: area)
         }
 
-        let names = snapshot.neighbors.indices.map { snapshot.names[NodeID($0)] }
+        let names = nodeIndices.map { snapshot.names[NodeID($0)] }
         let nameColumns = (names.map(\.columns).max() ?? 0) + 2
         let entries = names.indices.map { node in
             let start = StyledText.label(names[node].padded(to: nameColumns)) + latestRead(of: node)
@@ -43,21 +47,24 @@ struct AnswersPane: Pane {
             ])
         }
 
-        // The entries form a grid, which is filled line by line.
+        // The entries form a grid, which is filled line by line. The last entry of a line needs no
+        // gap after it.
         let gap = 3
         let entryColumns = (entries.map(\.columns).max() ?? 0) + gap
         let entriesPerLine = max(1, (area.columns + gap) / entryColumns)
         for (index, entry) in entries.prefix(entriesPerLine * max(0, area.rows)).enumerated() {
             let line = area.line(index / entriesPerLine)
-            canvas.writeLine(entry, in: line.droppingColumns(index % entriesPerLine * entryColumns))
+            let placeInLine = index % entriesPerLine
+            canvas.writeLine(entry, in: line.droppingColumns(placeInLine * entryColumns))
         }
     }
 
-    /// Returns the node's latest read, `57 of 60, -3`; empty unless the workload is a counter.
+    /// Returns the node's latest read, `57 of 60, -3`; empty until some counter has been read.
     private func latestRead(of node: Int) -> StyledText {
         guard answers.hasNumbers else { return .empty }
         guard let number = answers.numbers[node] else { return .faint("not read yet") }
 
+        // A faulty program may reply with any number, so the difference can overflow.
         let (difference, overflows) = number.subtractingReportingOverflow(answers.sum)
         let style: Style = difference == 0 ? .informed : .lagging
         let sign = difference > 0 ? "+" : ""

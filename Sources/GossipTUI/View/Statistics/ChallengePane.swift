@@ -18,16 +18,19 @@ struct ChallengePane: Pane {
 
     let title = "challenge"
 
+    /// The metric that exceeds its limit, and the settings of the run.
     private struct CauseKey: Equatable {
         let metric: Metric
         let scenario: Scenario
     }
 
-    /// A cause needs the graph's distances, which are too slow to find for each frame.
-    private static let causes = Cache<CauseKey, String>()
+    /// The sentences that explain an excess by the settings. They need the distances between the
+    /// nodes of the topology, which are too slow to compute for each frame.
+    private static let causesInSettings = Cache<CauseKey, String>()
 
     func title(within columns: Int) -> String {
-        guard challenges == BroadcastChallenge.withLimits else { return title }
+        let shows3dAnd3e = challenges == BroadcastChallenge.withLimits
+        guard shows3dAnd3e else { return title }
         let descriptions = [
             "Fly.io's 3d asks for low latency, 3e for few messages",
             "3d: low latency, 3e: few messages",
@@ -41,8 +44,11 @@ struct ChallengePane: Pane {
         canvas.write(text, wrappedIn: area, style: .label)
     }
 
-    /// The explanation: of missing values if there are any, otherwise of the exceeded limits, and
-    /// otherwise of the state of the verdict.
+    /// The explanation. It is about the first of these that applies:
+    ///
+    /// 1. Some nodes lack values that have failed to spread, or that the run has ended without.
+    /// 2. The run exceeds a limit.
+    /// 3. The run cannot be judged, or all is well.
     private var text: String {
         let missing = snapshot.missingValues
         if !missing.isEmpty {
@@ -59,6 +65,7 @@ struct ChallengePane: Pane {
         }
         guard let first = causes.first else { return verdicts.first.map(textWithoutExcess) ?? "" }
 
+        // If every challenge fails for the same cause, the cause is given once, without names.
         let isCommonCause = causes.count { $0.text == first.text } == challenges.count
         return isCommonCause
             ? first.text : causes.map { "\($0.challenge): \($0.text)" }.joined(separator: " ")
@@ -68,28 +75,36 @@ struct ChallengePane: Pane {
     private func causeOfFirstExcess(in verdict: ChallengeVerdict) -> String? {
         guard let excess = verdict.excesses.first else { return nil }
         let key = CauseKey(metric: excess.metric, scenario: snapshot.scenario)
-        let causeInSettings = Self.causes.value(for: key) { excess.cause(in: snapshot.scenario) }
+        let causeInSettings = Self.causesInSettings.value(for: key) {
+            excess.cause(in: snapshot.scenario)
+        }
 
-        // Unless the nodes flood, values that are waiting right now explain a high latency.
+        // If the latency is too high and nodes are keeping values back, say so instead. Flooding,
+        // in which a node sends each value to all its neighbours, is explained by its settings.
         let isAboutLatency = excess.metric != .messagesPerOperation
-        guard isAboutLatency, !snapshot.scenario.broadcastProtocol.rule.floods else {
-            return causeInSettings
-        }
-        let waiting = snapshot.valueStates.groups.first {
-            $0.state.isUnderWay && !$0.state.isMoving
-        }
-        guard let waiting else { return causeInSettings }
-        return "Values are held back: now \(waiting.text)."
+        let isFlooding = snapshot.scenario.broadcastProtocol.rule.floods
+        guard isAboutLatency, !isFlooding, let heldBackValues else { return causeInSettings }
+        return "Values are held back: now \(heldBackValues.text)."
+    }
+
+    /// The largest group of values that are waiting at nodes to be sent later; nil if there are
+    /// none. Values in flight, or in validation, count as moving.
+    private var heldBackValues: ValueStates.Group? {
+        snapshot.valueStates.groups.first { $0.state.isUnderWay && !$0.state.isMoving }
     }
 
     /// Returns why a run that exceeds no limit is not judged, or else that all is well.
     private func textWithoutExcess(_ verdict: ChallengeVerdict) -> String {
         let gaps = verdict.gaps
-        if gaps.contains(.unmeasured), let largestGroup = snapshot.valueStates.groups.first {
+        let lacksMeasurement = gaps.contains(.unmeasured)
+        // The groups are those of the values that some node still lacks, by their state.
+        if lacksMeasurement, let largestGroup = snapshot.valueStates.groups.first {
             return "No value has reached every node yet; \(largestGroup.text)."
         }
         if gaps.contains(.faults) { return "The limits are for runs without faults." }
 
+        // Other gaps are named once the run has ended, or at once if the run does not have the
+        // cluster and the load for which the limits are meant.
         let hasLimits = challenges.contains { $0.limits != nil }
         let hasOtherLoad = hasLimits && !ChallengeLimits.areMeant(for: snapshot.scenario)
         if snapshot.phase == .finished || hasOtherLoad, let reason = verdict.reasons.first {
@@ -98,7 +113,7 @@ struct ChallengePane: Pane {
         guard hasLimits else {
             return "This challenge has no limits: every node must have every value in the end."
         }
-        return gaps.contains(.unmeasured)
+        return lacksMeasurement
             ? "Client reads will show how fast values spread."
             : "Everything is below the limits of both challenges."
     }

@@ -8,16 +8,28 @@ import Text
 ///
 /// ```
 ///  kind       messages    bytes
-///  push          5,874   752 MB  ████████
+///  push          5,874   752 MB  ■■■■■■■■
 ///  idontwant     8,601   690 kB
 /// ```
 struct KindTable {
     /// The kinds, most bytes first. Kinds with equally many bytes are ordered by name.
     private let entries: [KindCounts.Entry]
 
+    /// The narrowest column, for names and for numbers.
+    private static let minCellColumns = 7
+    /// The width at which the name of a kind is cut.
+    private static let maxNameColumns = 14
+    /// The blanks between two columns.
+    private static let gap = 2
+    /// The width of a bar for all bytes. With less room than the lower bound, there are no bars.
+    private static let fullBarColumns = 4...30
+
+    /// Creates the table of `traffic`. The protocol's `rule` decides what the kinds are called.
     init(_ traffic: TrafficCounts, under rule: DisseminationRule) {
-        entries = traffic.byKind.map { $0.displayed(under: rule) }
-            .sorted { ($1.byteCount, $0.kind) < ($0.byteCount, $1.kind) }
+        entries = traffic.byKind.map { $0.displayed(under: rule) }.sorted { left, right in
+            if left.byteCount != right.byteCount { return left.byteCount > right.byteCount }
+            return left.kind < right.kind
+        }
     }
 
     var kindCount: Int { entries.count }
@@ -25,28 +37,32 @@ struct KindTable {
     /// Returns the heading and the kinds in at most `rows` lines, of which the last may sum up
     /// several kinds; empty if there is no room, or no message.
     func lines(columns: Int, rows: Int) -> [StyledText] {
-        guard rows >= 2, !entries.isEmpty else { return [] }
+        let rowsBelowHeading = rows - 1
+        guard rowsBelowHeading > 0, !entries.isEmpty else { return [] }
 
-        let shown = kindRows(atMost: rows - 1)
+        // Each column is as wide as its widest text.
+        let shown = kindRows(atMost: rowsBelowHeading)
         let heading = Cells(kind: "kind", messages: "messages", bytes: "bytes")
         let allCells = [heading] + shown.map(\.cells)
-        let kindColumns = allCells.map(\.kind.columns).reduce(7, max)
-        let messageColumns = allCells.map(\.messages.columns).reduce(7, max)
-        let byteColumns = allCells.map(\.bytes.columns).reduce(7, max)
+        let kindColumns = allCells.map(\.kind.columns).reduce(Self.minCellColumns, max)
+        let messageColumns = allCells.map(\.messages.columns).reduce(Self.minCellColumns, max)
+        let byteColumns = allCells.map(\.bytes.columns).reduce(Self.minCellColumns, max)
         func line(_ cells: Cells, _ style: Style) -> StyledText {
             let numbers =
-                cells.messages.rightAligned(to: messageColumns + 2)
-                + cells.bytes.rightAligned(to: byteColumns + 2)
+                cells.messages.rightAligned(to: Self.gap + messageColumns)
+                + cells.bytes.rightAligned(to: Self.gap + byteColumns)
             return .label(cells.kind.padded(to: kindColumns)) + StyledText(numbers, style)
         }
 
-        // The bars share the rest of the width, if that is at least 4 columns.
+        // The bars get the rest of the width.
         let headingLine = line(heading, .label)
-        let barColumns = min(30, columns - headingLine.columns - 2)
+        let freeColumns = columns - headingLine.columns - Self.gap
+        let hasBars = freeColumns >= Self.fullBarColumns.lowerBound
+        let barColumns = hasBars ? min(freeColumns, Self.fullBarColumns.upperBound) : 0
         let totalBytes = max(1, shown.reduce(0) { $0 + $1.byteCount })
         let kindLines = shown.map { row -> StyledText in
-            let length =
-                barColumns < 4 ? 0 : (row.byteCount * barColumns + totalBytes / 2) / totalBytes
+            // Adding half the divisor rounds to the nearest column.
+            let length = (row.byteCount * barColumns + totalBytes / 2) / totalBytes
             return .joining([line(row.cells, .metric), .sign("■", .bar, count: length)])
         }
         return [headingLine] + kindLines
@@ -63,12 +79,13 @@ struct KindTable {
     /// rest.
     private func kindRows(atMost limit: Int) -> [(cells: Cells, byteCount: Int)] {
         entries.indices.prefix(limit).map { index in
-            let group = index == limit - 1 ? entries[index...] : entries[index...index]
+            let isLastRow = index == limit - 1
+            let group = isLastRow ? entries[index...] : entries[index...index]
             let name = group.count > 1 ? "\(group.count) kinds" : entries[index].kind
             let messageCount = group.reduce(0) { $0 + $1.messageCount }
             let byteCount = group.reduce(0) { $0 + $1.byteCount }
             let cells = Cells(
-                kind: name.shortened(to: 14), messages: messageCount.grouped,
+                kind: name.shortened(to: Self.maxNameColumns), messages: messageCount.grouped,
                 bytes: byteCount.scaled("B"))
             return (cells, byteCount)
         }

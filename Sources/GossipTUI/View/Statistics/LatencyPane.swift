@@ -2,7 +2,8 @@ import Drawing
 import Engine
 import Text
 
-/// The live histogram of latencies, in front of the outline of a run that it has replaced.
+/// The live histogram of latencies, with lines of figures below it. If the user has rewound the
+/// run and changed it, the histogram of the earlier run is drawn too, as an outline.
 ///
 /// ```
 ///   8┤     ██╭─────╮
@@ -12,31 +13,40 @@ import Text
 ///  ╭╮ earlier  median 400  max 800 ms
 /// ```
 ///
-/// The histogram shows one `LatencyMeasure`: the time until each node has a value (a *delivery*),
-/// until the last node has it (the *true* or propagation latency), or Maelstrom's estimate of that
-/// from the clients' reads (the *stable* latency). `LatencyChart` draws the bars; this pane chooses
-/// the lines below them. After a change, `HistogramPairPane` may take its place.
+/// The histogram shows one `LatencyMeasure`:
+///
+///     delivery    the time until one node has a value, with a sample for each node
+///     lastNode    the time until the last node has it: the *true* or *propagation* latency
+///     stable      an estimate of that time from the clients' reads, as Maelstrom makes it
+///
+/// `LatencyChart` draws the bars; this pane chooses the lines below them. While a change of the
+/// settings is being compared, `HistogramPairPane` may take its place.
 struct LatencyPane: Pane {
     let snapshot: ClusterSnapshot
     var scale = LatencyScale.linear
     /// The run as it was before the user rewound and changed it; nil if there is none.
     var earlierRun: EarlierRun?
-    /// True if the run's verdict, which reports lost values, is also on the screen.
+    /// True if real nodes (programs under test) have got their verdict, which reports lost values.
     var isJudged = false
     /// The measure that the user has chosen; nil for the standard measure.
     var chosenMeasure: LatencyMeasure?
     /// True to show only the median and the maximum of the histogram's own measure.
     var isBrief = false
-    /// True beside a lesson's text. A median in that text is neither the stable median nor that of
-    /// the deliveries, so the pane labels a stable median as such, and omits that of deliveries.
+    /// True beside a lesson's text. That text may quote a median of its own, and a different median
+    /// in this pane would seem to contradict it. So the pane labels the stable median as such, and
+    /// omits the median of the deliveries.
     var isNarrated = false
-    /// True while a lesson withholds the answer to its question. The median of the few values so
-    /// far would look like that answer.
+    /// True while a lesson withholds the answer to its question, in a run without a steady load.
+    /// Such a run has few values, and their median would look like that answer.
     var omitsMedian = false
-    /// True to give the mean and p95 of the deliveries before their median.
+    /// True if the statistics count per delivery. The figures of the deliveries then begin with
+    /// their mean.
     var measuresDeliveries = false
-    /// The values so far, while none of them is complete; otherwise nil.
+    /// The progress of the first values, until one of them has reached every node; nil afterwards.
     var firstValues: ComparedValues?
+
+    /// The narrowest pane in which the first line of figures begins with the name of its measure.
+    private static let minColumnsForName = 44
 
     private var measure: LatencyMeasure { chosenMeasure ?? .standard(for: snapshot.scenario) }
 
@@ -49,14 +59,16 @@ struct LatencyPane: Pane {
     }
 
     func summary(within columns: Int) -> StyledText {
-        guard !snapshot.hasHiddenValues else { return .faint("true latencies unknown") }
+        guard areTrueLatenciesKnown else { return .faint("true latencies unknown") }
 
         let earlier =
-            earlierRun.map { Self.outlineKey("earlier") + quantiles(of: $0.statistics.propagation) }
+            earlierRun.map { Self.outlineLegend + quantiles(of: $0.statistics.propagation) }
             ?? .empty
-        if hasMean, latencies.count > 0, firstBacklog == nil {
+        if showsMean, latencies.count > 0, outstandingDeliveries == nil {
             return .joining([line(.empty, latencies, width: columns), earlier], within: columns)
         }
+
+        // Otherwise the summary is about the true latency, whichever measure the histogram has.
         guard propagation.count > 0 else {
             return .joining([.faint("no value complete yet"), earlier], within: columns)
         }
@@ -72,26 +84,31 @@ struct LatencyPane: Pane {
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        guard !snapshot.hasHiddenValues || measure == .stable else {
+        guard areTrueLatenciesKnown || measure == .stable else {
+            // If too many values cannot be found, the outcomes of messages are unknown as well.
+            let areFewValuesHidden = snapshot.areOutcomesKnown
             let text =
-                snapshot.areOutcomesKnown
+                areFewValuesHidden
                 ? "Unknown: one value was not found in the messages. Is a 0 left out?"
                 : "Unknown: some values were not found in the messages. See --value-keys."
             return canvas.write(text, wrappedIn: area)
         }
 
         let earlierLatencies = earlierLatencies
-        guard latencies.count > 0 || earlierLatencies != nil || measure == .delivery else {
+        let hasSamples = latencies.count > 0 || earlierLatencies != nil
+        // Only the chart of deliveries is drawn while it is still empty.
+        guard hasSamples || measure == .delivery else {
             return canvas.write(placeholder, wrappedIn: area)
         }
 
-        let smallest = LatencyChart.smallestLive
+        // Without room for the chart and one line below it, show the lines alone.
+        let smallestChart = LatencyChart.smallestLive
         let lines = lines(width: area.columns)
-        guard area.rows > smallest.rows && area.columns >= smallest.columns else {
+        guard area.rows > smallestChart.rows && area.columns >= smallestChart.columns else {
             return canvas.write(lines, in: area)
         }
 
-        let shown = Array(lines.prefix(area.rows - smallest.rows))
+        let shown = Array(lines.prefix(area.rows - smallestChart.rows))
         var chart = LatencyChart(
             latencies: latencies, hasLimits: isChallengeLoad && measure == .stable, scale: scale,
             comparison: earlierLatencies)
@@ -107,11 +124,16 @@ struct LatencyPane: Pane {
             + (snapshot.phase == .finished ? "." : " yet.")
     }
 
-    /// True if times are shown without jitter. Stable latencies are estimates, and not multiples of
-    /// a hop.
-    private var isNominal: Bool { measure != .stable && !isChallengeLoad && !isJudged }
+    /// False if a value of real nodes could not be found in their messages. Only the clients' reads
+    /// then show its arrival, which leaves only the stable latency.
+    private var areTrueLatenciesKnown: Bool { !snapshot.hasHiddenValues }
 
-    private var hasMean: Bool { measuresDeliveries && measure == .delivery }
+    /// True if times may be rounded to whole hops, such as 612 ms to 600 ms; see `nominalTime`.
+    /// Stable latencies are estimates, and not multiples of a hop. Challenges and verdicts count
+    /// the jitter, so their times stay as measured too.
+    private var removesJitter: Bool { measure != .stable && !isChallengeLoad && !isJudged }
+
+    private var showsMean: Bool { measuresDeliveries && measure == .delivery }
 
     private var propagation: LatencyHistogram { snapshot.statistics.propagation }
 
@@ -127,10 +149,12 @@ struct LatencyPane: Pane {
         var lines: [StyledText] = []
 
         // 1. The figures of the histogram itself.
-        if measure == .delivery, let firstBacklog {
-            // A warning would count the same deliveries again, as values, and with earlier values.
-            let isRepeatedByWarning = warning != nil && firstValues?.backlog.heldUp.deliveries != 0
-            if !isRepeatedByWarning { lines.append(firstBacklog) }
+        if measure == .delivery, let outstandingDeliveries {
+            // If deliveries are held up, the warning counts the values that they belong to,
+            // together with earlier values. One count is enough.
+            let heldUpCount = firstValues?.backlog.heldUp.deliveries ?? 0
+            let isRepeatedByWarning = warning != nil && heldUpCount > 0
+            if !isRepeatedByWarning { lines.append(outstandingDeliveries) }
         } else {
             lines.append(mainLine(width: width))
         }
@@ -139,40 +163,42 @@ struct LatencyPane: Pane {
         if let earlierLatencies { lines.append(earlierLine(of: earlierLatencies, width: width)) }
         if showsTwoMeasures {
             let other: LatencyMeasure = measure == .stable ? .lastNode : .stable
-            if other == .lastNode || snapshot.stableLatencies != nil {
+            let lacksStableLatencies = other == .stable && snapshot.stableLatencies == nil
+            if !lacksStableLatencies {
                 let name = StyledText.label(Self.name(of: other))
                 lines.append(line(name, snapshot.statistics.latencies(other), width: width))
             }
         }
 
-        // 3. A warning comes third at the latest.
+        // 3. The warning. The last lines are cut if rows are short, so at most two precede it.
         if let warning { lines.insert(warning, at: min(2, lines.count)) }
         return lines
     }
 
     /// True if a second measure is given for comparison, as in the challenges and in judged runs.
     private var showsTwoMeasures: Bool {
-        (isChallengeLoad || isJudged) && !isBrief && !snapshot.hasHiddenValues
+        (isChallengeLoad || isJudged) && !isBrief && areTrueLatenciesKnown
     }
 
     /// Returns the quantiles of the histogram, and the number of deliveries that a fault delayed.
     private func mainLine(width: Int) -> StyledText {
-        var name = showsTwoMeasures && width >= 44 ? Self.name(of: measure) : ""
+        var name = showsTwoMeasures && width >= Self.minColumnsForName ? Self.name(of: measure) : ""
         if isNarrated && measure == .stable && name.isEmpty { name = "stable " }
         let showsOnlyMaximum = omitsMedian || (isNarrated && measure == .delivery)
         let figures =
             showsOnlyMaximum
-            ? quantiles([], of: latencies) : line(.label(name), latencies, width: width)
+            ? maximum(of: latencies) : line(.label(name), latencies, width: width)
 
         let lateCount = snapshot.statistics.lateCount
         guard measure == .delivery, lateCount > 0, !isNarrated else { return figures }
         let late = StyledText("\(lateCount.grouped) late", .lagging)
+        // The count is dropped if it does not fit, but the figures always stay.
         return .joining([figures, late], by: ", ", within: max(width, figures.columns))
     }
 
-    /// Returns the quantiles of the earlier run, with the key that hides it if there is room.
+    /// Returns the quantiles of the earlier run, with a hint on hiding it if there is room.
     private func earlierLine(of latencies: LatencyHistogram, width: Int) -> StyledText {
-        let title = Self.outlineKey("earlier")
+        let title = Self.outlineLegend
         let hint = StyledText.label(", Esc hides")
         let choices: [StyledText] = [
             line(title, latencies, width: width - hint.columns) + hint,
@@ -181,9 +207,9 @@ struct LatencyPane: Pane {
         return choices.first { $0.columns <= width } ?? title
     }
 
-    /// The number of deliveries that the first values still need, which replaces the quantiles; nil
-    /// once a value has finished.
-    private var firstBacklog: StyledText? {
+    /// The line that replaces the quantiles while the first values spread: `12 deliveries pending`
+    /// or, if a fault holds some up, `5 deliveries blocked`. Nil if neither applies.
+    private var outstandingDeliveries: StyledText? {
         guard let firstValues else { return nil }
         let pending = firstValues.backlog.pending
         let heldUp = firstValues.backlog.heldUp
@@ -209,16 +235,18 @@ struct LatencyPane: Pane {
         return name.padded(to: 8)
     }
 
-    /// Returns the key to the outline in the chart: `╭╮ earlier `.
-    private static func outlineKey(_ name: String) -> StyledText {
-        StyledText("╭╮ ", .comparison) + .label("\(name) ")
+    /// The legend of the outline in the chart.
+    private static var outlineLegend: StyledText {
+        StyledText("╭╮ ", .comparison) + .label("earlier ")
     }
 
-    /// Returns a warning about values that the latencies leave out; nil if there are none.
+    /// Returns a warning about values that have failed to reach every node, and so have no true
+    /// latency; nil if there are none.
     private func warning(within width: Int) -> StyledText? {
         let groups = snapshot.missingValues
-        guard let first = groups.first else { return nil }
-        // The verdict counts only values that no read returned. A second count would confuse.
+        guard let largest = groups.first else { return nil }
+        // The verdict has its own count of lost values, from the clients' reads. The count here
+        // could differ from that, so the warning gives no number.
         if isJudged { return StyledText("lost values are only in stable", .fail) }
 
         let count = groups.reduce(0) { $0 + $1.count }
@@ -226,16 +254,18 @@ struct LatencyPane: Pane {
         let isFinal = snapshot.phase == .finished || groups.allSatisfy(\.state.hasStopped)
         let brief =
             "\(count.grouped("value is", plural: "values are")) \(isFinal ? "missing" : "held up")"
+        // A value that has died out, with no message lost and no link cut, gets the milder style.
+        let hasDiedOutByItself = largest.state == .diedOut(isCutOff: false)
         return StyledText(
-            whole.columns <= width ? whole : brief,
-            first.state == .diedOut(isCutOff: false) ? .warning : .fail)
+            whole.columns <= width ? whole : brief, hasDiedOutByItself ? .warning : .fail)
     }
 
     /// Returns as many quantiles as fit after `start`.
     private func line(_ start: StyledText, _ latencies: LatencyHistogram, width: Int) -> StyledText
     {
-        if hasMean, let text = lineWithMean(start, latencies, width: width) { return text }
+        if showsMean, let text = lineWithMean(start, latencies, width: width) { return text }
 
+        // The forms of the line, longest first. A brief pane skips those with more than the median.
         let choices: [(percents: [Int], isTight: Bool)] = [
             ([50, 95, 99], false), ([50, 95], false), ([50, 95], true), ([50], false), ([50], true),
         ]
@@ -243,7 +273,7 @@ struct LatencyPane: Pane {
             let text = start + quantiles(percents, of: latencies, isTight: isTight)
             if text.columns <= width { return text }
         }
-        return start + quantiles([], of: latencies)
+        return start + maximum(of: latencies)
     }
 
     /// Returns the mean and as many quantiles as fit after `start`; nil if not even p95 fits.
@@ -259,6 +289,11 @@ struct LatencyPane: Pane {
         return (lines + [tight]).first { $0.columns <= width }
     }
 
+    /// Returns the maximum alone: `max 700 ms`.
+    private func maximum(of latencies: LatencyHistogram) -> StyledText {
+        quantiles([], of: latencies)
+    }
+
     /// Returns these percentiles and the maximum: `median 470  p95 700  max 700 ms`. A tight text
     /// has single spaces and no unit.
     private func quantiles(
@@ -267,7 +302,7 @@ struct LatencyPane: Pane {
         let parts = (percents + [100]).map { percent -> StyledText in
             let name = Self.name(ofPercentile: percent)
             let latency = latencies.quantile(Double(percent) / 100).map {
-                isNominal ? snapshot.nominalTime($0) : $0
+                removesJitter ? snapshot.nominalTime($0) : $0
             }
             return .label("\(name) ") + .metric(latency?.wholeMilliseconds ?? "—")
         }
@@ -287,59 +322,14 @@ extension LatencyPane {
 
     /// Creates the pane for a cluster, as the mode, the preferences and the view ask for it.
     init(_ cluster: ClusterState, _ mode: Mode, _ preferences: Preferences, in view: ViewKind) {
+        let hasNoSteadyLoad = cluster.snapshot.scenario.workload.rate == 0
         self.init(
             snapshot: cluster.snapshot, scale: preferences.latencyScale,
             earlierRun: cluster.details.earlierRun, isJudged: cluster.realNodes?.verdict != nil,
             chosenMeasure: preferences.measure(of: cluster, in: mode), isBrief: view == .map,
             isNarrated: mode.traits.isNarrated,
-            omitsMedian: mode.traits.withholdsAnswer
-                && cluster.snapshot.scenario.workload.rate == 0,
+            omitsMedian: mode.traits.withholdsAnswer && hasNoSteadyLoad,
             measuresDeliveries: cluster.measuresDeliveries,
             firstValues: cluster.details.firstValues)
-    }
-}
-
-extension ClusterSnapshot {
-    /// The stable latencies, as Maelstrom would measure them; nil until a read has missed a value,
-    /// because they are all zero before that.
-    var stableLatencies: LatencyHistogram? {
-        guard let maximum = statistics.stable.maximum, maximum > .zero else { return nil }
-        return statistics.stable
-    }
-}
-
-extension RunFigures {
-    /// The suffix of a title if the statistics were reset by a change: `, since 1:12`.
-    var sinceNote: String { since > .zero ? ", since \(since.briefClock)" : "" }
-}
-
-extension LatencyMeasure {
-    /// Returns the longest title of a histogram that fits, with `note` if there is room.
-    func title(within columns: Int, note: String = "") -> String {
-        let subjects = [descriptions[0] + note] + descriptions
-        return subjects.map { "latency ── \($0)" }.first { $0.columns <= columns } ?? "latency"
-    }
-}
-
-extension LatencyChart.Growth {
-    /// Creates the expectations for a histogram of `measure`.
-    init(of measure: LatencyMeasure, in scenario: Scenario) {
-        // A challenge has so many values that its axis can follow them from the lowest limit on.
-        let isJudged = measure == .stable && ChallengeLimits.areMeant(for: scenario)
-        self.init(
-            expectedLatency: isJudged
-                ? ChallengeLimits.challenge3d.median : scenario.expectedTime(),
-            samplesPerValue: measure == .delivery ? scenario.nodeCount - 1 : 1)
-        if measure != .stable { hop = scenario.constantHop }
-    }
-}
-
-extension Scenario {
-    /// The time of each hop, for the axis of a histogram; zero if it varies.
-    var constantHop: TimeSpan {
-        guard network.latency.distribution == .constant, network.hasEqualLinks,
-            broadcastProtocol.batching == .eager, !hasSlowSenders
-        else { return .zero }
-        return network.latency.mean
     }
 }

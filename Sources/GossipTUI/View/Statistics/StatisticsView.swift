@@ -5,14 +5,17 @@ import Engine
 /// trade-off of settings.
 ///
 /// As a `DashboardView`, it declares how each of its panes is made from the state, where the panes
-/// go on the screen, and which keys the footer offers. The *main pane* gets the widest column.
+/// go on the screen, and which keys the footer offers. The *main pane* is the pane that the user
+/// has asked for.
 enum StatisticsView: DashboardView {
     static let kind = ViewKind.statistics
 
     static let panes = [
-        // Workloads that broadcast no values have only replies to show.
-        PaneSource(.latency, name: { $0.snapshot.answers == nil ? nil : "replies" }) { state, _ in
-            guard state.run.cluster.snapshot.answers == nil else {
+        // Workloads that broadcast no values have no latencies, and show replies instead. A `name`
+        // of nil keeps the usual name of the pane.
+        PaneSource(.latency, name: { $0.snapshot.hasSpreadingWorkload ? nil : "replies" }) {
+            state, _ in
+            guard state.run.cluster.snapshot.hasSpreadingWorkload else {
                 return AnswersPane(snapshot: state.run.cluster.snapshot)
             }
 
@@ -27,6 +30,8 @@ enum StatisticsView: DashboardView {
                 snapshot: state.run.cluster.snapshot,
                 measuresDeliveries: state.run.cluster.measuresDeliveries)
         },
+        // A simulated cluster is judged by challenges. Real nodes, which are programs under test,
+        // get advice on their mistakes instead.
         PaneSource(.challenge, name: { $0.realNodes == nil ? nil : "advice" }) { state, _ in
             guard let nodes = state.run.cluster.realNodes else {
                 return ChallengePane(
@@ -51,40 +56,50 @@ enum StatisticsView: DashboardView {
         },
     ]
 
-    /// The keys for choosing a point of the Pareto front, while it is on the screen.
+    /// The keys for choosing a point of the Pareto front: the settings in the trade-off chart that
+    /// no others beat in both latency and messages.
     private static let paretoActions: [Key: ParetoAction] = [
         .left: .choose(-1), .right: .choose(1), .enter: .run,
     ]
 
+    /// The narrowest screen on which the trade-off chart fits beside other panes.
+    private static let minColumnsForTradeOff = 96
+
     static func layOut(_ layout: inout ScreenLayout) {
         let content = layout.content
+        // Only a workload without values has rows for the replies of its nodes.
         let hasValues = content.answerRows == nil
 
-        // The trade-off chart needs the width of a small screen.
-        let hasRoomForChart = layout.columns >= 96
+        let hasRoomForChart = layout.columns >= minColumnsForTradeOff
         if content.mainPane == .tradeOff, !hasRoomForChart { return layout.fillWithMainPane() }
 
-        // Each pane claims its least rows, and a share of the spare rows. A claim of 0 rows omits
-        // the pane.
-        let latency = PaneClaim(
-            .latency, rows: content.answerRows.map { min(max(2, $0), 12) } ?? 8,
-            weight: hasValues ? 3 : 0)
+        // Each pane claims the fewest `rows` in which it is useful, and its `weight` is its share
+        // of the spare rows. A claim of 0 rows omits the pane.
+        let latency =
+            if let answerRows = content.answerRows {
+                PaneClaim(.latency, rows: min(max(2, answerRows), 12))
+            } else {
+                PaneClaim(.latency, rows: 8, weight: 3)
+            }
+        // A run that is measured per delivery needs more rows, for the table of message kinds.
         let traffic = PaneClaim(.traffic, rows: content.measuresDeliveries ? 8 : 4, weight: 1)
-        let table = PaneClaim(
-            .topologies, rows: min(content.topologyRows, max(4, layout.body.rows / 4)))
-        let verdict = PaneClaim(.challenge, rows: content.outcomeRows > 0 ? content.verdictRows : 0)
+        let maxTableRows = max(4, layout.body.rows / 4)
+        let table = PaneClaim(.topologies, rows: min(content.topologyRows, maxTableRows))
+        let hasOutcomeToExplain = content.outcomeRows > 0
+        let verdict = PaneClaim(.challenge, rows: hasOutcomeToExplain ? content.verdictRows : 0)
         let value = PaneClaim(.value, rows: hasValues ? 6 : 0, weight: 2)
         let path = PaneClaim(.path, rows: content.hasPath ? PathPane.rows.usual : 0, weight: 1)
 
-        // The chart counts messages per operation, as Maelstrom does. A run that is measured per
-        // delivery shows it only as the main pane.
+        // The trade-off chart counts messages per client operation. A run that is measured per
+        // delivery does not count in that way, so it has the chart only if the user asks for it.
         let wantsTradeOff =
             (content.hasTradeOff && !content.measuresDeliveries) || content.mainPane == .tradeOff
         let tradeOff = PaneClaim(
             .tradeOff, rows: hasValues && hasRoomForChart && wantsTradeOff ? 14 : 0, weight: 2)
 
-        // Earlier panes of a column have priority. Running points of the trade-off chart adds rows
-        // to the table of topologies, which must not displace the map on which they run.
+        // If rows are short, earlier panes of a column have priority. Each point of the trade-off
+        // chart that the user runs adds a row to the table of topologies. The map comes first in
+        // that case, so that the growing table does not displace the map that shows the runs.
         let mapAndTable = content.mainPane == .tradeOff ? [.map, table] : [table, .map]
         layout.layOutColumns(
             layout.isWide
@@ -97,7 +112,8 @@ enum StatisticsView: DashboardView {
         guard state.run.cluster.snapshot.protocolState.hasValues else {
             return FooterKeys(actions: actions)
         }
-        if !state.run.cluster.measuresDeliveries || state.run.views.mainPane == .tradeOff {
+        let countsPerOperation = !state.run.cluster.measuresDeliveries
+        if countsPerOperation || state.run.views.mainPane == .tradeOff {
             actions += [.cluster(.cycleBatchInterval), .pareto(.toggleSearch)]
         }
         actions += [
@@ -105,6 +121,7 @@ enum StatisticsView: DashboardView {
         ]
 
         // While the Pareto front is shown, Enter runs the chosen point instead of opening the menu.
+        // A word of nil removes the menu from the footer.
         return FooterKeys(
             actions: actions, words: showsFront(in: state) ? [.menu(.open): nil] : [:])
     }
@@ -115,8 +132,9 @@ enum StatisticsView: DashboardView {
 
     /// Returns true if the Pareto front is on the screen, so that the arrow keys select from it.
     private static func showsFront(in state: DashboardState) -> Bool {
-        state.run.views.mainPane == .tradeOff && state.paretoSearch.choice != nil
-            && ScreenLayout(state).shows(.tradeOff)
+        guard state.run.views.mainPane == .tradeOff else { return false }
+        let hasFront = state.paretoSearch.choice != nil
+        return hasFront && ScreenLayout(state).shows(.tradeOff)
     }
 }
 

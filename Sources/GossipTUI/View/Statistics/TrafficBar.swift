@@ -10,6 +10,9 @@ import Text
 ///  █ 7.1 useful  ▒ 2.8 redundant
 ///  ░ 5.9 empty  │ 20 and 30 allowed
 /// ```
+///
+/// The marks `│` are the limits of the challenges. The full width stands for all messages or for
+/// the highest limit, whichever is more, and `▁` fills the part that the messages leave.
 struct TrafficBar {
     let counts: OutcomeCounts
     /// The number by which the counts are divided, such as the number of operations; nil to show
@@ -18,10 +21,14 @@ struct TrafficBar {
     /// The messages per operation to mark on the bar, ascending.
     var limits: [Double] = []
 
+    /// The width beyond which the bar does not grow with its pane.
+    private static let maxColumns = 60
+
     /// Returns the bar and its legend; empty before the first message.
     func lines(columns: Int) -> [StyledText] {
         guard counts.total > 0, columns > 0 else { return [] }
-        return [bar(columns: min(60, columns))] + StyledText.packing(legend, within: columns)
+        return [bar(columns: min(Self.maxColumns, columns))]
+            + StyledText.packing(legend, within: columns)
     }
 
     /// Returns a count in the unit of the bar.
@@ -31,17 +38,19 @@ struct TrafficBar {
         // Each mark has a column of its own, so that it cannot hide a small part.
         let cellCount = max(0, columns - limits.count)
         let fullAmount = limits.reduce(amount(counts.total), max)
-        let position = { (amount: Double) in
+        func length(of amount: Double) -> Int {
             Int((amount / fullAmount * Double(cellCount)).rounded())
         }
 
+        // The outcomes divide the filled cells among them.
         let outcomes = counts.occurring
-        let lengths = outcomes.map { counts[$0] }.apportioning(position(amount(counts.total)))
+        let filledCount = length(of: amount(counts.total))
+        let lengths = outcomes.map { counts[$0] }.apportioning(filledCount)
         var cells = zip(outcomes, lengths).flatMap { repeatElement($0.symbol, count: $1) }
         cells += repeatElement(.faint("▁"), count: cellCount - cells.count)
 
         // Marks are inserted from the right, so that none shifts the position of the next.
-        for limit in limits.reversed() { cells.insert(Self.mark, at: position(limit)) }
+        for limit in limits.reversed() { cells.insert(Self.mark, at: length(of: limit)) }
         return cells.reduce(.empty, +)
     }
 
@@ -49,7 +58,9 @@ struct TrafficBar {
 
     /// The entries of the limits, and of the outcomes whose amounts do not round to zero.
     private var legend: [StyledText] {
-        var entries = counts.occurring.filter { number(counts[$0]) != number(0) }.map {
+        let zero = number(0)
+        let shownOutcomes = counts.occurring.filter { number(counts[$0]) != zero }
+        var entries = shownOutcomes.map {
             $0.symbol + .metric(" \(number(counts[$0]))") + .label(" \($0.rawValue)")
         }
         if !limits.isEmpty {
@@ -59,6 +70,7 @@ struct TrafficBar {
         return entries
     }
 
+    /// Returns a count as the legend shows it: `1,204` messages, or `7.1` after the division.
     private func number(_ count: Int) -> String {
         divisor == nil ? count.grouped : amount(count).withOneDecimal
     }
@@ -72,7 +84,7 @@ extension MessageOutcome {
         case .redundant: .sign("▒", .lagging)
         case .empty: .sign("░", .label)
         case .control: .sign("▓", .label)
-        // These include the messages in flight, so they must not look lost.
+        // Undelivered messages include those still in flight, so they get no alarming style.
         case .undelivered: .sign("·", .label)
         }
     }

@@ -12,34 +12,44 @@ import Text
 ///  2,781/s ▂▃▅▅▆▅▅▆▇▆▅▅▅▆▅
 /// ```
 ///
-/// The pane has two forms. The usual form, above, begins with a `headline`: the messages per client
-/// operation, or per value. A run without values, or one that is measured per delivery, begins with
-/// a `total` instead, and gives the room of the details to the table of message kinds.
+/// The pane has two forms:
+///
+/// * The usual form, above, begins with a `headline`: the messages per client operation, or per
+///   value. It has the `KindTable`, the traffic by kind of message, only if rows are left over.
+/// * The form *by kind* begins with a `total`, and gives the `KindTable` the room of the details.
 struct TrafficPane: Pane {
     let snapshot: ClusterSnapshot
-    /// True to give the cost in duplicates and by kind, and not per operation.
+    /// True if the statistics count per delivery of a value to a node, and not per operation.
     var measuresDeliveries = false
+
+    /// The rows that the usual form needs besides one for each kind, if it is to show the table of
+    /// kinds: one for the heading, and three for the chart of the rate.
+    private static let rowsBesideKinds = 4
+    /// The least room for the number before the chart of the rate, so that the chart stays in place
+    /// when the number gains a digit.
+    private static let minRateColumns = 9
 
     private var statistics: RunFigures { snapshot.statistics }
 
-    /// The figure above the traffic by kind; nil if the cost is per operation.
-    private var total: StyledText? {
-        guard snapshot.protocolState.hasValues else { return snapshot.sentText }
-        return measuresDeliveries ? snapshot.duplicatesText : nil
+    /// True if the pane has the form by kind.
+    private var isByKind: Bool { !snapshot.protocolState.hasValues || measuresDeliveries }
+
+    /// The first figure of the form by kind: the duplicates per node or, in a run without values,
+    /// the messages sent.
+    private var total: StyledText {
+        snapshot.protocolState.hasValues ? snapshot.duplicatesText : snapshot.sentText
     }
 
     var title: String { "traffic ── messages between nodes" + statistics.sinceNote }
 
     func summary(within columns: Int) -> StyledText {
-        if let total {
-            return .joining([total, lost, rateText], within: columns)
-        }
+        if isByKind { return .joining([total, lost, rateText], within: columns) }
         guard let headline else { return .faint("after a few values") }
         return .joining([headline, usefulShare] + costDetails + [rateText], within: columns)
     }
 
     func draw(on canvas: inout Canvas, in area: Rect) {
-        if let total { return drawKinds(below: total, on: &canvas, in: area) }
+        if isByKind { return drawByKind(on: &canvas, in: area) }
         guard let headline else {
             let text = "This pane will show the messages per client operation, after a few values."
             return canvas.write(text, wrappedIn: area)
@@ -49,19 +59,18 @@ struct TrafficPane: Pane {
         canvas.append([headline], to: &rest)
         canvas.append(outcomeLines(columns: area.columns), to: &rest)
 
-        // The details leave a row for the rate.
+        // Each detail gets a line, as long as that leaves a row for the rate.
         for parts in [costDetails, payload] where rest.rows > 1 && !parts.isEmpty {
             canvas.append([.joining(parts, by: "   ", within: area.columns)], to: &rest)
         }
         let kinds = KindTable(statistics.traffic, under: snapshot.scenario.broadcastProtocol.rule)
-        if kinds.kindCount > 1, rest.rows >= kinds.kindCount + 4 {
+        if kinds.kindCount > 1, rest.rows >= kinds.kindCount + Self.rowsBesideKinds {
             canvas.append(kinds.lines(columns: area.columns, rows: rest.rows), to: &rest)
         }
         drawRate(on: &canvas, in: rest)
     }
 
-    /// Draws the form of the pane that begins with a `total`.
-    private func drawKinds(below total: StyledText, on canvas: inout Canvas, in area: Rect) {
+    private func drawByKind(on canvas: inout Canvas, in area: Rect) {
         var rest = area
         let first = StyledText.joining([total, lost], within: area.columns)
         canvas.append([first], to: &rest)
@@ -71,10 +80,15 @@ struct TrafficPane: Pane {
         drawRate(on: &canvas, in: rest)
     }
 
+    /// The messages per client operation; nil until there are enough samples.
     private var cost: Cost? { Cost(snapshot) }
 
-    /// The messages per value, if they replace those per operation; otherwise nil. Where every
-    /// operation is a broadcast, the two would be different figures for the same thing.
+    /// The messages per value, if the headline shows them instead of the messages per operation;
+    /// otherwise nil.
+    ///
+    /// It does so if every operation is a broadcast, and the clients do not send at a steady rate
+    /// regardless of earlier values. The two figures then measure the same thing, and the pane
+    /// shows just one. That figure is `settled`, or known, once the first value has spread.
     private var headlineMessagesPerValue: Double? {
         let traffic = statistics.traffic
         let hasOnlyBroadcasts =
@@ -85,16 +99,18 @@ struct TrafficPane: Pane {
 
     /// `27.8 messages per operation  1,015 lost`; nil before there are enough values.
     private var headline: StyledText? {
-        let figure =
-            headlineMessagesPerValue.map(Self.perValue)
-            ?? cost.map { .metric($0.text) + .label(" messages per operation") }
-        return figure.map { .joining([$0, lost]) }
+        if let count = headlineMessagesPerValue { return .joining([Self.perValue(count), lost]) }
+        guard let cost else { return nil }
+        return .joining([.metric(cost.text) + .label(" messages per operation"), lost])
     }
+
+    private var isHeadlinePerValue: Bool { headlineMessagesPerValue != nil }
 
     private static func perValue(_ count: Double) -> StyledText {
         .metric(count.withOneDecimal) + .label(" messages per value")
     }
 
+    /// The number of dropped messages, in the style of a cut link; empty if there are none.
     private var lost: StyledText {
         let count = statistics.traffic.droppedCount
         return count == 0 ? .empty : StyledText("\(count.grouped) lost", .cut)
@@ -102,7 +118,9 @@ struct TrafficPane: Pane {
 
     /// True if the run spreads values. Without values, every message would count as a control
     /// message, so outcomes are not shown.
-    private var spreadsValues: Bool { snapshot.protocolState.hasValues && snapshot.answers == nil }
+    private var spreadsValues: Bool {
+        snapshot.protocolState.hasValues && snapshot.hasSpreadingWorkload
+    }
 
     /// Returns the `TrafficBar` in the unit of the first line: per value, per operation, or in
     /// numbers of messages.
@@ -116,8 +134,9 @@ struct TrafficPane: Pane {
         let outcomes = statistics.traffic.outcomes
         if measuresDeliveries { return TrafficBar(counts: outcomes).lines(columns: columns) }
 
-        // Counts are integers, so those per value are in tenths.
-        if headlineMessagesPerValue != nil, let tenths = snapshot.outcomesPerValue(scale: 10) {
+        // The bar takes whole numbers. To keep one decimal, it gets ten times the messages per
+        // value, and divides them by ten.
+        if isHeadlinePerValue, let tenths = snapshot.outcomesPerValue(scale: 10) {
             return TrafficBar(counts: tenths, divisor: 10).lines(columns: columns)
         }
 
@@ -138,7 +157,7 @@ struct TrafficPane: Pane {
 
     /// The messages per value, unless the headline gives them or they are not known yet.
     private var costDetails: [StyledText] {
-        guard headlineMessagesPerValue == nil, let count = snapshot.settled(.messagesPerValue)
+        guard !isHeadlinePerValue, let count = snapshot.settled(.messagesPerValue)
         else { return [] }
         return [Self.perValue(count)]
     }
@@ -146,26 +165,37 @@ struct TrafficPane: Pane {
     /// The bytes per operation and per message, and the values per message.
     private var payload: [StyledText] {
         let traffic = statistics.traffic
-        let bytes = [(traffic.bytesPerOperation, "/op"), (traffic.bytesPerMessage, "/msg")]
-            .compactMap { count, unit in count.map { StyledText.metric($0.whole) + .label(unit) } }
-        let values = (snapshot.areOutcomesKnown ? traffic.valuesPerMessage : nil).map {
-            StyledText.label("values ") + .metric($0.withTwoDecimals) + .label("/msg")
+        let perOperation = traffic.bytesPerOperation.map {
+            StyledText.metric($0.whole) + .label("/op")
         }
-        return [.label("bytes ") + .joining(bytes, by: ", "), values ?? .empty]
+        let perMessage = traffic.bytesPerMessage.map {
+            StyledText.metric($0.whole) + .label("/msg")
+        }
+        let bytes = StyledText.joining([perOperation, perMessage].compactMap(\.self), by: ", ")
+
+        var values = StyledText.empty
+        if snapshot.areOutcomesKnown, let count = traffic.valuesPerMessage {
+            values = .label("values ") + .metric(count.withTwoDecimals) + .label("/msg")
+        }
+        return [.label("bytes ") + bytes, values]
     }
 
     /// The message rate over the last second of simulated time; empty for the first 250 ms.
     private var rateText: StyledText {
-        let last = statistics.sentPerQuarterSecond.suffix(4)
-        guard !last.isEmpty else { return .empty }
-        return .metric((last.reduce(0, +) * 4 / last.count).grouped) + .label("/s")
+        let quartersPerSecond = 4
+        let counts = statistics.sentPerQuarterSecond.suffix(quartersPerSecond)
+        guard !counts.isEmpty else { return .empty }
+
+        // In the first second, there are fewer than four counts, so their mean is scaled up.
+        let rate = counts.reduce(0, +) * quartersPerSecond / counts.count
+        return .metric(rate.grouped) + .label("/s")
     }
 
     /// Draws the current rate, and a bar for each quarter of a second, newest last.
     private func drawRate(on canvas: inout Canvas, in area: Rect) {
         let rate = rateText
         canvas.writeLine(rate, in: area.lowest(1))
-        let chart = area.droppingColumns(max(9, rate.columns + 1))
+        let chart = area.droppingColumns(max(Self.minRateColumns, rate.columns + 1))
         let newest = Array(statistics.sentPerQuarterSecond.suffix(chart.columns))
         ColumnChart(heights: newest, peak: newest.max() ?? 0).draw(
             on: &canvas, in: chart, style: .bar)

@@ -6,13 +6,13 @@ import Text
 /// the last node. If there is room, a chart shows its coverage over time.
 ///
 /// The value is the one that the user follows. A node's *hop* is the number of messages that
-/// brought the value there.
+/// brought the value there. A node is *live* unless it is down after a crash.
 ///
 /// ```
 ///  18 of 25 nodes after 312 ms, from n7
-///  hop 0  ▇          1    0 ms  n7
-///  hop 1  ▇▇▇▇       4  100 ms  n2 n6 n8 n12
-///  hop 2  ▇▇▇▇▇▇▇▇   8  200 ms  n1 n3 n5 n9 n11 n13 …
+///  hop 0  ■          1    0 ms  n7
+///  hop 1  ■■■■       4  100 ms  n2 n6 n8 n12
+///  hop 2  ■■■■■■■■   8  200 ms  n1 n3 n5 n9 n11 n13 …
 ///  lacks  ░░░░░░░    7          n0 n4 n15 n19 n20 …
 ///  last n16: n7→n12→n17→n16
 ///  slowest hop: n12→n17, 140 ms, until 0:09.29
@@ -22,15 +22,22 @@ struct ValuePane: Pane {
     let snapshot: ClusterSnapshot
     /// The followed value; nil for none.
     let value: ValueID?
-    /// The path; nil if it is unknown, or no longer known.
+    /// The arrivals of the value at nodes; nil if it has not started, or is too old.
     let arrivals: ValueArrivals?
     let glyphs: GlyphSet
     var keys = KeyMap.standard
-    /// The value's path in the run before the user changed it; nil if there is none.
+    /// The value's arrivals in the run as it was before the user rewound and changed it; nil if
+    /// there are none.
     var earlierRun: ValueArrivals?
 
-    /// The minimum number of rows for showing the slowest hop.
-    private static let fullRows = 8
+    /// The fewest rows in which the route to the last node is followed by its slowest hop.
+    private static let minRowsForSlowestHop = 8
+    /// The narrowest pane whose lines have bars.
+    private static let minColumnsForBars = 44
+    /// The length of a bar for all nodes.
+    private static let fullBarColumns = 10
+    /// The most names of nodes in a line, however wide it is.
+    private static let maxNamesPerLine = 40
 
     /// The live nodes that got the value at this hop.
     private struct Hop {
@@ -53,24 +60,29 @@ struct ValuePane: Pane {
         guard let arrivals else { return canvas.write(placeholder, wrappedIn: area) }
         let lacking = lackingNodes(of: arrivals)
         var lines = [headline(of: arrivals, lackingCount: lacking.count, within: area.columns)]
-        let path = pathLines(of: arrivals, within: area.columns)
-            .prefix(area.rows >= Self.fullRows ? 3 : 1)
+        let allPathLines = pathLines(of: arrivals, within: area.columns)
+        let showsSlowestHop = area.rows >= Self.minRowsForSlowestHop
+        let path = showsSlowestHop ? allPathLines : Array(allPathLines.prefix(1))
 
-        // The hops get the rows that the other lines leave. Rows are reserved for the chart only if
-        // there is an earlier run, because nothing else shows that.
-        let smallest = CoverageChart.smallest
-        let showsEarlierRun =
-            earlierRun?.arrivals != nil && area.rows > Self.fullRows + smallest.rows
-        let chartRows = showsEarlierRun ? smallest.rows + 1 : 0
+        // Rows are reserved for the chart, and for the free line above it, only if there is an
+        // earlier run. No other part of the pane shows that run.
+        let smallestChart = CoverageChart.smallest
+        let reservesChart =
+            earlierRun != nil && area.rows > Self.minRowsForSlowestHop + smallestChart.rows
+        let chartRows = reservesChart ? smallestChart.rows + 1 : 0
+
+        // The hops get the rows that are left.
         let lackingRows = lacking.isEmpty ? 0 : 1
         let hopRows = area.rows - lines.count - lackingRows - path.count - chartRows
         lines += hopLines(hops(of: arrivals), columns: area.columns, rows: hopRows)
-        if !lacking.isEmpty { lines.append(line("lacks", lacking, nil, columns: area.columns)) }
+        if !lacking.isEmpty {
+            lines.append(line("lacks", nodes: lacking, latency: nil, columns: area.columns))
+        }
         lines += path
 
         // The chart takes what is left, below a free line.
         let rest = area.droppingRows(lines.count + 1)
-        if rest.rows >= smallest.rows && rest.columns >= smallest.columns {
+        if rest.rows >= smallestChart.rows && rest.columns >= smallestChart.columns {
             CoverageChart(arrivals: arrivals, snapshot: snapshot, comparison: earlierRun)
                 .draw(on: &canvas, in: rest)
         }
@@ -83,7 +95,8 @@ struct ValuePane: Pane {
             return "Press \(key) to follow the newest value, or click on another one. This tab "
                 + "then shows its path: the nodes of each hop, and those that lack it."
         }
-        return value.index < snapshot.valueCount
+        let hasStarted = value.index < snapshot.valueCount
+        return hasStarted
             ? "The path of value \(value) is unknown: it is too old, or no node accepted it."
             : "No node has value \(value) yet."
     }
@@ -95,6 +108,8 @@ struct ValuePane: Pane {
         let live = snapshot.liveCount
         let holders = live - lackingCount
         let isComplete = lackingCount == 0
+        // A complete value shows the time that it took, without jitter where that is possible. Any
+        // other value shows its age.
         let latency =
             isComplete
             ? snapshot.nominalDuration(of: arrivals) : snapshot.now - arrivals.acceptedAt
@@ -106,6 +121,7 @@ struct ValuePane: Pane {
         let roundCount = isComplete ? snapshot.roundCount(of: arrivals) : nil
         let rounds = StyledText.label(roundCount?.grouped("round") ?? "")
         let origin = StyledText.label("from \(snapshot.label(of: arrivals.origin))")
+        // Later parts are dropped if they do not fit, but the progress always stays.
         return .joining(
             [progress, rounds, origin], by: ", ", within: max(columns, progress.columns))
     }
@@ -117,6 +133,7 @@ struct ValuePane: Pane {
             NodeID.init)
     }
 
+    /// Returns the hops at which live nodes got the value, from the origin on.
     private func hops(of arrivals: ValueArrivals) -> [Hop] {
         SpreadTree(arrivals, in: snapshot).hops.enumerated().compactMap { number, hop in
             let live = hop.nodes.filter { snapshot.nodeStates[$0.index] != .down }
@@ -128,37 +145,45 @@ struct ValuePane: Pane {
     /// Returns a line for each hop; if there are too many, the last line sums up the rest.
     private func hopLines(_ hops: [Hop], columns: Int, rows: Int) -> [StyledText] {
         hops.indices.prefix(max(0, rows)).map { index in
-            let part = index == rows - 1 ? hops[index...] : hops[index...index]
-            let name = "hop \(hops[index].number)\(part.count > 1 ? "+" : "")"
-            return line(name, part.flatMap(\.nodes), part.map(\.latency).max(), columns: columns)
+            let isLastRow = index == rows - 1
+            let group = isLastRow ? hops[index...] : hops[index...index]
+            let name = "hop \(hops[index].number)\(group.count > 1 ? "+" : "")"
+            return line(
+                name, nodes: group.flatMap(\.nodes), latency: group.map(\.latency).max(),
+                columns: columns)
         }
     }
 
-    /// `hop 1  ▇▇▇▇     4  100 ms  n2 n6 n8 n12`; `latency` is nil for nodes that lack the value.
-    private func line(_ name: String, _ nodes: [NodeID], _ latency: TimeSpan?, columns: Int)
+    /// Returns a line such as `hop 1  ■■     4  100 ms  n2 n6 n8 n12`. `latency` is nil for the
+    /// line of the nodes that lack the value.
+    private func line(_ name: String, nodes: [NodeID], latency: TimeSpan?, columns: Int)
         -> StyledText
     {
-        let barColumns = columns >= 44 ? 10 : 0
-        let share = Double(nodes.count) / Double(max(1, snapshot.neighbors.count))
+        let haveValue = latency != nil
+        let barColumns = columns >= Self.minColumnsForBars ? Self.fullBarColumns : 0
+        let nodeCount = snapshot.neighbors.count
+        let share = Double(nodes.count) / Double(max(1, nodeCount))
         let filled = min(barColumns, Int((share * Double(barColumns)).rounded(.up)))
-        let bar = String(repeating: latency == nil ? "░" : "■", count: filled).padded(
-            to: barColumns)
+        let bar = String(repeating: haveValue ? "■" : "░", count: filled).padded(to: barColumns)
 
+        // The name, the count and the time have fixed widths, so that the lines form a table.
         let time = latency.map { "\($0.wholeMilliseconds) ms" } ?? ""
         let start =
-            .label(name.padded(to: 7)) + StyledText(bar, latency == nil ? .faint : .bar)
+            .label(name.padded(to: 7)) + StyledText(bar, haveValue ? .bar : .faint)
             + .metric(nodes.count.grouped.rightAligned(to: 4))
             + .label(time.rightAligned(to: 9) + "  ")
-        let names = nodes.prefix(40).map { snapshot.names[$0] }.joined(separator: " ")
+        let names = nodes.prefix(Self.maxNamesPerLine).map { snapshot.names[$0] }.joined(
+            separator: " ")
         return start + .label(names.shortened(to: max(0, columns - start.columns)))
     }
 
-    /// Returns the route to the last node, `last n16: n7→n12→n17→n16`, and the slowest hop unless
-    /// all hops took equally long: `slowest hop: n17→n16, 1,240 ms, until 0:09.29`.
+    /// Returns up to three lines: the route to the last node, the slowest hop on that route, and
+    /// when that hop was sent. The last two are left out if all hops took equally long.
     private func pathLines(of arrivals: ValueArrivals, within columns: Int) -> [StyledText] {
         guard let lastNode = arrivals.arrivals.last?.node else { return [] }
         let validationTime = snapshot.scenario.broadcastProtocol.validationTime
         let steps = arrivals.path(to: lastNode, validationTime: validationTime)
+        // Each step is one hop of the route. There are no steps if the last node is the origin.
         guard let last = steps.last, let origin = steps[0].arrival.source,
             let slowest = steps.max(by: { $0.times.total < $1.times.total })
         else { return [] }
@@ -169,7 +194,7 @@ struct ValuePane: Pane {
         let start = StyledText.label("last \(names[last.arrival.node]): ")
         let routeLine = start + .metric(route.shortened(to: max(0, columns - start.columns)))
 
-        // Times are compared without their jitter.
+        // Compare the nominal times, so that a hop does not count as slower by its jitter alone.
         let time = snapshot.nominalTime(slowest.times.total)
         let hasFasterHop = steps.contains { snapshot.nominalTime($0.times.total) < time }
         guard hasFasterHop else { return [routeLine] }
@@ -189,7 +214,9 @@ struct ValuePane: Pane {
     ) -> StyledText {
         guard let sentAt = arrival.sentAt, let kind = arrival.kind else { return .empty }
 
-        // "Served" is the word for a repair that covers only some values, such as IHAVE and IWANT.
+        // Any message that is not ordinary dissemination belongs to a repair. A repair of all
+        // values, as by anti-entropy, "gossips". A repair of only some values, such as GossipSub's
+        // IHAVE and IWANT, "serves".
         let repairScope = snapshot.scenario.broadcastProtocol.repair?.scope ?? .allValues
         let verb =
             if kind == .dissemination {
@@ -201,7 +228,9 @@ struct ValuePane: Pane {
             }
 
         let wait = times[.validation] + times[.waiting] + times[.queue]
-        let start = StyledText.label("\(verb) at ") + .metric((sentAt + times[.queue]).fineClock)
+        // A message that has been sent still waits in the queue of its sender's uplink.
+        let departure = sentAt + times[.queue]
+        let start = StyledText.label("\(verb) at ") + .metric(departure.fineClock)
         guard wait >= .milliseconds(1) else { return start + .label(", at once") }
         let end = StyledText.label(" after ") + .metric("\(wait.wholeMilliseconds) ms")
         let whole = start + .label(",") + end

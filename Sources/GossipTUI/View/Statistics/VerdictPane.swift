@@ -4,6 +4,10 @@ import Text
 
 /// The mistakes of real nodes (programs under test) while they run, and then the verdict on them.
 ///
+/// The pane draws on three sources. A *mistake* is something that one node did wrong. A
+/// *counterexample* is a set of client operations whose results break the required consistency. The
+/// *verdict* is the result of the whole run, once it has ended.
+///
 /// ```
 ///  VALID  every value that was acknowledged is there in the end.
 ///  n3 answered too late. Clients wait 5 s for a reply.
@@ -22,6 +26,8 @@ struct VerdictPane: Pane {
             } else {
                 "mistakes"
             }
+
+        // The pane shows only the first mistake.
         let count = nodes.mistakes.count
         guard count > 1, nodes.counterexample == nil else { return subject }
         return "\(subject) ── one of \(count) mistakes"
@@ -42,9 +48,10 @@ struct VerdictPane: Pane {
 
     func draw(on canvas: inout Canvas, in area: Rect) {
         let report = report(in: area)
-        let hint = [rerunHint].compactMap(\.self)
+        let hint = rerunHint.map { [$0] } ?? []
 
-        // If space is tight, the evidence is dropped first and the advice last.
+        // Hand out the rows by importance: first to the advice, which must leave one row for the
+        // finding, then to the finding, and the rest to the evidence.
         let room = max(0, area.rows - hint.count)
         let advice = report.advice.abridged(toRows: room - 1)
         let finding = report.finding.abridged(toRows: room - advice.count)
@@ -57,12 +64,14 @@ struct VerdictPane: Pane {
         var report = Report()
         if let verdict = nodes.verdict {
             report.finding = wrapped(
-                verdict.reason, after: verdict.word, verdict.status.style, in: area)
+                verdict.reason, afterWord: verdict.word, styled: verdict.status.style, in: area)
         }
-        if let flaw = nodes.flaw { report.evidence += wrapped(flaw, .warning, in: area) }
+        if let whyLogIsIncomplete = nodes.flaw {
+            report.evidence += wrapped(whyLogIsIncomplete, .warning, in: area)
+        }
 
         if let counterexample = nodes.counterexample {
-            // A verdict already has the summary as its reason.
+            // Once there is a verdict, its reason takes the place of the summary.
             if nodes.verdict == nil {
                 report.finding += wrapped(counterexample.summary, .fail, in: area)
             }
@@ -70,10 +79,12 @@ struct VerdictPane: Pane {
             report.advice += wrapped(counterexample.advice, in: area)
         }
 
-        // Later mistakes may be mere consequences. They appear in the tabs of their nodes.
+        // Only the first mistake is shown, because later mistakes may be its consequences. They
+        // appear in the details of their nodes.
         if let mistake = nodes.mistakes.first {
             let reason = nodes.verdict?.reason.lowercased() ?? ""
-            let isNamedByVerdict = reason.contains(mistake.brief.dropLast().lowercased())
+            let briefWithoutFullStop = mistake.brief.dropLast()
+            let isNamedByVerdict = reason.contains(briefWithoutFullStop.lowercased())
             if !isNamedByVerdict {
                 report.finding += mistake.brief.wrapped(to: area.columns, style: .fail)
             }
@@ -99,14 +110,19 @@ struct VerdictPane: Pane {
             + .label(" runs \(start.isEmpty ? "the program" : "it") again.")
     }
 
-    /// Returns `text` in lines of the width of `area`. If a `word` such as `VALID` precedes it,
-    /// only that word has the `style`.
+    /// Returns `text` in lines of the width of `area`.
+    private func wrapped(_ text: String, _ style: Style = .label, in area: Rect) -> [StyledText] {
+        text.wrapped(to: area.columns, style: style)
+    }
+
+    /// Returns a `word` such as `VALID` in `style`, followed by `text` as a label, in lines of the
+    /// width of `area`.
     private func wrapped(
-        _ text: String, after word: String = "", _ style: Style = .label, in area: Rect
+        _ text: String, afterWord word: String, styled style: Style, in area: Rect
     ) -> [StyledText] {
-        var lines = (word + " " + text).wrapped(
-            to: area.columns, style: word.isEmpty ? style : .label)
-        if !word.isEmpty, let first = lines.first {
+        // Wrap everything as a label, and then restyle the word at the start of the first line.
+        var lines = wrapped(word + " " + text, in: area)
+        if let first = lines.first {
             lines[0] = StyledText(word, style) + .label(String(first.text.dropFirst(word.count)))
             lines[0].isContinued = first.isContinued
         }
