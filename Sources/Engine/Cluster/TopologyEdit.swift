@@ -1,9 +1,10 @@
 /// A change to the links or nodes of a topology. An `Overlay` keeps a list of them, and
 /// `TopologyGraph.apply` carries them out.
 ///
-/// Nodes have the numbers that they have in the unedited topology, and added nodes follow them.
-/// Removing a node changes no number, so each node keeps its name. After a removal, these edit
-/// numbers differ from the `NodeID`s, which have no gaps; `Overlay.editNumber(of:)` converts.
+/// An edit names nodes by their *edit numbers*: the numbers that they have in the unedited
+/// topology, with added nodes numbered after them. Removing a node changes no edit number, but it
+/// does change the `NodeID`s, which have no gaps. For example, once `n1` is removed, `n2` still has
+/// edit number 2, but its `NodeID` is 1. `Overlay.editNumber(of:)` converts.
 package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     /// Adds a link, in both directions unless `isOneWay`; no effect if it exists.
     case link(Int, Int, isOneWay: Bool = false)
@@ -14,7 +15,8 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
     /// Removes a node with its links.
     case removeNode(Int)
 
-    /// The edit as part of a topology's name: `+n0-n24`, `~n0>n1`, `+node`, `~n7`.
+    /// The edit as part of a topology's name: `+n0-n24`, `~n0>n1`, `+node`, `~n7`. A `+` adds, a
+    /// `~` removes, and a `>` marks a one-way link.
     package var description: String {
         switch self {
         case .link(let one, let other, _): "+n\(one)\(isOneWay ? ">" : "-")n\(other)"
@@ -24,7 +26,7 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The numbers of the nodes that the edit names.
+    /// The edit numbers of the nodes that the edit names.
     package var numbers: [Int] {
         switch self {
         case .link(let one, let other, _), .unlink(let one, let other, _): [one, other]
@@ -53,7 +55,7 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The edit of a link that undoes this one; nil for an edit of nodes.
+    /// The opposite edit of the same link; nil for an edit that adds or removes a node.
     package var inverse: TopologyEdit? {
         switch self {
         case .link(let one, let other, let isOneWay): .unlink(one, other, isOneWay: isOneWay)
@@ -62,16 +64,17 @@ package enum TopologyEdit: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The same edit, with the lower number first if the order does not matter.
+    /// The same edit in a form that can be compared: a two-way link has its lower number first.
     var normalized: TopologyEdit {
         switch self {
-        case .link(let one, let other, false): .link(min(one, other), max(one, other))
-        case .unlink(let one, let other, false): .unlink(min(one, other), max(one, other))
+        case .link(let one, let other, isOneWay: false): .link(min(one, other), max(one, other))
+        case .unlink(let one, let other, isOneWay: false): .unlink(min(one, other), max(one, other))
         default: self
         }
     }
 
-    /// Returns the end of a title, such as ` + 2 links - 1 node`; empty without edits.
+    /// Returns the text that follows the title of an edited topology, such as
+    /// ` - 1 node + 2 links`; empty without edits.
     static func summary(of edits: [TopologyEdit]) -> String {
         var addedNodes = 0
         var removedNodes = 0

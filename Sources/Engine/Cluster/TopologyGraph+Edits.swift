@@ -1,12 +1,15 @@
 /// Carrying out the edits of a topology on its graph.
 extension TopologyGraph {
-    /// Applies `edits`. Edits of nodes that do not exist are ignored.
+    /// Applies `edits` in order. An edit that names a node beyond the last node is ignored.
     ///
     /// Nodes are removed only at the end, because that renumbers the others, and the edits refer to
     /// nodes by numbers that do not change.
     mutating func apply(_ edits: [TopologyEdit]) {
         var removed = NodeSet()
-        for edit in edits where edit.highestNumber < nodeCount {
+        for edit in edits {
+            let namesExistingNodes = edit.highestNumber < nodeCount
+            guard namesExistingNodes else { continue }
+
             switch edit {
             case .link(let one, let other, let isOneWay):
                 insertArc(from: one, to: NodeID(other))
@@ -28,8 +31,8 @@ extension TopologyGraph {
         neighbors[index].insert(node, at: position)
     }
 
-    /// Adds a node without links. If the nodes have names, it gets the first free default name from
-    /// its own number on.
+    /// Adds a node without links. If the nodes have names, the new node 7 is called `n7` or, if
+    /// that name is taken, `n8`, and so on.
     private mutating func appendNode() {
         if !names.isEmpty {
             var number = nodeCount
@@ -41,18 +44,21 @@ extension TopologyGraph {
         neighbors.append([])
     }
 
-    /// Removes nodes with their links, and renumbers the others without gaps. These keep their
-    /// names: without `n1`, node 1 is called `n2`.
+    /// Removes nodes with their links, and renumbers the others without gaps. The remaining nodes
+    /// keep their names: once `n1` is removed, the node at index 1 is called `n2`.
     private mutating func remove(_ removed: NodeSet) {
-        let kept = neighbors.indices.filter { !removed.contains(NodeID($0)) }
-        var renumbered = [NodeID?](repeating: nil, count: nodeCount)
-        for (new, old) in kept.enumerated() { renumbered[old] = NodeID(new) }
+        let keptIndices = neighbors.indices.filter { !removed.contains(NodeID($0)) }
+        // Entry i is the new identifier of node i; nil if the node is removed.
+        var newIDs = [NodeID?](repeating: nil, count: nodeCount)
+        for (newIndex, oldIndex) in keptIndices.enumerated() { newIDs[oldIndex] = NodeID(newIndex) }
 
         let old = self
-        neighbors = kept.map { old.neighbors[$0].compactMap { renumbered[$0.index] } }
-        names = kept.map { old.names.isEmpty ? "n\($0)" : old.names[$0] }
-        if !labels.isEmpty { labels = kept.map { old.labels[$0] } }
-        if !positions.isEmpty { positions = kept.map { old.positions[$0] } }
+        neighbors = keptIndices.map { old.neighbors[$0].compactMap { newIDs[$0.index] } }
+        names = keptIndices.map { old.names.isEmpty ? "n\($0)" : old.names[$0] }
+        if !labels.isEmpty { labels = keptIndices.map { old.labels[$0] } }
+        if !positions.isEmpty { positions = keptIndices.map { old.positions[$0] } }
+
+        // A list that now holds only default names, or only nils, must be empty.
         removeDefaults()
     }
 }

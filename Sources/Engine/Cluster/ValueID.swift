@@ -1,6 +1,7 @@
 /// The number of a broadcast value, counted from 0 in order of appearance.
 ///
-/// The engine knows values only by this number. The host maps it to the value's JSON.
+/// The engine knows values only by this number. A program that exchanges real messages maps the
+/// number to the value's JSON.
 public struct ValueID: Hashable, Comparable, Sendable {
     /// The number in 32 bits, to save memory.
     public let rawValue: Int32

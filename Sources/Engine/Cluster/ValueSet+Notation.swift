@@ -1,7 +1,10 @@
 /// The notation for a set of values: ascending ranges in braces, such as `{0-4 7}`.
 extension [ClosedRange<Int>] {
+    /// The width of an ellipsis and the space after it.
+    private static var columnsOfEllipsis: Int { 2 }
+
     /// Returns these ascending ranges as a set. If it needs more than `columns`, an ellipsis
-    /// replaces its middle: `{0-4 … 31}`. The last range always stays.
+    /// replaces its middle: `{0-4 … 31}`. The last range always stays, even if it does not fit.
     package func setNotation(within columns: Int = .max) -> String {
         guard let last else { return "{}" }
         let ending = last.setNotation + "}"
@@ -9,9 +12,9 @@ extension [ClosedRange<Int>] {
         var text = "{"
         for index in indices.dropLast() {
             let next = self[index].setNotation + " "
-            // Unless this range completes the set, leave room for an ellipsis and its space.
-            let completesSet = index == count - 2
-            let ellipsisColumns = completesSet ? 0 : 2
+            // If further ranges come before the ending, they may have to be replaced by "… ".
+            let isLastBeforeEnding = index == count - 2
+            let ellipsisColumns = isLastBeforeEnding ? 0 : Self.columnsOfEllipsis
             let needed = text.utf8.count + next.utf8.count + ellipsisColumns + ending.utf8.count
             guard needed <= columns else { return "\(text)… \(ending)" }
             text += next
@@ -21,8 +24,11 @@ extension [ClosedRange<Int>] {
 
     /// Adds numbers that are no lower than all others, extending the last range if possible.
     fileprivate mutating func extend(by numbers: ClosedRange<Int>) {
-        guard let last, numbers.lowerBound <= last.upperBound + 1 else { return append(numbers) }
-        self[count - 1] = last.lowerBound...numbers.upperBound
+        if let last, numbers.lowerBound <= last.upperBound + 1 {
+            self[count - 1] = last.lowerBound...numbers.upperBound
+        } else {
+            append(numbers)
+        }
     }
 }
 
@@ -44,14 +50,18 @@ extension ValueSet {
     /// The values in as few ranges as possible, ascending. O(ranges + highest value / 64).
     package var ranges: [ClosedRange<Int>] {
         var ranges: [ClosedRange<Int>] = []
-        for (index, word) in words.enumerated() {
+        for (wordIndex, word) in words.enumerated() {
+            let firstValue = UInt64.bitWidth * wordIndex
             var rest = word
             while rest != 0 {
-                // Bits `start..<end` are the lowest run of ones. Add the run, and clear it.
+                // Find the lowest run of ones, bits `start..<end`. In 0b1001_1100, that is 2..<5.
+                // Shifted down and inverted, the run becomes trailing zeros, which can be counted.
                 let start = rest.trailingZeroBitCount
                 let runLength = (~(rest >> start)).trailingZeroBitCount
                 let end = start + runLength
-                ranges.extend(by: (64 * index + start)...(64 * index + end - 1))
+                ranges.extend(by: (firstValue + start)...(firstValue + end - 1))
+
+                // Clear the run.
                 rest &= UInt64.max << end
             }
         }

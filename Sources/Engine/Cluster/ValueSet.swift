@@ -1,5 +1,5 @@
-/// A set of values, with one bit for each, in ascending order. Copies share storage until one of
-/// them changes.
+/// A set of broadcast values, such as those that a node holds. It stores one bit per `ValueID`, and
+/// iterates in ascending order. Copies share storage until one of them changes.
 public struct ValueSet: Hashable, Sendable, Sequence {
     /// An iterator over the values in ascending order.
     public struct Iterator: IteratorProtocol {

@@ -6,10 +6,12 @@
 ///
 ///     NodeInput -> handle(_:at:into:) -> NodeOutput, NodeOutput, ...
 ///
-/// The node supports every ``BroadcastProtocol``, but memberlist runs without failure detection.
-/// Some protocols, such as Plumtree and the hub, need more timers than ``NodeTimer`` has. They
-/// *multiplex* them onto ``NodeTimer/batch``, which is then set to the earliest of their deadlines.
-/// A program must therefore serve that timer even without batching.
+/// The node supports every ``BroadcastProtocol``. The memberlist protocol runs without its failure
+/// detection, because this node offers only messages, and no TCP streams.
+///
+/// Some protocols, such as Plumtree, need more timers than the two of ``NodeTimer``. The node then
+/// *multiplexes* those timers: it sets ``NodeTimer/batch`` to the earliest of their deadlines. A
+/// program must therefore serve that timer even without batching.
 public struct BroadcastNode: Sendable {
     /// The protocol's state machine, which acts only through `host`.
     private var node: HostedNode
@@ -65,7 +67,8 @@ public struct BroadcastNode: Sendable {
 
     /// Fires the timers behind `NodeTimer.batch` that are due at `now`.
     private mutating func fireMultiplexedTimers(at now: Instant) {
-        // The program's timer has expired, so the next deadline must be reported in any case.
+        // The program's timer has expired. Forget its deadline, so that `updateMultiplexedTimer`
+        // sets the timer again even if the earliest deadline is the same as before.
         host.reportedDeadline = nil
 
         for timer in host.deadlines.indices {
@@ -79,7 +82,8 @@ public struct BroadcastNode: Sendable {
 /// The surroundings of a `BroadcastNode`'s state machine. It stores the node's values, and records
 /// the node's actions as outputs instead of performing them.
 ///
-/// The node numbers its timers, but the program knows only the two cases of `NodeTimer`:
+/// The node identifies its timers by numbers: the raw values of `NodeTimer`, and higher numbers for
+/// the protocol's own timers. The program knows only the two cases of `NodeTimer`:
 ///
 ///     the node's timers               the program's timer
 ///     anti-entropy                ->  antiEntropy
@@ -99,8 +103,8 @@ private struct OutputHost: NodeHost, Sendable {
     /// The deadline that the program has for `NodeTimer.batch`; nil if it has none.
     var reportedDeadline: Instant?
 
-    /// True once the protocol has used a timer of its own. `NodeTimer` is public and cannot gain
-    /// cases, so from then on `batch` stands for the earliest of `deadlines`.
+    /// True once the protocol has used a timer of its own, for which `set` has extended
+    /// `deadlines`. From then on, `batch` stands for the earliest of `deadlines`.
     var isMultiplexing: Bool { deadlines.count > NodeTimer.allCases.count }
 
     init(neighbors: ArraySlice<NodeID>) {
@@ -120,7 +124,10 @@ private struct OutputHost: NodeHost, Sendable {
     }
 
     mutating func set(_ timer: Int, at deadline: Instant?) {
-        if timer == NodeTimer.antiEntropy.rawValue { return report(.antiEntropy, at: deadline) }
+        if timer == NodeTimer.antiEntropy.rawValue {
+            report(.antiEntropy, at: deadline)
+            return
+        }
 
         while deadlines.count <= timer { deadlines.append(nil) }
         deadlines[timer] = deadline
@@ -139,7 +146,11 @@ private struct OutputHost: NodeHost, Sendable {
     /// Asks the program to set a timer, or to cancel it if `deadline` is nil.
     private mutating func report(_ timer: NodeTimer, at deadline: Instant?) {
         if timer == .batch { reportedDeadline = deadline }
-        outputs.append(deadline.map { .setTimer(timer, at: $0) } ?? .cancelTimer(timer))
+        if let deadline {
+            outputs.append(.setTimer(timer, at: deadline))
+        } else {
+            outputs.append(.cancelTimer(timer))
+        }
     }
 
     mutating func acknowledge(_ request: RequestID) {

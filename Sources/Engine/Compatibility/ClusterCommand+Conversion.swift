@@ -35,8 +35,8 @@ extension ClusterCommand {
         case .restart(let node): self = .restart(node)
         case .resume(let node): self = .resume(node)
         case .message:
-            // Only the package gives these commands. They appear as the healing of no links, which
-            // has no effect.
+            // The public enum has no case for a command on a single message. Such a command
+            // appears as one without any effect: the healing of no links.
             let noNodes = NodeGroup.nodes(NodeSet())
             self = .healLinks(LinkGroup(from: noNodes, to: noNodes, isMutual: false))
         }
@@ -62,19 +62,18 @@ extension LiveChange {
 extension ScenarioChange {
     /// Creates the public form of a change.
     ///
-    /// A topology that `Topology` lacks appears as the grid, as in `Scenario.topology`. A pace, by
-    /// which clients leave a gap between values, appears as the rate of one value per gap.
+    /// Two changes are approximated. A topology that `Topology` lacks appears as the grid. A pace,
+    /// by which clients leave a gap between values, appears as the rate of one value per gap.
     init(_ change: LiveChange) {
         switch change {
-        case .overlay(let overlay):
-            var scenario = Scenario()
-            scenario.overlay = overlay
-            self = .topology(scenario.topology)
+        case .overlay(let overlay): self = .topology(Topology(overlay) ?? .grid)
         case .broadcastProtocol(let newProtocol): self = .broadcastProtocol(newProtocol)
         case .network(let network): self = .network(network)
         case .rate(let rate): self = .rate(rate)
         case .pace(.rest(let gap)), .pace(.interval(let gap)):
-            self = .rate(1 / max(gap, .microseconds(1)).inSeconds)
+            // A gap of zero would give an infinite rate.
+            let positiveGap = max(gap, .microseconds(1))
+            self = .rate(1 / positiveGap.inSeconds)
         case .nemesis(let nemesis): self = .nemesis(nemesis)
         }
     }
@@ -86,10 +85,12 @@ extension WatchedRun {
 }
 
 extension RunHistory {
-    /// Carries out a command and discards the recorded run after this moment. Returns true if there
-    /// was anything to discard.
+    /// Carries out a command at the present moment. After a rewind, the history also holds later
+    /// moments, which the command makes obsolete. They are discarded; returns true if there were
+    /// any.
     ///
-    /// All events that are due happen first, so that the time alone identifies the moment.
+    /// All events that are due now happen before the command. Its time alone therefore says where
+    /// among the events it belongs.
     @discardableResult
     public mutating func apply(_ command: ClusterCommand) -> Bool { apply(LiveCommand(command)) }
 }

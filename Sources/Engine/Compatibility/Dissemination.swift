@@ -4,19 +4,20 @@
 /// factories of ``BroadcastProtocol``. Inside the package, each case stands for a
 /// `DisseminationRule`.
 public enum Dissemination: Hashable, Sendable {
-    /// No nodes: values spread by anti-entropy alone.
+    /// No nodes: values spread only by anti-entropy, the periodic exchange with random peers.
     case none
     /// Every neighbour except the one that sent the value.
     case flood
-    /// `fanout` different random nodes, neighbours or not, once: the simplest form of rumour
-    /// mongering. With batching, each batch goes to newly drawn nodes.
+    /// `fanout` different random nodes, which need not be neighbours. A node sends each value only
+    /// once: the simplest form of rumour mongering. With batching, each batch goes to newly drawn
+    /// nodes.
     ///
     /// `fanout` is 1 or more. If the cluster has fewer other nodes, the value goes to all of them.
     case infectAndDie(fanout: Int)
     /// Every other node, but only from the node that got the value from a client (direct mail).
     case direct
 
-    /// All cases, each with its default fan-out.
+    /// All cases; `infectAndDie` has its default fan-out.
     public static let all: [Dissemination] = [.flood, .infectAndDie(fanout: 5), .direct, .none]
 
     /// The package's form of the rule.
@@ -35,7 +36,7 @@ public enum Dissemination: Hashable, Sendable {
     /// The number of random nodes that get a value; nil if the receivers are not random.
     public var fanout: Int? { rule.fanout }
 
-    /// The receivers in a few words.
+    /// A description of the receivers in a few words.
     public var summary: String { rule.traits.wording.summary }
 
     /// Returns the same rule with another fan-out, if it has a fan-out.
@@ -53,14 +54,15 @@ extension BroadcastProtocol {
         self.init(dissemination.rule, batching: batching, antiEntropy: antiEntropy)
     }
 
-    /// The receivers of a new value; `none` for a rule that `Dissemination` lacks, such as
-    /// Plumtree.
+    /// The public form of the protocol's `rule`; `none` for a rule that `Dissemination` lacks, such
+    /// as Plumtree.
     public var dissemination: Dissemination {
         get {
             guard let match = Dissemination.all.first(where: { $0.name == rule.name }) else {
                 return .none
             }
-            // A case without a fan-out ignores the argument.
+            // `all` has only the default fan-out, so put in the actual one. The cases without a
+            // fan-out ignore the 0.
             return match.withFanout(rule.fanout ?? 0)
         }
         set { rule = newValue.rule }

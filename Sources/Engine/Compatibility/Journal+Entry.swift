@@ -18,8 +18,10 @@ extension Journal {
         }
     }
 
-    /// Returns the newest `count` events of these kinds, oldest first. They concern `node`, unless
-    /// that is nil, and have numbers below `limit`.
+    /// Returns up to `count` of the newest events of these kinds, oldest first. They concern
+    /// `node`, unless that is nil, and have numbers below `limit`.
+    ///
+    /// This is the public form of the package's `latest`.
     public func newest(
         _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
         before limit: Int = .max

@@ -29,7 +29,7 @@ public struct LiveBench: Sendable {
         simulation = LiveSimulation(scenario, serviceCount: serviceCount)
     }
 
-    /// The time of the latest call.
+    /// The present time of the simulation, which `advance(to:)` moves.
     public var now: Instant { simulation.now }
 
     /// The current phase of the run.
@@ -41,7 +41,8 @@ public struct LiveBench: Sendable {
     /// True if `ClusterCommand.heal` would end an active fault.
     public var isHealable: Bool { simulation.isHealable }
 
-    /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
+    /// True if clients time out after 5 s. Otherwise, a client waits until it gets a reply, or
+    /// until the owner calls `giveUp`.
     public var areClientsTimed: Bool {
         get { simulation.areClientsTimed }
         set { simulation.areClientsTimed = newValue }
@@ -62,7 +63,7 @@ public struct LiveBench: Sendable {
         }
     }
 
-    /// Returns the events since the last call.
+    /// Returns the events that have happened since the last call of this method.
     public mutating func takeEvents() -> [RecordedTrace.Entry] {
         simulation.takeTrace().publicEntries
     }
@@ -74,7 +75,7 @@ public struct LiveBench: Sendable {
 
     /// Sends a message with `values` over the network, and returns its number.
     ///
-    /// The sender counts as holding these values.
+    /// The measurements conclude from the message that its sender holds these values.
     public mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
@@ -106,8 +107,8 @@ public struct LiveBench: Sendable {
     // After the last operation comes a quiet time, the *recovery*. Then every client makes a *final
     // read*, which shows the values that have arrived.
 
-    /// Retries a final read that is still open, `delay` from now. The run ends only after the
-    /// retry.
+    /// Makes the client of `operation`, a final read, read again `delay` from now. Call it while
+    /// `operation` still waits for its reply. The run ends only after the new read.
     public mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
         simulation.planFinalRead(after: operation, delay: delay)
     }

@@ -27,7 +27,8 @@ extension Recording {
         }
     }
 
-    /// Adds all events up to `end`, and the faults that are active then.
+    /// Adds `next`, which must be all further events up to `end`. `faults` are the faults that are
+    /// active at `end`, and `isHealable` is true if `ClusterCommand.heal` would end one of them.
     public mutating func append(
         _ next: [Event], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
     ) {

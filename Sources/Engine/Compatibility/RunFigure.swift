@@ -10,10 +10,11 @@ public enum RunFigure: Hashable, Sendable {
     case messagesPerBroadcast
     /// Messages between nodes per second of the nodes' lifetime.
     case messagesPerSecond
-    /// Bytes between nodes, in the size that the messages have on Maelstrom's wire.
+    /// Bytes between nodes per client operation. Messages count with the size that they have in
+    /// Maelstrom, the test harness that the simulator models.
     case bytesPerOperation
     /// The time from accepting a value until the last node has it, in milliseconds; `share` selects
-    /// the quantile over the run's values.
+    /// the quantile over the run's values, such as 0.5 for the median.
     case propagation(share: Double)
     /// Maelstrom's estimate of the same time, in milliseconds.
     case stable(share: Double)
@@ -37,17 +38,20 @@ public enum RunFigure: Hashable, Sendable {
     public func value(in figures: RunFigures) -> Double? {
         switch self {
         case .messagesPerSecond:
-            let lastSecond = figures.sentPerQuarterSecond.suffix(4)
+            // A run in progress gives its present rate, and not the mean since its start.
+            let quartersPerSecond = 4
+            let lastSecond = figures.sentPerQuarterSecond.suffix(quartersPerSecond)
             return Double(lastSecond.reduce(0, +))
         case .incompleteCount:
-            // `missing` counts the values that a live node lacks, and ignores crashed nodes.
+            // A run in progress uses the related metric `missing`, which counts the values that a
+            // live node lacks, and ignores crashed nodes.
             return Metric.missing.value(in: figures)
         default:
             return metric.value(in: figures)
         }
     }
 
-    /// The name shown to users.
+    /// The name shown to users. `incompleteCount` is shown under the name of `Metric.missing`.
     public var title: String {
         self == .incompleteCount ? Metric.missing.shortHeading : metric.shortHeading
     }
@@ -79,7 +83,7 @@ extension RunOutcome {
     public init(seed: UInt64, digest: UInt64, isValid: Bool, value: (RunFigure) -> Double?) {
         self.init(
             seed: seed, digest: digest, isValid: isValid,
-            measuring: { RunFigure($0).flatMap(value) })
+            measuring: { metric in RunFigure(metric).flatMap(value) })
     }
 
     /// The value of `figure`, one of `RunFigure.all`; nil if there was nothing to measure.
@@ -110,11 +114,14 @@ extension ChallengeLimits {
     /// `value` returns the run's statistics. A statistic that is nil was not measured, and exceeds
     /// no limit.
     public func excesses(of value: (RunFigure) -> Double?) -> [Excess] {
-        excesses(measuring: { RunFigure($0).flatMap(value) })
+        excesses(measuring: { metric in RunFigure(metric).flatMap(value) })
     }
 }
 
 extension ChallengeLimits.Excess {
     /// The statistic that is not below its limit.
-    public var figure: RunFigure { RunFigure(metric) ?? .messagesPerOperation }
+    public var figure: RunFigure {
+        // Each metric that a challenge limits has a `RunFigure`, so the fallback is not reached.
+        RunFigure(metric) ?? .messagesPerOperation
+    }
 }

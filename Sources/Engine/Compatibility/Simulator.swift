@@ -14,10 +14,10 @@ public struct Simulator<Sink: TraceSink>: Sendable {
 
     /// Creates a cluster at time zero, with all nodes started and nothing sent yet.
     public init(_ scenario: Scenario, sink: Sink) {
-        // A cluster that does not measure its events buffers them, which the sink needs.
+        // A cluster either measures its events itself, or buffers them. The sink needs the buffer.
         cluster = SimulatedCluster(scenario, isMeasured: false)
         self.sink = sink
-        handOver()
+        passEventsToSink()
     }
 
     var simulation: Simulation { cluster.simulation }
@@ -49,7 +49,7 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     @discardableResult
     public mutating func step() -> Bool {
         guard let nextInstant else { return false }
-        defer { handOver() }
+        defer { passEventsToSink() }
         return cluster.step(until: nextInstant)
     }
 
@@ -57,17 +57,19 @@ public struct Simulator<Sink: TraceSink>: Sendable {
     ///
     /// A finished run does not change.
     public mutating func run(until instant: Instant) {
-        cluster.run(until: instant) { sink.receive($0, at: $1) }
+        cluster.run(until: instant) { event, time in sink.receive(event, at: time) }
     }
 
     /// Carries out a command immediately; ignored if the run is over.
     public mutating func apply(_ command: ClusterCommand) {
         cluster.apply(LiveCommand(command))
-        handOver()
+        passEventsToSink()
     }
 
     /// Passes the events that the cluster has buffered to the sink.
-    private mutating func handOver() { cluster.handOver { sink.receive($0, at: $1) } }
+    private mutating func passEventsToSink() {
+        cluster.handOver { event, time in sink.receive(event, at: time) }
+    }
 }
 
 extension Simulator where Sink: MeasuringSink {

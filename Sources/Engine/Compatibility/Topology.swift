@@ -1,8 +1,9 @@
 /// The graph along which nodes disseminate values.
 ///
-/// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom;
-/// `ring`, `star` and `heap` are additions. All but `heap` are undirected. In a tree
-/// "in heap order", the nodes are numbered level by level, with `n0` as the root.
+/// `grid`, `line`, `total` and the trees give every node the same neighbours as in Maelstrom, the
+/// test harness that the simulator models; `ring`, `star` and `heap` are additions. All but `heap`
+/// are undirected. In a tree "in heap order", the nodes are numbered level by level, with `n0` as
+/// the root.
 ///
 /// Programs may switch over these cases, so none will be added. ``ClusterTopology`` has all
 /// topologies. Inside the package, each case stands for an `Overlay`, which does the work.
@@ -26,8 +27,11 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
     /// Node i sends to (2i+1) mod n and (2i+2) mod n. The links are directed.
     case heap
 
-    /// Creates the topology with the links of `overlay`; nil if there is none.
-    package init?(_ overlay: Overlay) { self.init(rawValue: overlay.formula?.name ?? "") }
+    /// Creates the case that stands for `overlay`; nil if there is none, as for an edited topology.
+    package init?(_ overlay: Overlay) {
+        guard let builtInName = overlay.formula?.name else { return nil }
+        self.init(rawValue: builtInName)
+    }
 
     /// The overlay with the same links.
     package var overlay: Overlay {
@@ -66,7 +70,8 @@ public enum Topology: String, CaseIterable, Hashable, Sendable {
         overlay.neighbors(of: index, nodeCount: nodeCount)
     }
 
-    /// Returns the largest number of hops from one node to another. O(n (n + links)).
+    /// Returns the largest number of hops from one node to another; 0 if some node cannot reach
+    /// another. O(n (n + links)).
     public func diameter(nodeCount: Int) -> Int { overlay.diameter(nodeCount: nodeCount) ?? 0 }
 
     /// Returns the length of a row in a grid: the side of the smallest square that holds
@@ -83,13 +88,14 @@ extension Scenario {
 }
 
 extension ClusterSnapshot {
-    /// The topology that real nodes (programs under test) use instead of the topology that they
-    /// were given; nil if they use the given topology, or if their links form no known topology.
+    /// The topology that real nodes (programs under test) or a protocol file use instead of the
+    /// topology that they were given. Nil if they use the given topology, or if `Topology` has no
+    /// case for their links.
     public var ownTopology: Topology? {
         get { observedOverlay.flatMap(Topology.init) }
         set { observedOverlay = newValue?.overlay }
     }
 
-    /// The topology that the links form.
+    /// The topology in use: `ownTopology`, or else that of the scenario.
     public var topology: Topology { ownTopology ?? scenario.topology }
 }

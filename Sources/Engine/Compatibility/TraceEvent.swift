@@ -7,7 +7,7 @@
 public enum TraceEvent: Hashable, Sendable {
     /// A node put a message on the network.
     case sent(Message)
-    /// The message reached its receiver; the values that the node learns from it follow.
+    /// The message reached its receiver. A `learned` event follows for each new value in it.
     case delivered(Message)
     /// The message will never arrive.
     case dropped(Message, DropReason)
@@ -28,7 +28,7 @@ public enum TraceEvent: Hashable, Sendable {
     case changed(ScenarioChange)
     /// The blocked links have changed to these; empty if the network has healed.
     case cut(BlockedLinks)
-    /// The faults of links other than cuts have changed to these.
+    /// The active link faults, apart from cuts, have changed to these.
     case impaired([Fault])
     /// Nodes crashed, restarted, paused or resumed, all at once.
     case nodes(NodeSet, NodeChange)
@@ -106,7 +106,7 @@ extension [TimedEvent] {
 }
 
 extension TracedRun {
-    /// Returns the next events; empty if nothing happens for a long time, and nil at the end. A
-    /// workload without a time limit never ends.
+    /// Advances the run, and returns its next events; nil once the run has ended. An empty result
+    /// only means that nothing happened in this step. A workload without a time limit never ends.
     public mutating func next() -> [RecordedTrace.Entry]? { nextPiece()?.publicEntries }
 }

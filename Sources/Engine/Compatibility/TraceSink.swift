@@ -38,9 +38,18 @@ public protocol MeasuringSink: TraceSink {
     var measurements: Measurements { get }
 }
 
+// `Measurements` and `ValueJourney` take the package's own form of an event, `RunEvent`, through
+// their `fold` methods. As sinks, they convert the public form back.
+
 extension Measurements: MeasuringSink {
     public var measurements: Measurements { self }
 
+    public mutating func record(_ event: TraceEvent, at instant: Instant) {
+        fold(RunEvent(event), at: instant)
+    }
+}
+
+extension ValueJourney: TraceSink {
     public mutating func record(_ event: TraceEvent, at instant: Instant) {
         fold(RunEvent(event), at: instant)
     }
@@ -50,11 +59,5 @@ extension TraceSink {
     /// Records the public form of an event; ignores an event that has no public form.
     mutating func receive(_ event: RunEvent, at instant: Instant) {
         if let event = TraceEvent(event) { record(event, at: instant) }
-    }
-}
-
-extension ValueJourney: TraceSink {
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
-        fold(RunEvent(event), at: instant)
     }
 }

@@ -1,19 +1,22 @@
 /// The deliveries that have not happened yet, for some values. A *delivery* is the arrival of one
 /// value at one live node. The dashboard shows these counts with its latency histogram.
 ///
-/// Each delivery is in one of three groups: `pending`, `heldUp` or `missing`. While a fault lasts,
-/// a delayed delivery counts as pending if the value is under way in its node's part of the
-/// cluster, and so can take a *detour*. The deliveries that are held up therefore match the nodes
-/// that the map shows beyond the cut.
+/// Each delivery is in one of three groups. A delivery that a fault delays is on a *detour* if the
+/// value is under way, and can still reach the node while the fault lasts.
+///
+///     the value has stopped for good        ->  missing
+///     delayed by a fault, without a detour  ->  heldUp
+///     delayed by a fault, on a detour       ->  pending, and in `detourCount`
+///     not delayed                           ->  pending
 package struct Backlog: Hashable, Sendable {
-    /// A number of deliveries, and of the values that are counted with them.
+    /// The size of a group. A value counts in only one group: in `missing` if it has stopped, in
+    /// `heldUp` if any of its deliveries is held up, and otherwise in `pending`.
     package struct Count: Hashable, Sendable {
         package var deliveries = 0
         package var values = 0
     }
 
-    /// The deliveries that are under way, perhaps on a detour. A value counts here if all of its
-    /// remaining deliveries do.
+    /// The deliveries that are under way, perhaps on a detour.
     package private(set) var pending = Count()
     /// The deliveries that a fault holds up, or has held up. They will be late.
     package private(set) var heldUp = Count()
@@ -30,9 +33,10 @@ package struct Backlog: Hashable, Sendable {
     package var isDisturbed: Bool { heldUp.values + missing.values + detourCount > 0 }
 
     /// Adds a value that `lackingCount` nodes lack. A fault delays it for `delayedCount` of those
-    /// nodes, which include `detourCount` nodes that it can reach by a detour.
+    /// nodes, which include `detourCount` nodes that it can reach by a detour. If the value
+    /// `hasStopped`, it will reach none of the nodes that lack it.
     mutating func add(lackingCount: Int, delayedCount: Int, detourCount: Int, hasStopped: Bool) {
-        guard !hasStopped else {
+        if hasStopped {
             missing.deliveries += lackingCount
             missing.values += 1
             return

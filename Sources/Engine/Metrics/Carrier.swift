@@ -1,4 +1,5 @@
-/// A message that carries the value that a `ValueJourney` follows, without its other content.
+/// A `ValueJourney` follows one value through a run. A *carrier* is a message with that value; this
+/// type keeps its envelope, and drops its content.
 public struct Carrier: Hashable, Sendable {
     /// The message's number in the run; a duplicate has the same number.
     public let number: Int
@@ -6,23 +7,26 @@ public struct Carrier: Hashable, Sendable {
     public let source: NodeID
     /// The receiver.
     public let destination: NodeID
-    /// The purpose.
+    /// The purpose of the message, such as dissemination.
     public let kind: Message.Kind
     /// The time of sending.
     public let sentAt: Instant
-    /// The circumstances of its sending, as far as the journey knows the scenario.
+    /// The circumstances of its sending; empty if the journey does not know the scenario.
     package internal(set) var departure = Departure()
 
     /// The circumstances under which a node sent a message.
     package struct Departure: Hashable, Sendable {
-        /// The time that the message spent in its sender's uplink.
+        /// The time that the message spent in its sender's *uplink*, the queue in which messages
+        /// wait if the bandwidth is limited.
         package var transmission = Transmission()
         /// The messages that were in the uplink before it.
         package var ahead = QueueAhead()
-        /// The time for which nodes then checked a value before they forwarded it.
+        /// The time for which a node checks a value before it forwards it, by the settings at the
+        /// time of sending.
         package var validationTime = TimeSpan.zero
-        /// The name of the protocol's own exchange to which the message belongs: its
-        /// `partialRepair`, or the verb of a protocol file. Nil for dissemination and anti-entropy.
+        /// Some protocols have an exchange of their own, besides dissemination and anti-entropy.
+        /// This is its name if the message belongs to it: the name of the protocol's repair or, for
+        /// a protocol file, a text such as `'ask' messages`. Nil for any other message.
         package var ownExchange: String?
     }
 
@@ -36,6 +40,9 @@ public struct Carrier: Hashable, Sendable {
 }
 
 /// The counts of messages that carried one value, by outcome.
+///
+/// A *copy* is a sent message, or a duplicate of it that the network has made. Each copy is
+/// delivered, cut, lost, dropped at a node that is down, or still under way.
 public struct CarrierCounts: Hashable, Sendable {
     /// Messages that were sent.
     public internal(set) var sentCount = 0

@@ -8,7 +8,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var now: Instant
     /// The phase of the run.
     public var phase: RunPhase
-    /// The scenario, with the current topology, protocol, network, rate and nemesis.
+    /// The scenario, with the current topology, protocol, network, rate and nemesis (the schedule
+    /// of automatic faults).
     public var scenario: Scenario
     /// Entry i holds the nodes that node i sends to.
     public var neighbors: [[NodeID]]
@@ -18,10 +19,11 @@ public struct ClusterSnapshot: Hashable, Sendable {
     public var sides: [Int]
     /// Entry i is the state of node i: running, paused or down.
     public var nodeStates: [NodeState]
-    /// The live nodes that lack a value which has stopped spreading, is blocked by a fault, or
-    /// waits for a repair.
+    /// The live nodes that lack a *stranded* value: one that has stopped spreading, is blocked by a
+    /// fault, or waits for a repair. Once the run has finished, any value that they lack counts.
     public var outdatedNodes: NodeSet
-    /// The active faults, in the order in which they began, with the nodes drawn for them.
+    /// The active faults, in the order in which they began. A fault that strikes random nodes names
+    /// the nodes that were chosen.
     public var faults: [Fault]
     /// True if `ClusterCommand.heal` would end a fault. That command does not end every link fault.
     public var isHealable: Bool
@@ -30,7 +32,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// The spread of the newest accepted values, oldest first.
     public var recentValues: [ValueSpread]
     /// The messages in flight between nodes, soonest arrival first. If there are more than
-    /// `mostMessages`, these are a sample of about that size, evenly spaced by message number.
+    /// `mostMessages`, only about that many are listed: for a simulated cluster a sample, evenly
+    /// spaced by message number, and for real nodes the oldest.
     public var messages: [InFlightMessage]
     /// The number of messages in flight that are not in `messages`.
     public var omittedMessageCount: Int
@@ -42,33 +45,37 @@ public struct ClusterSnapshot: Hashable, Sendable {
     package var disturbances = Disturbances()
     /// The names of the nodes.
     public var names = NodeNames()
-    /// The topology that real nodes or a protocol file actually use in place of the topology that
-    /// they were given; nil if there is none, or if it is not recognized.
+    /// The topology that real nodes or a protocol file (a protocol that the user has written) use
+    /// in place of the topology that they were given; nil if there is none, or if it is not
+    /// recognized.
     package var observedOverlay: Overlay?
     /// True if real nodes have sent messages over links that their topology does not have, or if a
     /// protocol file never reads its neighbours.
     package var ignoresTopology = false
     /// The spread of a value that the user follows, and that is too old for `recentValues`.
     package var olderValue: ValueSpread?
-    /// Messages of real nodes that have arrived in the last quarter of a second.
+    /// The latest messages that have arrived at real nodes, from about a quarter of a second.
     public var arrivedMessages: [InFlightMessage] = []
-    /// The services that real nodes have called.
+    /// The services that real nodes have called, such as the key-value store `lin-kv`.
     public var services: [UsedService] = []
     /// Messages between real nodes and services, in flight or arrived a moment ago.
     public var serviceMessages: [InFlightMessage] = []
-    /// The answers of real nodes to their clients; nil for a simulated cluster.
+    /// The answers of real nodes to their clients, for a workload that spreads no values, such as a
+    /// counter. Nil for a simulated cluster, and also for real nodes that spread values, such as
+    /// broadcast nodes.
     public var answers: NodeAnswers?
-    /// True if real nodes have sent a value that cannot be found in their messages. Only reads then
-    /// show its arrival, so the true latencies are unknown.
+    /// True if real nodes have passed on a *hidden* value: one that cannot be recognized in their
+    /// messages. Only reads then show its arrival, so the true latencies are unknown.
     package var hasHiddenValues = false
-    /// False if so many values are hidden that the outcomes of messages are unknown, too.
+    /// False if so many values are hidden that useful messages cannot be told from redundant ones.
     package var areOutcomesKnown = true
 
     /// Entry i is the number of values that wait at node i for the next batch; empty if nodes send
     /// values at once, and in large clusters.
     package var waitingCounts: [Int] = []
 
-    /// The marks, metrics and charts that the protocol gives of itself; empty for real nodes.
+    /// The protocol's description of its own state, as marks on the map, metrics and charts; empty
+    /// for real nodes.
     package var protocolState = ProtocolState()
 
     /// The number of live nodes that other nodes have declared dead.
@@ -114,8 +121,9 @@ public struct ClusterSnapshot: Hashable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// The number of the newest incomplete values that a message with several values is searched
-    /// for, to decide its role.
+    /// A limit on the work of `role`. A message with several values is useful if it carries an
+    /// *incomplete* value, one that some live node lacks, to a node without it. Only this many of
+    /// the newest incomplete values are tried.
     private static let mostSearchedValues = 1_000
 
     /// Sets `messages` to the `transfers`, soonest arrival first, each with its role and its fate.
@@ -123,7 +131,7 @@ extension ClusterSnapshot {
     mutating func add(_ transfers: [Transfer], _ ledger: SpreadLedger) {
         let incomplete = valueStates.incomplete.suffix(Self.mostSearchedValues)
 
-        // Keys are cheaper to sort than messages.
+        // Sort small keys instead of whole messages, which is cheaper. Ties go by message number.
         var keys = transfers.enumerated().map { index, transfer in
             (due: transfer.due, number: transfer.message.number, index: index)
         }
@@ -140,11 +148,11 @@ extension ClusterSnapshot {
     /// Returns the outcome for a message if the active faults last.
     private func fate(of transfer: Transfer) -> InFlightMessage.Fate {
         let message = transfer.message
-        if transfer.canBeCut
+        let willBeCut =
+            transfer.canBeCut
             && blockedLinks.contains(from: message.source, to: message.destination)
-        {
-            return .cut
-        }
+        if willBeCut { return .cut }
+
         switch nodeStates[message.destination.index] {
         case .running: return .arrives
         case .paused: return .waits
@@ -152,19 +160,21 @@ extension ClusterSnapshot {
         }
     }
 
-    /// Returns the role of `message`; `incomplete` are the values that some live node lacks.
+    /// Returns the role of `message`. `incomplete` are values that some live node lacks, and
+    /// `ledger` knows the holders of every value.
     private func role(
         of message: Message, _ incomplete: ArraySlice<ValueStates.Entry>, in ledger: SpreadLedger
     ) -> InFlightMessage.Role {
-        let isNew: Bool
+        let bringsNewValue: Bool
         if case .one(let value) = message.content.payload {
-            isNew = !ledger.holders(of: value).contains(message.destination)
+            bringsNewValue = !ledger.holders(of: value).contains(message.destination)
         } else {
-            isNew = incomplete.contains {
+            bringsNewValue = incomplete.contains {
                 !$0.holders.contains(message.destination) && message.content.carries($0.value)
             }
         }
-        if !isNew { return .redundant }
+        guard bringsNewValue else { return .redundant }
+
         let purpose = message.content.purpose(under: scenario.broadcastProtocol.rule)
         return purpose == .repair ? .repair : .useful
     }
@@ -178,12 +188,12 @@ extension ClusterSnapshot {
     package mutating func use(_ states: ValueStates) {
         valueStates = states
         outdatedNodes = NodeSet()
-        let missing = states.incomplete.filter { $0.state.isStranded || phase == .finished }
-        guard !missing.isEmpty else { return }
+        let overdue = states.incomplete.filter { $0.state.isStranded || phase == .finished }
+        guard !overdue.isEmpty else { return }
 
-        // A live node is outdated unless it holds all of the missing values.
+        // A live node is outdated unless it holds all of the overdue values.
         let live = downNodes.complement(nodeCount: nodeStates.count)
-        let informed = missing.reduce(live) { $0.intersection($1.holders) }
-        outdatedNodes = live.intersection(informed.complement(nodeCount: scenario.nodeCount))
+        let upToDate = overdue.reduce(live) { nodes, value in nodes.intersection(value.holders) }
+        outdatedNodes = live.intersection(upToDate.complement(nodeCount: scenario.nodeCount))
     }
 }

@@ -1,34 +1,43 @@
 /// The message counts of the newest values, from which `mean` computes the messages per value.
 /// `WatchLog` feeds it.
 ///
-/// Each message counts towards one value. A message with several values counts towards its first
-/// value, so values that travel together share their messages. An empty message, an
-/// acknowledgement and a message of anti-entropy count towards the newest value.
+/// Each message is *charged* to one value. A message that disseminates a list of values is charged
+/// to the first, so values that travel together share their messages. Any other message, such as an
+/// empty batch, an acknowledgement or one of anti-entropy, is charged to the newest value.
+///
+/// A message is *useful* if it brings its receiver a new value. A *change* is a change of topology,
+/// protocol, network or rate.
 struct CostLog: Sendable {
+    /// The counts of one value.
     private struct Entry: Sendable {
+        /// True once a node has accepted the value from a client.
         var isAccepted = false
-        /// The messages that count towards the value.
+        /// The messages that are charged to the value.
         var sentCount: Int32 = 0
-        /// The messages that brought their receiver a new value, and count towards this value.
+        /// The useful messages in which this was the first new value, or the first new value
+        /// since a change.
         var usefulCount: Int32 = 0
-        /// The new values in those useful messages.
+        /// The new values in those useful messages, including this one.
         var newValueCount: Int32 = 0
-        /// The messages that listed the value.
+        /// The messages that listed the value, whichever value they are charged to.
         var copyCount: Int32 = 0
         /// The messages with a node's whole set that included the value while it was the newest.
-        var setCount: Int32 = 0
+        var wholeSetCount: Int32 = 0
     }
 
     /// The number of values that are kept. Under load, hundreds of them are still spreading.
     private static let capacity = 4_096
-    /// The size of the sample in `mean`, which stops once it has seen this many spread values.
+    /// The number of values in the sample of `mean`, which takes the newest values that have
+    /// finished spreading.
     private static let sampleSize = 100
 
-    /// The entries of the newest values, indexed by value number.
+    /// The entries of the newest values, indexed by value number. The slice keeps its indices when
+    /// the oldest entries are removed.
     private var entries: ArraySlice<Entry> = []
-    /// The number of values that nodes have accepted, in all and before the last change.
+    /// The number of values that nodes have accepted.
     private var acceptedCount = 0
-    private var acceptedCountBefore = 0
+    /// The number of values that nodes had accepted before the last change.
+    private var acceptedCountBeforeChange = 0
     /// The first value since the last change.
     private(set) var firstSinceChange = ValueID(0)
 
@@ -36,31 +45,35 @@ struct CostLog: Sendable {
     @inline(__always)
     mutating func countSent(_ content: Message.Content) {
         update(content.chargedValue) { $0.sentCount += 1 }
+
         switch content.payload {
         case .one(let value): update(value) { $0.copyCount += 1 }
         case .batch(let values), .difference(let values, _):
             for value in values { update(value) { $0.copyCount += 1 } }
         case .all(let values):
-            guard !entries.isEmpty, values.contains(ValueID(entries.endIndex - 1)) else { break }
-            update(nil) { $0.setCount += 1 }
+            guard !entries.isEmpty else { break }
+            let newest = ValueID(entries.endIndex - 1)
+            guard values.contains(newest) else { break }
+            update(newest) { $0.wholeSetCount += 1 }
         case .digest: break
         }
     }
 
-    /// Counts a message that brought `value` and maybe others.
+    /// Counts a useful message for `value`, the first new value that it brought.
     mutating func countUseful(_ value: ValueID) {
         update(value) { $0.usefulCount += 1 }
     }
 
-    /// Counts a new value in the useful message that counts towards `value`.
+    /// Counts one of the new values in the message that `countUseful` has counted for `value`.
     mutating func countNewValue(inMessageOf value: ValueID) {
         update(value) { $0.newValueCount += 1 }
     }
 
-    /// Makes room for a new value.
+    /// Records that a node has accepted `value`. A value counts only once.
     mutating func begin(_ value: ValueID) {
         while value.index >= entries.endIndex { entries.append(Entry()) }
         while entries.count > Self.capacity { _ = entries.popFirst() }
+
         guard entries.indices.contains(value.index), !entries[value.index].isAccepted else {
             return
         }
@@ -70,7 +83,7 @@ struct CostLog: Sendable {
 
     /// Notes a change of topology, protocol, network or rate.
     mutating func noteChange() {
-        acceptedCountBefore = acceptedCount
+        acceptedCountBeforeChange = acceptedCount
         firstSinceChange = ValueID(entries.endIndex)
     }
 
@@ -85,23 +98,26 @@ struct CostLog: Sendable {
         entries.indices.contains(value.index) ? Int(entries[value.index].copyCount) : nil
     }
 
-    /// Returns `copyCount`, plus the messages that carried a set with `value` while it was the
-    /// newest value.
+    /// Returns the number of messages that have carried `value`, in a list or in a node's whole
+    /// set; nil if it is no longer kept. Whole sets count only while `value` is the newest value.
     func carrierCount(of value: ValueID) -> Int? {
-        copyCount(of: value).map { $0 + Int(entries[value.index].setCount) }
+        copyCount(of: value).map { $0 + Int(entries[value.index].wholeSetCount) }
     }
 
     /// Returns the cost per value of `traffic`, without the values that are still spreading; nil if
     /// no value has spread. Those values have only sent some of their messages, and would lower the
     /// mean.
     ///
-    /// `traffic` is that of the whole run, or that since the last change. `hasSpread` returns nil
-    /// for a value that is not part of it. Once the run `isOver`, all broadcasts count.
+    /// - Parameters:
+    ///   - traffic: The counts since the last change if `isSinceChange`, or else of the whole run.
+    ///   - isOver: True if the run has ended. No value then counts as still spreading.
+    ///   - hasSpread: Returns true for a value that has finished spreading, false for a value that
+    ///     is still spreading, and nil for a value that does not belong to `traffic`.
     func mean(
         of traffic: TrafficCounts, isSinceChange: Bool, isOver: Bool, hasSpread: (ValueID) -> Bool?
     ) -> ValueCost? {
         // Start from the totals.
-        let earlierValueCount = isSinceChange ? acceptedCountBefore : 0
+        let earlierValueCount = isSinceChange ? acceptedCountBeforeChange : 0
         var valueCount = isOver ? traffic.broadcastCount : acceptedCount - earlierValueCount
         var messageCount = traffic.serverSendCount
         var usefulCount = traffic.outcomes[.useful]
@@ -126,12 +142,15 @@ struct CostLog: Sendable {
         }
         guard sampledValueCount > 0, valueCount > 0 else { return nil }
 
-        // The totals reach beyond the sample, but after a change they include messages that were
-        // useful for earlier values. So they are only used once the sample is full.
+        // The totals cover more values than the sample, but after a change they also include
+        // messages that were useful for earlier values. That error is large while there are few
+        // values, so the useful messages come from the sample until it is full.
+        let isSampleFull = sampledValueCount >= Self.sampleSize
         let usefulPerValue =
-            sampledValueCount < Self.sampleSize
-            ? Double(sampledUsefulCount) / Double(sampledValueCount)
-            : Double(max(0, usefulCount)) / Double(valueCount)
+            isSampleFull
+            ? Double(max(0, usefulCount)) / Double(valueCount)
+            : Double(sampledUsefulCount) / Double(sampledValueCount)
+
         var cost = ValueCost(
             messageCount: Double(max(0, messageCount)) / Double(valueCount),
             usefulCount: usefulPerValue)
@@ -144,8 +163,8 @@ struct CostLog: Sendable {
 }
 
 extension Message.Content {
-    /// The value towards whose cost the message counts: the first that it disseminates. Nil for any
-    /// other message, which counts towards the newest value.
+    /// The value to which the message is charged: the first in the list that it disseminates. Nil
+    /// for any other message, which is charged to the newest value.
     @inline(__always)
     var chargedValue: ValueID? {
         guard kind == .dissemination else { return nil }

@@ -18,12 +18,14 @@ package struct Coverage: Hashable, Sendable {
     struct Progress: Sendable {
         /// The time at which the value first reached the level; `distantFuture` before.
         private(set) var reachedAt = Instant.distantFuture
-        /// The messages that count towards the value, up to and including that time.
+        /// The messages sent for the value, up to and including that time.
         private(set) var messageCount = 0
 
+        /// Records that the value is at the level. Only the earliest such time is kept.
         mutating func reach(at instant: Instant) { reachedAt = min(reachedAt, instant) }
 
-        /// Counts messages. The order of the events within an instant does not affect the result.
+        /// Counts messages, unless the value had reached the level before `instant`. Messages at
+        /// `reachedAt` itself count, so the order of the events in that instant does not matter.
         @inline(__always)
         mutating func countSent(_ count: Int, at instant: Instant) {
             if instant <= reachedAt { messageCount &+= count }
@@ -36,7 +38,10 @@ package struct Coverage: Hashable, Sendable {
     /// The number of values that have reached the level.
     package private(set) var reachedCount = 0
 
+    /// The clock that converts times to rounds; nil unless gossip runs in rounds.
     private let clock: RoundClock?
+
+    // The sums over the values that have reached the level.
     private var totalMicroseconds = 0.0
     private var totalRounds = 0.0
     private var totalMessageCount = 0
@@ -50,8 +55,11 @@ package struct Coverage: Hashable, Sendable {
     /// The time from a value's acceptance until it reached the level.
     package var milliseconds: Double? { mean(of: totalMicroseconds / 1_000) }
 
-    /// The number of rounds; nil also unless gossip runs in rounds.
-    package var rounds: Double? { clock == nil ? nil : mean(of: totalRounds) }
+    /// The same time in rounds; nil if gossip does not run in rounds.
+    package var rounds: Double? {
+        let runsInRounds = clock != nil
+        return runsInRounds ? mean(of: totalRounds) : nil
+    }
 
     /// The number of messages until a value reached the level.
     package var messages: Double? { mean(of: Double(totalMessageCount)) }
@@ -60,10 +68,12 @@ package struct Coverage: Hashable, Sendable {
     @inline(__always)
     mutating func add(_ progress: Progress, since start: Instant) {
         valueCount += 1
-        guard progress.reachedAt != .distantFuture else { return }
+        let hasReachedLevel = progress.reachedAt != .distantFuture
+        guard hasReachedLevel else { return }
+
         reachedCount += 1
         totalMicroseconds += Double((progress.reachedAt - start).microseconds)
-        totalRounds += clock?.rounds(from: start, to: progress.reachedAt) ?? 0
+        if let clock { totalRounds += clock.rounds(from: start, to: progress.reachedAt) }
         totalMessageCount += progress.messageCount
     }
 

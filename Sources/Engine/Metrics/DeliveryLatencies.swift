@@ -1,45 +1,48 @@
-/// Computes the time from the acceptance of a value until its delivery, for each other node that it
-/// reaches. `Measurements` puts the results into the histograms of its periods.
+/// Computes the latency of each *delivery*: the time from the acceptance of a value at its first
+/// node until another node learns it. `Measurements` puts the results into histograms.
 ///
-/// Only the first delivery to a node counts, so a value that it recovers after a crash does not.
+/// Only the first arrival at a node is a delivery. If the node loses the value in a crash and then
+/// learns it again, the second arrival does not count.
 struct DeliveryLatencies: Sendable {
     /// Entry i is the time at which value i was accepted; nil before.
     private var acceptanceTimes = ValueTable<Instant?>()
     /// The number of deliveries to nodes that were down when the value was accepted.
     private(set) var catchUpCount = 0
-    /// Entry i holds the values that node i has lost in crashes; nodes beyond the end have never
-    /// crashed.
-    private var forgotten: [ValueSet] = []
+    /// Entry i holds the values that node i has lost in crashes. The array reaches only as far as
+    /// the highest node that has crashed.
+    private var lostValues: [ValueSet] = []
 
-    /// Records that `node` learned `value`, and returns the latency; nil if that was no delivery.
-    /// The first node to learn a value has accepted it.
+    /// Records that `node` learned `value`, and returns the latency. Returns nil if this is no
+    /// delivery, because the node is the first to learn the value, or has held it before a crash.
     mutating func learn(_ value: ValueID, at node: NodeID, instant: Instant, _ faults: FaultLog)
         -> TimeSpan?
     {
         while value.index >= acceptanceTimes.count { acceptanceTimes.append(nil) }
-        guard let start = acceptanceTimes[value.index] else {
+        guard let acceptedAt = acceptanceTimes[value.index] else {
+            // The first node to learn a value has accepted it from a client.
             acceptanceTimes.update(value.index) { $0 = instant }
             return nil
         }
 
-        let mayHaveCrashed = node.index < forgotten.count
+        let mayHaveCrashed = node.index < lostValues.count
         if mayHaveCrashed {
-            if forgotten[node.index].contains(value) { return nil }
-            if faults.isDown(node, at: start) { catchUpCount += 1 }
+            if lostValues[node.index].contains(value) { return nil }
+            if faults.isDown(node, at: acceptedAt) { catchUpCount += 1 }
         }
         return latency(of: value, at: instant)
     }
 
-    /// Returns the latency of an accepted value that arrives at `instant`.
+    /// Returns the latency of a value that arrives at `instant`; zero if the value had not been
+    /// accepted by then.
     func latency(of value: ValueID, at instant: Instant) -> TimeSpan {
         max(.zero, instant - (acceptanceTimes[value.index] ?? instant))
     }
 
     /// Records that `node` crashed while it held `values`.
     mutating func crash(_ node: NodeID, holding values: ValueSet) {
-        while node.index >= forgotten.count { forgotten.append(ValueSet()) }
-        for value in values.subtracting(forgotten[node.index]) {
-            _ = forgotten[node.index].insert(value)
+        while node.index >= lostValues.count { lostValues.append(ValueSet()) }
+        for value in values.subtracting(lostValues[node.index]) {
+            _ = lostValues[node.index].insert(value)
         }
     }
 }

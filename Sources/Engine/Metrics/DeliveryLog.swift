@@ -11,53 +11,21 @@
 /// * the node gets the value from a node that was late.
 ///
 /// A message that is under way when a cut begins may still arrive on time, and a fault that ends
-/// before the value comes near delays nothing. So a node that is blocked until the fault ends can
-/// go two ways:
+/// before the value comes near delays nothing. So being blocked does not yet make a node late.
+/// `DeliveryLog.Entry` shows the stages that a node passes.
 ///
-///                         ┌─ the value has waited at the fault ─▶ delayed ─ arrives ─▶ late
-///     blocked ─ it ends ──┤
-///     by a fault          └─ the value had not come near ───────▶ spared
+/// Some faults are *untraced*: the routes do not show which nodes they delay. That holds for a lost
+/// message, and for any fault if the routes are not exact, as when peers are chosen at random.
+/// After an untraced fault, a delivery can also be late because it comes by a *repair*, such as
+/// anti-entropy, or because it is slower than all values that met no fault.
 ///
-/// Some faults are *untraced*: the routes do not show all effects of a lost message, nor those of
-/// any fault on random peers or a mesh. A value that has met such a fault is also late where it
-/// needs a repair, and where it is slower than all values that met no fault. For a failure
-/// detector, a fault lasts until the values that it held up have arrived, so the same holds for the
-/// values that begin until then. Other aftereffects of a fault, and `delay` on a single message,
-/// are ignored.
+/// Nodes with a failure detector avoid their lost peers even after a fault. That counts as an
+/// untraced fault for new values, until the values from the time of the fault are complete. Other
+/// aftereffects of a fault are ignored, and so is the `delay` command for a single message.
 ///
-/// Only a `WatchedRun` keeps this log, and a value that meets no fault has no entry. The log costs
-/// one search of the graph for each value that starts during a fault, and for each incomplete value
-/// when a fault begins or ends.
+/// Only a `WatchedRun` keeps this log. It searches the graph for each value that starts during a
+/// fault, and for each incomplete value when a fault begins or ends.
 struct DeliveryLog: Sendable {
-    /// The effects of faults on one value.
-    private struct Entry: Sendable {
-        /// The time at which a fault first `blocked` some node.
-        var blockedSince = Instant.distantFuture
-        /// The latest time at which the value is known to have moved.
-        var progressAt = Instant.zero
-        /// The longest time between two deliveries that were not late.
-        var longestGap = TimeSpan.zero
-        /// The nodes to which the active faults leave no route.
-        var blocked = NodeSet()
-        /// The nodes that an earlier fault has kept waiting.
-        var delayed = NodeSet()
-        /// The nodes to which the routes were open again before the value came near.
-        var spared = NodeSet()
-        /// For each receiver of a dropped copy, the time by which that copy would have arrived.
-        var dueTimes: [NodeID: Instant] = [:]
-        /// The time from which repairs make up for a loss.
-        var repairsAreLateAfter = Instant.distantFuture
-        /// The time after which all deliveries are late; set by an untraced fault.
-        var deadline = Instant.distantFuture
-        /// The nodes whose latest delivery was late.
-        var late = NodeSet()
-        /// The `routeVersion` for which `blocked` was computed.
-        var routeVersion = 0
-
-        /// The nodes that a present or an earlier fault keeps waiting.
-        var waiting: NodeSet { blocked.union(delayed) }
-    }
-
     /// Nodes that restarted at the same time.
     private struct Restart: Sendable {
         let nodes: NodeSet
@@ -70,21 +38,24 @@ struct DeliveryLog: Sendable {
         didSet {
             guard routes != oldValue else { return }
             routeVersion += 1
-            latestMap = nil
+            cachedMap = nil
         }
     }
 
-    /// The latest message delivered, which brought the values learned next.
+    /// The message that was delivered last. The cluster sets it before it reports the values that
+    /// the message brought, so in `deliver` this is the message with the value.
     var carrier = (sentAt: Instant.zero, kind: Message.Kind.dissemination)
 
     /// The longest latency, with some tolerance, of the values under the present settings that have
     /// met no fault; nil if there is none.
     private var usualLatency: TimeSpan?
-    /// The number of values that must be complete before the nodes have got over the latest fault.
+    /// With a failure detector, the number of values that existed when a fault last ended or
+    /// changed. The nodes are recovering until all those values are complete.
     private var recoveryValueCount = 0
 
     private let nodeCount: Int
     private var entries = ValueTable<Entry?>()
+    /// The active faults.
     private var obstacles = Obstacles()
     private var downNodes = NodeSet()
     /// The latest restart of each node that has had one, oldest first.
@@ -92,8 +63,8 @@ struct DeliveryLog: Sendable {
     /// The number of times that `routes` has changed.
     private var routeVersion = 0
     /// The latest result of `routeMap(from:)`, while the routes stay the same.
-    private var latestMap: RouteMap?
-    private var latencies = RouteCache()
+    private var cachedMap: RouteMap?
+    private var latencyCache = RouteCache()
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
@@ -101,6 +72,8 @@ struct DeliveryLog: Sendable {
     private subscript(value: ValueID) -> Entry? {
         value.index < entries.count ? entries[value.index] : nil
     }
+
+    private func hasMetFault(_ value: ValueID) -> Bool { self[value] != nil }
 
     /// Changes the entry of `value`, and creates the entry first if there is none.
     private mutating func update(_ value: ValueID, _ change: (inout Entry) -> Void) {
@@ -113,9 +86,9 @@ struct DeliveryLog: Sendable {
     }
 
     private mutating func routeMap(from origin: NodeID) -> RouteMap {
-        if let latestMap, latestMap.origin == origin { return latestMap }
+        if let cachedMap, cachedMap.origin == origin { return cachedMap }
         let map = RouteMap(routes, from: origin, nodeCount: nodeCount)
-        latestMap = map
+        cachedMap = map
         return map
     }
 
@@ -132,12 +105,13 @@ struct DeliveryLog: Sendable {
         default: return
         }
 
-        if routes.outlastFaults, !previous.isEmpty { recoveryValueCount = ledger.valueCount }
+        let hadFaults = !previous.isEmpty
+        if routes.outlastFaults, hadFaults { recoveryValueCount = ledger.valueCount }
 
-        // Close the account of the previous faults, and then apply the faults that are active now.
+        // Settle the nodes that the previous faults blocked, and then find those blocked now.
         for spread in ledger.incompleteSpreads() {
             releaseBlockedNodes(of: spread, after: previous, at: instant)
-            findBlockedNodes(of: spread, at: instant)
+            markBlockedNodes(of: spread, at: instant)
         }
     }
 
@@ -156,16 +130,18 @@ struct DeliveryLog: Sendable {
         downNodes = change == .killed ? downNodes.union(nodes) : downNodes.subtracting(nodes)
         guard change == .restarted else { return }
 
+        // Keep only the latest restart of each node.
         restarts = restarts.map { Restart(nodes: $0.nodes.subtracting(nodes), at: $0.at) }
             .filter { !$0.nodes.isEmpty }
         restarts.append(Restart(nodes: nodes, at: instant))
     }
 
     /// Marks the nodes that the active faults keep from a value as `blocked`.
-    private mutating func findBlockedNodes(of spread: ValueSpread, at instant: Instant) {
+    private mutating func markBlockedNodes(of spread: ValueSpread, at instant: Instant) {
         guard !obstacles.isEmpty else { return }
 
-        // Leave out the nodes that hold the value, or that an earlier fault has held up already.
+        // Leave out the nodes that hold the value, and those that are held up already: by an
+        // earlier fault, or by a crash from which they have restarted.
         let entry = self[spread.value] ?? Entry()
         let restarted = crashedNodes(for: spread).subtracting(downNodes)
         let candidates = spread.holders.union(entry.delayed).union(restarted)
@@ -177,10 +153,13 @@ struct DeliveryLog: Sendable {
         let blocked = routeMap(from: spread.origin)
             .nodesCutOff(from: timelyHolders, by: obstacles)
             .intersection(candidates)
+
         if !routes.areExact {
-            // Repairs also run without a need, so for a new value only a drop shows that need.
-            let isOlder = spread.acceptedAt < instant
-            noteUntracedFault(of: spread, repairsAreLateAfter: isOlder ? instant : .distantFuture)
+            // Repairs also deliver values when nothing is wrong. So for a value that begins during
+            // the fault, a repair counts as late only once `recordDrop` has seen a dropped copy.
+            let wasSpreading = spread.acceptedAt < instant
+            noteUntracedFault(
+                of: spread, repairsAreLateAfter: wasSpreading ? instant : .distantFuture)
         }
 
         guard !blocked.isEmpty else { return }
@@ -193,9 +172,11 @@ struct DeliveryLog: Sendable {
         }
     }
 
-    /// Records that a value has met a fault whose effects the routes do not show.
+    /// Records that a value has met a fault whose effects the routes do not show. A
+    /// `repairsAreLateAfter` of `distantFuture` means that this fault makes no repair late.
     private mutating func noteUntracedFault(of spread: ValueSpread, repairsAreLateAfter: Instant) {
         let deadline = usualLatency.map { spread.acceptedAt + $0 } ?? .distantFuture
+        // If the periodic exchanges are the protocol itself, they are no sign of a delay.
         let limit = routes.hasRepairs ? repairsAreLateAfter : .distantFuture
         update(spread.value) {
             $0.deadline = min($0.deadline, deadline)
@@ -210,21 +191,27 @@ struct DeliveryLog: Sendable {
     ) {
         guard let entry = self[spread.value], !entry.blocked.isEmpty else { return }
 
-        let isMoving = instant <= entry.progressAt + max(routes.hop, entry.longestGap * 2)
+        // The value has come to a halt if it has reached no node for longer than a hop takes, and
+        // for more than twice its longest gap so far.
+        let longestNormalGap = max(routes.hop, entry.longestGap * 2)
+        let isMoving = instant <= entry.progressAt + longestNormalGap
+        let areRoutesUnchanged = entry.routeVersion == routeVersion
+
         var spared = NodeSet()
         if !routes.areExact {
-            // Within a hop, only a dropped or a slow message shows that a node has waited.
+            // The routes cannot tell which nodes have waited. Spare all of them if the fault was
+            // shorter than a hop. A dropped copy or the deadline can still make them late.
             let wasShorterThanHop = instant - entry.blockedSince < routes.hop
             if wasShorterThanHop { spared = entry.blocked }
-        } else if isMoving, entry.routeVersion == routeVersion {
+        } else if isMoving, areRoutesUnchanged {
             // Spare the nodes that have a route on which the value has not had to wait.
             let timelyHolders = spread.holders.subtracting(entry.late)
             let map = routeMap(from: spread.origin)
             let reachedOnTime = map.reach(from: timelyHolders) { source, destination in
                 let hasWaitedAtLink =
                     timelyHolders.contains(source) && previous.block(from: source, to: destination)
-                return !hasWaitedAtLink && !spread.holders.contains(destination)
-                    && !entry.delayed.contains(destination)
+                if hasWaitedAtLink { return false }
+                return !spread.holders.contains(destination) && !entry.delayed.contains(destination)
             }
             spared = reachedOnTime.intersection(entry.blocked)
         }
@@ -245,6 +232,7 @@ struct DeliveryLog: Sendable {
         // Anti-entropy sends whole sets to random nodes, so no delivery depends on one of them.
         if case .all = message.content.payload { return }
         let receiver = message.destination
+        // Services, such as a key-value store, are numbered after the nodes.
         let isBetweenNodes = max(message.source, receiver).index < nodeCount
         guard isBetweenNodes else { return }
 
@@ -254,7 +242,7 @@ struct DeliveryLog: Sendable {
         guard !values.isEmpty else { return }
 
         let latency = network.latency(
-            from: message.source, to: receiver, routes: &latencies
+            from: message.source, to: receiver, routes: &latencyCache
         ).mean
         let due = message.sentAt + latency + network.tolerance(onLinkOf: latency)
         let isUntraced = reason == .lost || !routes.areExact
@@ -271,9 +259,10 @@ struct DeliveryLog: Sendable {
 
     /// Records that a node has accepted a new value.
     mutating func accept(_ spread: ValueSpread, _ ledger: SpreadLedger) {
-        findBlockedNodes(of: spread, at: spread.acceptedAt)
+        markBlockedNodes(of: spread, at: spread.acceptedAt)
 
-        let areNodesRecovering = ledger.firstOpen < recoveryValueCount
+        let firstIncompleteValue = ledger.firstOpen
+        let areNodesRecovering = firstIncompleteValue < recoveryValueCount
         if areNodesRecovering {
             noteUntracedFault(of: spread, repairsAreLateAfter: .distantFuture)
         }
@@ -282,7 +271,7 @@ struct DeliveryLog: Sendable {
     /// Records that a value has reached every live node after `latency`. If the value has met no
     /// fault, its latency counts towards `usualLatency`.
     mutating func complete(_ value: ValueID, after latency: TimeSpan, over network: NetworkModel) {
-        guard self[value] == nil else { return }
+        guard !hasMetFault(value) else { return }
         let tolerance = network.tolerance(onLinkOf: network.meanLatencies.lowerBound)
         usualLatency = max(usualLatency ?? .zero, latency + tolerance)
     }
@@ -304,22 +293,25 @@ struct DeliveryLog: Sendable {
         _ faults: FaultLog
     ) -> Bool {
         let hasCrashed = crashedNodes(for: spread).contains(node)
-        guard hasCrashed || self[spread.value] != nil else { return false }
+        guard hasCrashed || hasMetFault(spread.value) else { return false }
 
         let latestOutageEnd = faults.outages(of: node).last?.end ?? .zero
-        let wasPaused = latestOutageEnd > carrier.sentAt
+        let wasStoppedSinceSending = latestOutageEnd > carrier.sentAt
+
         var wasWaiting = false
         var isLate = hasCrashed
         update(spread.value) { [carrier] entry in
-            let due = entry.dueTimes.removeValue(forKey: node) ?? instant
-            let isOverdue = min(due, entry.deadline) < instant
-            let isRepair = carrier.kind != .dissemination && entry.repairsAreLateAfter < instant
-            let isFromLateNode = source.map(entry.late.contains) == true
-            let wasUnderWay = carrier.sentAt < entry.blockedSince && !wasPaused
+            let droppedCopyDue = entry.dueTimes.removeValue(forKey: node) ?? .distantFuture
+            let isOverdue = min(droppedCopyDue, entry.deadline) < instant
+            let isLateRepair = carrier.kind != .dissemination && entry.repairsAreLateAfter < instant
+            let isFromLateNode = if let source { entry.late.contains(source) } else { false }
 
             wasWaiting = entry.blocked.contains(node) || entry.delayed.contains(node)
-            isLate =
-                isLate || isOverdue || isRepair || isFromLateNode || (wasWaiting && !wasUnderWay)
+            let wasSentBeforeFault = carrier.sentAt < entry.blockedSince
+            let hasEscapedFault = wasSentBeforeFault && !wasStoppedSinceSending
+            let wasHeldUp = wasWaiting && !hasEscapedFault
+
+            if isOverdue || isLateRepair || isFromLateNode || wasHeldUp { isLate = true }
 
             if isLate {
                 entry.late.insert(node)
@@ -329,10 +321,11 @@ struct DeliveryLog: Sendable {
             entry.spared.remove(node)
             entry.progressAt = instant
         }
-        guard wasWaiting, !isLate else { return isLate }
+        if isLate { return true }
+        guard wasWaiting else { return false }
 
-        // A message that was under way when the fault began has taken the value beyond it.
-        // The nodes that this node can reach are therefore no longer held up.
+        // The node was waiting, yet is on time: an earlier message has taken the value past the
+        // fault. The nodes that this node can reach are therefore no longer held up.
         let freed = routeMap(from: spread.origin).reach(from: NodeSet([node]), despite: obstacles)
         update(spread.value) {
             $0.blocked = $0.blocked.subtracting(freed)
@@ -343,24 +336,27 @@ struct DeliveryLog: Sendable {
 
     // MARK: Queries
 
-    /// Returns the nodes whose latest delivery of `value` was late.
+    /// Returns the nodes at which a delivery of `value` was late.
     func lateNodes(of value: ValueID) -> NodeSet { self[value]?.late ?? NodeSet() }
 
     /// Returns the nodes that lack a value, and to which a fault holds it up at `now`.
     func heldUpNodes(of spread: ValueSpread, in state: ValueState, at now: Instant) -> NodeSet {
         var nodes = crashedNodes(for: spread)
         if let entry = self[spread.value] {
-            // A message that was under way when the fault began may yet take the value beyond it.
-            let mayCross =
-                entry.blockedSince > max(spread.acceptedAt, now - routes.hop) && !state.isStranded
-            if !mayCross { nodes = nodes.union(entry.waiting) }
+            // For one hop after a fault begins, a message that was under way may still take the
+            // value past the fault. The waiting nodes do not count as held up until then.
+            let wasSpreadingBeforeFault = entry.blockedSince > spread.acceptedAt
+            let isFaultRecent = entry.blockedSince > now - routes.hop
+            let mayPassFault = wasSpreadingBeforeFault && isFaultRecent && !state.isStranded
+            if !mayPassFault { nodes = nodes.union(entry.waiting) }
 
             for (node, due) in entry.dueTimes where due < now { nodes.insert(node) }
 
-            // After an untraced fault, the time decides for all nodes at once.
+            // An untraced fault names no nodes. Once its time is up, all nodes count as held up.
             let needsLateRepair = state.isStranded && entry.repairsAreLateAfter < now
             if entry.deadline < now || needsLateRepair {
-                nodes = NodeSet().complement(nodeCount: nodeCount)
+                let allNodes = NodeSet().complement(nodeCount: nodeCount)
+                nodes = allNodes
             }
         }
         return nodes.subtracting(spread.holders)
@@ -376,8 +372,8 @@ struct DeliveryLog: Sendable {
 }
 
 extension NetworkModel {
-    /// Returns the time within which two copies of a value have taken equally good paths: half a
-    /// hop, and the jitter.
+    /// Returns the time by which a message may be slower than expected without counting as late:
+    /// half of the link's `latency`, plus the usual jitter.
     func tolerance(onLinkOf latency: TimeSpan) -> TimeSpan {
         .microseconds(latency.microseconds / 2) + delivery.longestUsualDelay
     }

@@ -1,7 +1,18 @@
-/// The verdicts of a failure detector over a run, from samples of the member lists. `MeteredRun`
-/// records a sample when the lists have changed, if a metric needs the results.
+/// The verdicts of a failure detector over a run. Each node has a *member list*, in which it marks
+/// other nodes as alive, suspect or dead. If a metric needs the results, `MeteredRun` records a
+/// sample of all lists whenever they have changed.
 struct DetectorLog {
-    /// The time of the first command, from which the first suspicion and death are measured.
+    /// The first crash of one node, and its detection.
+    private struct Crash {
+        /// The time of the first sample in which the node was down.
+        let instant: Instant
+        /// The milliseconds from then until all live nodes had declared it dead; infinity until
+        /// they have.
+        var detectionTime = Double.infinity
+    }
+
+    /// The time from which the first suspicion and death are measured: that of a lesson's first
+    /// command, or else the start of the run.
     private let start: Instant
     /// The nodes that have been suspected.
     private(set) var suspects = NodeSet()
@@ -11,15 +22,13 @@ struct DetectorLog {
     private(set) var firstSuspicion = Double.infinity
     /// The milliseconds from `start` until a node was declared dead; infinity until then.
     private(set) var firstDeath = Double.infinity
-    /// For each crashed node, the time of the first sample in which it was down, and the
-    /// milliseconds from then until all live nodes had declared it dead; infinity until they have.
-    private var crashes: [NodeID: (instant: Instant, detection: Double)] = [:]
+    private var crashes: [NodeID: Crash] = [:]
 
     init(start: Instant) { self.start = start }
 
     /// The longest time from a crash until all live nodes knew of it, in milliseconds; nil without
     /// a crash.
-    var detectionTime: Double? { crashes.values.map(\.detection).max() }
+    var detectionTime: Double? { crashes.values.map(\.detectionTime).max() }
 
     /// Records a sample of the member lists.
     mutating func record(_ matrix: MembershipMatrix, at now: Instant) {
@@ -27,22 +36,31 @@ struct DetectorLog {
         recordCrashes(in: matrix, at: now)
         guard !matrix.isAllAlive else { return }
 
+        // The `doubts` are the nodes that at least one list marks as suspect or dead.
         let elapsed = max(.zero, now - start).inMilliseconds
         if !matrix.doubts.suspects.isEmpty { firstSuspicion = min(firstSuspicion, elapsed) }
         if !matrix.doubts.dead.isEmpty { firstDeath = min(firstDeath, elapsed) }
 
         suspects = suspects.union(matrix.doubts.suspects)
-        falseDeaths = falseDeaths.union(NodeSet(matrix.doubts.dead.filter { crashes[$0] == nil }))
+        let deadWithoutCrash = matrix.doubts.dead.filter { crashes[$0] == nil }
+        falseDeaths = falseDeaths.union(NodeSet(deadWithoutCrash))
     }
 
-    /// Records the nodes that are down, which have no row, and whether the others know of that.
+    /// Records the nodes that are down, and whether all live nodes have declared them dead.
     private mutating func recordCrashes(in matrix: MembershipMatrix, at now: Instant) {
-        for index in matrix.rows.indices where matrix.rows[index] == nil {
+        for index in matrix.rows.indices {
+            // A row is the member list of one node. A node that is down has no list.
+            let isDown = matrix.rows[index] == nil
+            guard isDown else { continue }
+
             let node = NodeID(index)
-            var crash = crashes[node] ?? (instant: now, detection: .infinity)
-            let isKnownToAllLiveNodes = matrix.rows.allSatisfy { $0?.dead.contains(node) ?? true }
+            var crash = crashes[node] ?? Crash(instant: now)
+            let isKnownToAllLiveNodes = matrix.rows.allSatisfy { row in
+                guard let listOfLiveNode = row else { return true }
+                return listOfLiveNode.dead.contains(node)
+            }
             if isKnownToAllLiveNodes {
-                crash.detection = min(crash.detection, (now - crash.instant).inMilliseconds)
+                crash.detectionTime = min(crash.detectionTime, (now - crash.instant).inMilliseconds)
             }
             crashes[node] = crash
         }

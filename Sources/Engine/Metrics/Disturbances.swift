@@ -1,21 +1,25 @@
 /// The kinds of changes and faults that have occurred in a run, whether or not they are over.
-/// `Measurements` records them, and they are part of the evidence by which a challenge is judged.
+/// `Measurements` records them. A challenge uses them to judge whether a run met its conditions.
+///
+/// A *cut* is a set of blocked links. A *separation* is the time for which one cut leaves some node
+/// without any path to another node.
 package struct Disturbances: Hashable, Sendable {
     /// True if a setting was changed.
     package private(set) var hasChanges = false
     /// True if a node, a link or a message had a fault.
     package internal(set) var hasFaults = false
-    /// True if a link was cut. A random partition may leave all nodes on one side.
+    /// True if a link was cut. A partition alone does not imply that: a random partition may put
+    /// all nodes on one side, and so cut nothing.
     package private(set) var hasCutLinks = false
-    /// The longest time for which one cut has left some node without any path to another node.
-    /// A cut counts when it ends, or when the clients stop.
+    /// The length of the longest separation that has ended. A separation ends when its cut is
+    /// healed or replaced, or when the clients stop operating.
     package private(set) var longestSeparation = TimeSpan.zero
-    /// The latest of those separations; nil if there was none.
+    /// The latest separation that has ended; nil if there was none.
     package private(set) var latestSeparation: Range<Instant>?
     /// The start of the present separation; nil if there is none.
     private var separatedSince: Instant?
 
-    /// Creates the facts that a stored run keeps, by which challenges are judged.
+    /// Creates disturbances from the three facts that are saved with a run; by default, none.
     package init(
         hasChanges: Bool = false, hasFaults: Bool = false, longestSeparation: TimeSpan = .zero
     ) {
@@ -34,7 +38,9 @@ package struct Disturbances: Hashable, Sendable {
             // The new set of blocked links replaces the previous cut.
             endSeparation(at: instant)
             if links.separatesNodes { separatedSince = instant }
-        case .entered(let phase) where phase != .operating: endSeparation(at: instant)
+        case .entered(let phase):
+            let haveClientsStopped = phase != .operating
+            if haveClientsStopped { endSeparation(at: instant) }
         case .impaired(let faults) where !faults.isEmpty: hasFaults = true
         case .nodes(let nodes, _) where !nodes.isEmpty: hasFaults = true
         case .dropped, .duplicated: hasFaults = true

@@ -6,6 +6,7 @@ struct DuplicatedMessages: Sendable {
     private struct Copies: Sendable {
         /// The number of copies in flight, which begins with the original.
         var inFlightCount = 1
+        /// The outcome of the message, by the copies that have arrived so far.
         var outcome = MessageOutcome.undelivered
     }
 
@@ -14,9 +15,11 @@ struct DuplicatedMessages: Sendable {
 
     var isEmpty: Bool { copies.isEmpty }
 
+    /// Records that the network has duplicated the message with this number.
     mutating func addCopy(of number: Int) { copies[number, default: Copies()].inFlightCount += 1 }
 
-    /// Records that a copy has arrived or was dropped. Returns the outcome of its message so far.
+    /// Records that a copy has arrived or was dropped. Returns the outcome that earlier copies have
+    /// given its message; `undelivered` if there is none, or if the message was not duplicated.
     @discardableResult
     @inline(never)
     mutating func removeCopy(of number: Int) -> MessageOutcome {

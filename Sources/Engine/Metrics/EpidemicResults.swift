@@ -4,14 +4,14 @@ package struct EpidemicResults: Sendable {
     /// The mean number of rounds until all live nodes had a value, or until the protocol met its
     /// own goal; nil if that never happened, or if gossip does not run in rounds.
     package var rounds: Double?
-    /// The mean share of the nodes that hold a value at the end, without those in `excludedCount`,
-    /// 0...1; nil without values or nodes.
+    /// The share of the nodes that hold a value at the end, 0...1, as a mean over the values. The
+    /// nodes in `excludedCount` do not count. Nil without values or nodes.
     package var reachedShare: Double?
     /// The number of nodes that are down at the end.
     package var downCount = 0
-    /// The number of nodes that are down and that the results leave out. It equals `downCount` for
-    /// gossip in rounds and for a run until convergence, and is otherwise 0.
+    /// The number of nodes that the results leave out. Gossip in rounds and a run until convergence
+    /// leave out the nodes that are down, so this equals `downCount`. For other runs, it is 0.
     package var excludedCount = 0
-    /// The way in which the run ended; nil unless it waits for convergence and has ended.
+    /// The way in which the run ended; nil unless it is a run until convergence, and has ended.
     package var ending: RunEnding?
 }

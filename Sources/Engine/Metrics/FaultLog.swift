@@ -3,6 +3,8 @@
 /// `Measurements` and `ValueJourney` each keep a log, and pass it events through `record`. It has
 /// two main queries: `stoppedState` says why a value no longer spreads, and `obstacle` finds the
 /// fault to blame for a slow hop.
+///
+/// A *cut* is a set of blocked links, and an *outage* is a crash or a pause of one node.
 package struct FaultLog: Sendable {
     /// A time for which a fault kept a node from others.
     package struct Period: Hashable, Sendable {
@@ -10,6 +12,9 @@ package struct FaultLog: Sendable {
         package let start: Instant
         /// `distantFuture` while the fault lasts.
         package fileprivate(set) var end = Instant.distantFuture
+
+        /// True while the fault lasts.
+        fileprivate var isOngoing: Bool { end == .distantFuture }
 
         /// Returns the length of the overlap with `times`; negative if there is a gap between them.
         fileprivate func overlap(with times: ClosedRange<Instant>) -> TimeSpan {
@@ -25,10 +30,14 @@ package struct FaultLog: Sendable {
     }
 
     /// A set of blocked links with its time.
+    ///
+    /// `BlockedLinks` stores, for each destination, the set of sources that cannot reach it. Many
+    /// destinations share such a set: `sourceSets` lists the different sets, and
+    /// `sourceSetIndex[node]` is the index of the node's set, or -1 if it has none.
     package struct Cut: Sendable {
         package let links: BlockedLinks
         package fileprivate(set) var period: Period
-        /// Entry i is the number of nodes that cannot receive from `links.sourceSets[i]`.
+        /// Entry i is the number of destinations whose blocked sources are `links.sourceSets[i]`.
         private var destinationCounts: [Int]
 
         fileprivate init(_ links: BlockedLinks, from start: Instant) {
@@ -40,34 +49,43 @@ package struct FaultLog: Sendable {
             }
         }
 
-        /// Returns the end of a blocked link that is cut off from more nodes; nil if neither is
-        /// isolated that far. Between two halves, it is the destination.
+        /// Returns the end of a blocked link that should be described as cut off: the end that is
+        /// separated from more nodes or, in a tie, the destination. Returns nil if neither end is
+        /// separated from as many nodes as `isolation` requires.
         fileprivate func cutOffEnd(
             from source: NodeID, to destination: NodeID, _ isolation: Isolation
         ) -> NodeID? {
-            // The nodes that cannot reach the destination, and those that the source cannot reach.
-            let inward = links.sourceSets[Int(links.sourceSetIndex[destination.index])].count
-            var outward = 0
-            for (sources, destinationCount) in zip(links.sourceSets, destinationCounts)
-            where sources.contains(source) {
-                outward += destinationCount
+            // An end's *separation* is a number of nodes: for the destination, those that cannot
+            // reach it, and for the source, those that it cannot reach.
+            let destinationSetIndex = Int(links.sourceSetIndex[destination.index])
+            let destinationSeparation = links.sourceSets[destinationSetIndex].count
+            var sourceSeparation = 0
+            for (sources, destinationCount) in zip(links.sourceSets, destinationCounts) {
+                if sources.contains(source) { sourceSeparation += destinationCount }
             }
 
             let nodeCount = links.sourceSetIndex.count
-            let required = isolation == .fromAll ? nodeCount - 1 : (nodeCount + 1) / 2
-            guard max(inward, outward) >= required else { return nil }
+            let required =
+                switch isolation {
+                case .fromHalf: (nodeCount + 1) / 2
+                case .fromAll: nodeCount - 1
+                }
+            guard max(destinationSeparation, sourceSeparation) >= required else { return nil }
+
+            let isOnlySourceCutOffFromAll =
+                isolation == .fromAll && destinationSeparation < required
+            if isOnlySourceCutOffFromAll { return source }
 
             // The halves of an odd number of nodes differ by one node, which counts as a tie.
-            let isSourceMoreIsolated = outward > inward + 1
-            let isOnlySourceCutOffFromAll = isolation == .fromAll && inward < required
-            return isSourceMoreIsolated || isOnlySourceCutOffFromAll ? source : destination
+            let isSourceMoreIsolated = sourceSeparation > destinationSeparation + 1
+            return isSourceMoreIsolated ? source : destination
         }
     }
 
-    /// The receivers of the dropped messages with one value, for one reason.
+    /// The nodes that may have missed one value because messages were dropped for one reason.
     private struct Drops: Sendable {
         let reason: DropReason
-        var receivers = NodeSet()
+        var nodes = NodeSet()
     }
 
     /// The number of cuts that are kept. Each takes memory for all nodes.
@@ -75,7 +93,8 @@ package struct FaultLog: Sendable {
 
     /// The latest sets of blocked links, oldest first.
     package private(set) var cuts: [Cut] = []
-    /// Entry i holds the crashes and pauses of node i, oldest first; later nodes had none.
+    /// Entry i holds the crashes and pauses of node i, oldest first. The array reaches only as far
+    /// as it needs to, so read it through `outages(of:)`.
     private var outages: [[Period]] = []
     /// Entry i holds the drops of value i, with one element for each reason that has occurred.
     private var drops = ValueTable<[Drops]>()
@@ -83,8 +102,8 @@ package struct FaultLog: Sendable {
     /// Returns true if a node has crashed or restarted after `instant`.
     package func hasCrashOrRestart(after instant: Instant) -> Bool {
         outages.joined().contains { outage in
-            let latest = outage.end == .distantFuture ? outage.start : outage.end
-            return outage.obstacle == .crash && latest > instant
+            let latestChange = outage.isOngoing ? outage.start : outage.end
+            return outage.obstacle == .crash && latestChange > instant
         }
     }
 
@@ -94,18 +113,23 @@ package struct FaultLog: Sendable {
         switch event {
         case .cut(let links):
             // The new set of blocked links replaces the previous set.
-            if cuts.last?.period.end == .distantFuture { cuts[cuts.count - 1].period.end = instant }
+            if let last = cuts.indices.last, cuts[last].period.isOngoing {
+                cuts[last].period.end = instant
+            }
             if !links.isEmpty { cuts.append(Cut(links, from: instant)) }
             if cuts.count > Self.maxCutCount { cuts.removeFirst() }
         case .nodes(let nodes, let change):
             for node in nodes { record(change, of: node.index, at: instant) }
         case .dropped(let message, let reason):
-            // Anti-entropy would send its whole set again.
+            // A node's whole set is sent again in the next round of anti-entropy, so no value
+            // depends on this message.
             if case .all = message.content.payload { return }
             for value in message.content.values {
                 recordDrop(of: value, to: message.destination, reason)
             }
-            // A lost offer concerns its receiver, and a lost request its sender.
+
+            // A control message names values without carrying them. If it offers them, its receiver
+            // misses them; if it requests them, its sender does. Record the drop for both nodes.
             for value in message.content.controlMessage?.named ?? [] {
                 recordDrop(of: value, to: message.destination, reason)
                 recordDrop(of: value, to: message.source, reason)
@@ -118,20 +142,22 @@ package struct FaultLog: Sendable {
         while outages.count <= node { outages.append([]) }
 
         // Any change ends the node's present outage, and a crash or a pause begins the next.
-        if outages[node].last?.end == .distantFuture {
-            outages[node][outages[node].count - 1].end = instant
+        if let last = outages[node].indices.last, outages[node][last].isOngoing {
+            outages[node][last].end = instant
         }
         guard change == .killed || change == .paused else { return }
         outages[node].append(Period(obstacle: change == .killed ? .crash : .pause, start: instant))
     }
 
     private mutating func recordDrop(of value: ValueID, to node: NodeID, _ reason: DropReason) {
-        // A message may name any number.
+        // A control message may name a number that belongs to no value, even a negative number.
         guard (0..<drops.count).contains(value.index) else { return }
-        drops.update(value.index) { all in
-            let index = all.firstIndex { $0.reason == reason } ?? all.count
-            if index == all.count { all.append(Drops(reason: reason)) }
-            all[index].receivers.insert(node)
+
+        drops.update(value.index) { dropsOfValue in
+            let index = dropsOfValue.firstIndex { $0.reason == reason } ?? dropsOfValue.count
+            let isNewReason = index == dropsOfValue.count
+            if isNewReason { dropsOfValue.append(Drops(reason: reason)) }
+            dropsOfValue[index].nodes.insert(node)
         }
     }
 
@@ -153,8 +179,9 @@ package struct FaultLog: Sendable {
         return outage.obstacle == .crash && instant < outage.end
     }
 
-    /// Returns the times for which a link was cut without a break, oldest first. The node is the
-    /// end that was isolated throughout; nil if there is none.
+    /// Returns the times for which a link was cut without a break, oldest first. Each comes with
+    /// the end of the link that was cut off, by the rule of `isolation`, for all that time; nil if
+    /// there is no such end.
     package func cuts(from source: NodeID, to destination: NodeID, isolation: Isolation)
         -> [(node: NodeID?, period: Period)]
     {
@@ -162,7 +189,7 @@ package struct FaultLog: Sendable {
         for cut in cuts where cut.links.contains(from: source, to: destination) {
             let node = cut.cutOffEnd(from: source, to: destination, isolation)
             if let last = found.last, last.period.end == cut.period.start {
-                // One cut has replaced another without a break, so join them.
+                // One cut has replaced another without a break, so join their periods.
                 if last.node != node { found[found.count - 1].node = nil }
                 found[found.count - 1].period.end = cut.period.end
             } else {
@@ -175,8 +202,8 @@ package struct FaultLog: Sendable {
     /// The crashes of all nodes.
     var crashes: [Period] { outages.joined().filter { $0.obstacle == .crash } }
 
-    /// Returns the state of a value that no node will send again, and that the `others` lack. The
-    /// first rule that applies decides:
+    /// Returns the state of a value that no node will send again, and that the nodes in `others`
+    /// lack. The first rule that applies decides:
     ///
     /// 1. A drop of the value concerned one of the `others`: lost, for the reason of that drop.
     /// 2. One of the `others` has lost or missed the value in a crash: lost in a crash.
@@ -185,7 +212,7 @@ package struct FaultLog: Sendable {
         -> ValueState
     {
         let dropsOfValue = value.index < drops.count ? drops[value.index] : []
-        if let drop = dropsOfValue.first(where: { !$0.receivers.intersection(others).isEmpty }) {
+        if let drop = dropsOfValue.first(where: { !$0.nodes.intersection(others).isEmpty }) {
             return .lost(drop.reason)
         }
 
@@ -203,21 +230,26 @@ package struct FaultLog: Sendable {
         guard let crash = outages(of: node).last(where: { $0.obstacle == .crash }) else {
             return false
         }
-        let hasRestarted = crash.end != .distantFuture
-        return crash.end > start && (crash.start >= start || hasRestarted)
+        // The crash ends with the restart.
+        return crash.isOngoing ? crash.start >= start : crash.end > start
     }
 
-    /// Returns the fault that covers most of the `times` for which `source` had a value that
-    /// `destination` lacked, with the node that it struck; nil unless it covers a quarter of them.
-    /// The node is nil for a cut that falls short of the `isolation`.
+    /// Returns the fault to blame for a slow hop, with the node that it struck. `times` is the
+    /// duration of the hop, in which `source` had a value that `destination` lacked.
+    ///
+    /// Of the cuts of the link and the outages of its ends, the one that overlaps `times` the most
+    /// is blamed. Returns nil unless it covers more than a quarter of `times`. The node is nil for
+    /// a cut that leaves neither end cut off by the rule of `isolation`.
     package func obstacle(
         from source: NodeID, to destination: NodeID, during times: ClosedRange<Instant>,
         isolation: Isolation = .fromHalf
     ) -> (node: NodeID?, period: Period)? {
-        var found = cuts(from: source, to: destination, isolation: isolation)
-        for node in [destination, source] { found += outages(of: node).map { (node, $0) } }
+        var candidates = cuts(from: source, to: destination, isolation: isolation)
+        for node in [destination, source] { candidates += outages(of: node).map { (node, $0) } }
 
-        let longest = found.max { $0.period.overlap(with: times) < $1.period.overlap(with: times) }
+        let longest = candidates.max {
+            $0.period.overlap(with: times) < $1.period.overlap(with: times)
+        }
         guard let longest else { return nil }
         let duration = times.upperBound - times.lowerBound
         let coversQuarter = longest.period.overlap(with: times) * 4 > duration

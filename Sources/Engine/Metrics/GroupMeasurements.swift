@@ -1,5 +1,6 @@
-/// The measurements of a run, also for each group of its latency map, such as a data centre.
-/// `Experiment` folds the events of a run into them, and reads the `report`.
+/// The measurements of a run whose nodes are divided into groups, such as data centres. They add
+/// results for each group to the usual `measurements`. `Experiment` passes each event of the run to
+/// `fold`, and then reads the `report`.
 ///
 /// For each group, they count the messages to every group, and measure two times:
 ///
@@ -8,28 +9,43 @@
 ///   when a cut heals, or when nodes restart or resume. A crash in the group cancels it.
 struct GroupMeasurements: Sendable {
     /// The catch-up of a group after a fault: the wait for the values that it missed.
-    private struct Wait {
+    private struct CatchUp {
         /// The end of the fault.
         let start: Instant
+        /// The number of missed copies that have not arrived yet. A *copy* is one value at one
+        /// node, so two values that three nodes lack are six copies.
+        var copyCount: Int
+    }
+
+    /// The values that the live nodes of one group lack.
+    private struct Shortfall {
+        /// The number of values that at least one of the nodes lacks.
+        var valueCount = 0
         /// The number of values that each node lacks, added up over the nodes.
-        var lackCount: Int
+        var copyCount = 0
     }
 
     private(set) var measurements: Measurements
 
     /// The assignment of the nodes to the groups.
     private let division: NamedGroups
+    /// Entry i holds the results of group i so far.
     private var groups: [GroupReport.Group]
-    /// The messages from group a to group b at a * groups.count + b.
+    /// A square table, row by row: entry `a * groups.count + b` holds the messages from group a to
+    /// group b.
     private var traffic: [GroupReport.Traffic]
+    /// Entry i is the progress of value i in each group.
     private var spreads = ValueTable<GroupSpread>()
+    /// The nodes that are not down.
     private var live: NodeSet
     /// Entry i is the number of live nodes in group i.
     private var liveCounts: [Int32]
     /// The current catch-up of each group; nil if the group is not catching up.
-    private var waits: [Wait?]
-    /// The age from which a value that a node lacks counts as missed.
+    private var catchUps: [CatchUp?]
+    /// The age from which a value that a node lacks counts as missed. A younger value may simply
+    /// still be in flight, or wait for a batch.
     private let gracePeriod: TimeSpan
+    /// True while some link is blocked.
     private var isCut = false
 
     /// Creates measurements of a run of `scenario`, whose nodes are in the groups of `division`.
@@ -44,15 +60,18 @@ struct GroupMeasurements: Sendable {
         traffic = Array(repeating: GroupReport.Traffic(), count: groups.count * groups.count)
         live = NodeSet((0..<scenario.nodeCount).map(NodeID.init))
         liveCounts = division.sizes.map { Int32($0) }
-        waits = Array(repeating: nil, count: groups.count)
-        gracePeriod = .seconds(1) + (scenario.broadcastProtocol.batching.interval ?? .zero)
+        catchUps = Array(repeating: nil, count: groups.count)
+
+        let allowanceForFlight = TimeSpan.seconds(1)
+        let allowanceForBatch = scenario.broadcastProtocol.batching.interval ?? .zero
+        gracePeriod = allowanceForFlight + allowanceForBatch
     }
 
     /// The report on the groups so far.
     var report: GroupReport {
         var groups = groups
-        for (group, missed) in missed(acceptedBy: .distantFuture).enumerated() {
-            groups[group].incompleteCount = missed.valueCount
+        for (group, shortfall) in shortfalls(ofValuesAcceptedBy: .distantFuture).enumerated() {
+            groups[group].incompleteCount = shortfall.valueCount
         }
         return GroupReport(
             groups: groups, traffic: traffic, sharesNodesEvenly: division.areEven)
@@ -60,7 +79,8 @@ struct GroupMeasurements: Sendable {
 
     /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
-        // `crash` needs the holders from before the event, so it comes before `measurements.fold`.
+        // 1. Handle the events that come before `measurements`. In particular, `crash` needs the
+        // values that the nodes held, which `measurements` is about to forget.
         switch event {
         case .learned(let node, let value, let source):
             learn(value, at: node, isAccepted: source == nil, instant: instant)
@@ -68,10 +88,12 @@ struct GroupMeasurements: Sendable {
         default: break
         }
 
+        // 2. Update the usual measurements.
         let earlierBytes = measurements.traffic.sentBytes
         measurements.fold(event, at: instant)
 
-        // The size of a message is the growth of the total, so it is only known now.
+        // 3. Handle the other events. The size of a sent message is only known now, as the growth
+        // of the total bytes.
         switch event {
         case .sent(let message):
             let index =
@@ -84,11 +106,12 @@ struct GroupMeasurements: Sendable {
                 live.insert(node)
                 liveCounts[division.group(of: node)] += 1
             }
-            endFault(at: instant)
+            beginCatchUps(at: instant)
         case .nodes(_, .resumed):
-            endFault(at: instant)
+            beginCatchUps(at: instant)
         case .cut(let links):
-            if isCut && links.isEmpty { endFault(at: instant) }
+            let hasHealed = isCut && links.isEmpty
+            if hasHealed { beginCatchUps(at: instant) }
             isCut = !links.isEmpty
         default: break
         }
@@ -110,12 +133,14 @@ struct GroupMeasurements: Sendable {
         if let latency { groups[group].latencies.record(latency) }
 
         // If the group is catching up and had missed this value, it now lacks one copy fewer.
-        guard let wait = waits[group], let acceptedAt = spreads[value.index].acceptedAt,
-            acceptedAt + gracePeriod <= wait.start
+        guard let catchUp = catchUps[group], let acceptedAt = spreads[value.index].acceptedAt
         else { return }
-        waits[group]?.lackCount -= 1
-        let wasLastLack = wait.lackCount == 1
-        if wasLastLack { endWait(of: group, at: instant) }
+        let wasMissed = acceptedAt + gracePeriod <= catchUp.start
+        guard wasMissed else { return }
+
+        let remainingCount = catchUp.copyCount - 1
+        catchUps[group]?.copyCount = remainingCount
+        if remainingCount == 0 { endCatchUp(of: group, at: instant) }
     }
 
     // MARK: Faults
@@ -129,6 +154,7 @@ struct GroupMeasurements: Sendable {
             hasCrash[division.group(of: node)] = true
         }
 
+        // The crashed nodes no longer count, neither as holders nor as nodes that need a value.
         for value in spreads.indices where !spreads[value].isComplete {
             let crashedHolders = measurements.ledger.holders(of: ValueID(value)).intersection(nodes)
             for node in crashedHolders {
@@ -137,92 +163,99 @@ struct GroupMeasurements: Sendable {
             for group in groups.indices where hasCrash[group] {
                 let liveCount = liveCounts[group]
                 let latency = spreads.update(value) {
-                    $0.complete(in: group, of: liveCount, at: instant)
+                    $0.markIfComplete(in: group, of: liveCount, at: instant)
                 }
                 if let latency { groups[group].latencies.record(latency) }
             }
         }
 
         // A crash cancels the catch-up of its group.
-        for group in groups.indices where hasCrash[group] { waits[group] = nil }
+        for group in groups.indices where hasCrash[group] { catchUps[group] = nil }
     }
 
-    /// Starts the catch-up of each group that has missed values.
-    private mutating func endFault(at instant: Instant) {
-        for (group, missed) in missed(acceptedBy: instant - gracePeriod).enumerated() {
-            guard missed.lackCount > 0 else { continue }
-            waits[group] = Wait(start: instant, lackCount: missed.lackCount)
-            groups[group].missedCount = max(groups[group].missedCount, missed.valueCount)
+    /// Starts the catch-up of each group that has missed values, because a fault has ended.
+    private mutating func beginCatchUps(at instant: Instant) {
+        let missed = shortfalls(ofValuesAcceptedBy: instant - gracePeriod)
+        for (group, shortfall) in missed.enumerated() {
+            guard shortfall.copyCount > 0 else { continue }
+            catchUps[group] = CatchUp(start: instant, copyCount: shortfall.copyCount)
+            groups[group].missedCount = max(groups[group].missedCount, shortfall.valueCount)
         }
     }
 
-    private mutating func endWait(of group: Int, at instant: Instant) {
-        guard let wait = waits[group] else { return }
-        groups[group].longestWait = max(groups[group].longestWait ?? .zero, instant - wait.start)
-        waits[group] = nil
+    private mutating func endCatchUp(of group: Int, at instant: Instant) {
+        guard let catchUp = catchUps[group] else { return }
+        groups[group].longestWait = max(groups[group].longestWait ?? .zero, instant - catchUp.start)
+        catchUps[group] = nil
     }
 
-    /// Returns for each group the number of values accepted by `instant` that some live node of it
-    /// lacks, and the sum of these numbers over its nodes. O(values x nodes).
-    private func missed(
-        acceptedBy instant: Instant
-    ) -> [(valueCount: Int, lackCount: Int)] {
-        var missed = Array(repeating: (valueCount: 0, lackCount: 0), count: groups.count)
+    /// Returns the shortfall of each group, among the values that were accepted by `instant`.
+    /// O(values x nodes).
+    private func shortfalls(ofValuesAcceptedBy instant: Instant) -> [Shortfall] {
+        var shortfalls = Array(repeating: Shortfall(), count: groups.count)
 
         // The latest value counted for each group, so that a value counts once for all its nodes.
+        // It is -1 before the first.
         var lastValue = Array(repeating: -1, count: groups.count)
         for value in spreads.indices {
             guard let acceptedAt = spreads[value].acceptedAt, acceptedAt <= instant,
                 !measurements.ledger.isComplete(ValueID(value))
             else { continue }
             let holders = measurements.ledger.holders(of: ValueID(value))
-            for node in live.intersection(holders.complement(nodeCount: division.nodeCount)) {
+            let lacking = live.intersection(holders.complement(nodeCount: division.nodeCount))
+            for node in lacking {
                 let group = division.group(of: node)
-                missed[group].lackCount += 1
-                if lastValue[group] != value { missed[group].valueCount += 1 }
+                shortfalls[group].copyCount += 1
+                if lastValue[group] != value { shortfalls[group].valueCount += 1 }
                 lastValue[group] = value
             }
         }
-        return missed
+        return shortfalls
     }
 }
 
-/// The number of nodes in each group that hold a value.
+/// The progress of one value: the number of nodes in each group that hold it.
+///
+/// The value is *complete* in a group from the first moment at which all live nodes of the group
+/// hold it. After that, its holders in the group are no longer counted.
 private struct GroupSpread: Sendable {
-    private static let completeCount: Int32 = -1
+    /// The mark that replaces the count of a group in which the value is complete.
+    private static let completeMark: Int32 = -1
 
     /// The time at which a node accepted the value from a client; nil before.
     var acceptedAt: Instant?
-    /// The holders in each group, or `completeCount` once all live nodes of the group have held the
-    /// value; empty once that is so in all groups.
+    /// Entry i is the number of holders in group i, or `completeMark`. The array is emptied once
+    /// the value is complete in all groups.
     private var holderCounts: [Int32]
 
     init(groupCount: Int) { holderCounts = Array(repeating: 0, count: groupCount) }
 
-    /// True if each group has had a moment at which all its live nodes held the value.
+    /// True if the value is complete in all groups.
     var isComplete: Bool { holderCounts.isEmpty }
 
     /// Adds a holder in `group`, which has `liveCount` live nodes. Returns the time since the value
     /// was accepted if all of them now hold it for the first time.
     mutating func learn(in group: Int, of liveCount: Int32, at instant: Instant) -> TimeSpan? {
-        guard !isComplete, holderCounts[group] != Self.completeCount else { return nil }
+        guard !isComplete, holderCounts[group] != Self.completeMark else { return nil }
         holderCounts[group] += 1
-        return complete(in: group, of: liveCount, at: instant)
+        return markIfComplete(in: group, of: liveCount, at: instant)
     }
 
     /// Removes a holder in `group`.
     mutating func forget(in group: Int) {
-        guard !isComplete, holderCounts[group] != Self.completeCount else { return }
+        guard !isComplete, holderCounts[group] != Self.completeMark else { return }
         holderCounts[group] -= 1
     }
 
-    /// Returns the time since acceptance if all `liveCount` nodes of `group` hold the value for the
-    /// first time.
-    mutating func complete(in group: Int, of liveCount: Int32, at instant: Instant) -> TimeSpan? {
+    /// Marks the value as complete in `group` if all its `liveCount` nodes now hold it, and returns
+    /// the time since acceptance. Returns nil if it is not complete there, or was so already.
+    mutating func markIfComplete(in group: Int, of liveCount: Int32, at instant: Instant)
+        -> TimeSpan?
+    {
         guard !isComplete, liveCount > 0, holderCounts[group] == liveCount, let acceptedAt
         else { return nil }
-        holderCounts[group] = Self.completeCount
-        if holderCounts.allSatisfy({ $0 == Self.completeCount }) { holderCounts = [] }
+        holderCounts[group] = Self.completeMark
+        if holderCounts.allSatisfy({ $0 == Self.completeMark }) { holderCounts = [] }
         return instant - acceptedAt
     }
 }

@@ -1,16 +1,18 @@
-/// The results of a run for each group of its latency map, such as a data centre.
-/// `GroupMeasurements` computes them.
+/// The results of a run for each group of nodes, such as a data centre. The groups come from the
+/// run's *latency map*, which gives the latencies between them. `GroupMeasurements` computes the
+/// results.
 package struct GroupReport: Sendable {
     /// The results of one group.
     package struct Group: Sendable {
         package let name: String
         package let nodeCount: Int
         /// The times from accepting a value, at any node, until all live nodes of the group held it
-        /// for the first time. Values that never got that far are left out.
+        /// for the first time. Values that never got that far are left out. The quantiles are
+        /// precise to about 0.1 % (1 in 2^10).
         package internal(set) var latencies = LatencyHistogram(precision: 10)
         /// The number of values that the group had missed when a fault ended; the maximum if there
-        /// were several faults. Only values at least a second old count, since newer values may
-        /// have been in flight.
+        /// were several faults. A value counts only from an age of one second plus the batch
+        /// interval, since a younger value may still have been on its way.
         package internal(set) var missedCount = 0
         /// The longest catch-up time: from the end of a fault until the group had all the values
         /// that it had missed. Nil if it never missed any, or never caught up.
@@ -27,7 +29,8 @@ package struct GroupReport: Sendable {
 
     /// The groups in the order of the latency map.
     package let groups: [Group]
-    /// The messages from group a to group b at a * groups.count + b.
+    /// A square table, row by row: entry `a * groups.count + b` holds the messages from group a to
+    /// group b.
     private let traffic: [Traffic]
     /// True if the nodes are split evenly among the groups, in order.
     package let sharesNodesEvenly: Bool

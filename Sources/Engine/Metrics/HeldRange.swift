@@ -4,7 +4,8 @@ package struct HeldRange: Hashable, Sendable {
     /// The numbers of the values.
     package var values: ClosedRange<Int>
     package let holders: NodeSet
-    /// The holders that are known only from messages, as in `ValueSpread`.
+    /// The holders that are only presumed to have the values: their messages suggest it, but no
+    /// read has confirmed it. Always empty for simulated nodes.
     package let presumedHolders: NodeSet
 
     package init(values: ClosedRange<Int>, holders: NodeSet, presumedHolders: NodeSet = NodeSet()) {

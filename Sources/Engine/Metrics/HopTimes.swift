@@ -1,5 +1,5 @@
-/// The parts of a hop, from the time at which a node learned a value until the next node did. The
-/// `explain` command and the dashboard show them for the path of a value.
+/// The parts of a *hop*: the time from when one node learned a value until the next node learned it
+/// from that node. The `explain` command and the dashboard show them for the path of a value.
 ///
 ///     knownAt               sentAt                          arrivedAt
 ///        ├ validation ┼ waiting ┼ queue ┼ upload ┼ flight ┼ pause ┤
@@ -10,49 +10,74 @@ package struct HopTimes: Hashable, Sendable {
         case validation
         /// The sender keeps the value, for example until a batch or a request.
         case waiting
-        /// The message waits in the sender's uplink.
+        /// The message waits behind others, because its sender's bandwidth is limited.
         case queue
-        /// The sender transmits it.
+        /// The sender transmits the message.
         case upload
-        /// It crosses the link, and waits in its receiver's inbox.
+        /// The message crosses the link, and waits in its receiver's inbox.
         case flight
-        /// It waits for a paused receiver.
+        /// The message waits for a paused receiver.
         case pause
     }
 
-    /// The time of each part, in the order of the cases.
-    private var spans: [TimeSpan]
+    // The time of each part.
+    private var validation = TimeSpan.zero
+    private var waiting = TimeSpan.zero
+    private var queue = TimeSpan.zero
+    private var upload = TimeSpan.zero
+    private var flight = TimeSpan.zero
+    private var pause = TimeSpan.zero
 
     /// Splits a hop. `validationTime` is that of the sender, which is zero for a value's origin.
+    ///
+    /// All time after the upload counts as flight. Call `countPause` to split off a pause.
     package init(
         knownAt: Instant, sentAt: Instant, arrivedAt: Instant, transmission: Transmission,
         validationTime: TimeSpan
     ) {
-        let validation = min(validationTime, sentAt - knownAt)
-        let waiting = sentAt - knownAt - validation
-        let flight = max(.zero, arrivedAt - sentAt - transmission.total)
-        let pause = TimeSpan.zero
-        spans = [validation, waiting, transmission.queue, transmission.upload, flight, pause]
-    }
-
-    /// Counts the flight beyond the link's `latency` as a pause, for a message that arrived when
-    /// its receiver resumed.
-    package mutating func countPause(beyond latency: TimeSpan) {
-        let flight = min(latency, self[.flight])
-        let pause = self[.flight] - flight
-        // The flight and the pause are the last two parts.
-        spans.replaceSubrange((spans.count - 2)..., with: [flight, pause])
+        let timeBeforeSending = sentAt - knownAt
+        validation = min(validationTime, timeBeforeSending)
+        waiting = timeBeforeSending - validation
+        queue = transmission.queue
+        upload = transmission.upload
+        flight = max(.zero, arrivedAt - sentAt - transmission.total)
     }
 
     /// Creates the sums of the parts of `hops`.
     package init(sumOf hops: [HopTimes]) {
-        spans = Part.allCases.indices.map { index in hops.reduce(.zero) { $0 + $1.spans[index] } }
+        for hop in hops {
+            validation = validation + hop.validation
+            waiting = waiting + hop.waiting
+            queue = queue + hop.queue
+            upload = upload + hop.upload
+            flight = flight + hop.flight
+            pause = pause + hop.pause
+        }
     }
 
-    package var total: TimeSpan { spans.reduce(.zero, +) }
+    /// Counts the flight beyond the link's `latency` as a pause. Use it for a message that arrived
+    /// only when its paused receiver resumed.
+    package mutating func countPause(beyond latency: TimeSpan) {
+        let actualFlight = min(latency, flight)
+        pause = flight - actualFlight
+        flight = actualFlight
+    }
+
+    /// The time of the whole hop.
+    package var total: TimeSpan { Part.allCases.reduce(.zero) { sum, part in sum + self[part] } }
 
     /// All parts with their times, in order.
-    package var parts: [(part: Part, span: TimeSpan)] { Array(zip(Part.allCases, spans)) }
+    package var parts: [(part: Part, span: TimeSpan)] { Part.allCases.map { ($0, self[$0]) } }
 
-    package subscript(part: Part) -> TimeSpan { parts.first { $0.part == part }?.span ?? .zero }
+    /// The time of one part.
+    package subscript(part: Part) -> TimeSpan {
+        switch part {
+        case .validation: validation
+        case .waiting: waiting
+        case .queue: queue
+        case .upload: upload
+        case .flight: flight
+        case .pause: pause
+        }
+    }
 }

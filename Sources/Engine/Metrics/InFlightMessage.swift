@@ -33,7 +33,8 @@ public struct InFlightMessage: Hashable, Sendable {
     public var arrivesAt: Instant
     /// The outcome for the message if the active faults last.
     public var fate: Fate
-    /// The time for which it waits in its sender's uplink.
+    /// The time for which the message waits in its sender's *uplink*, the queue of outgoing
+    /// messages under a bandwidth limit.
     package var queuingDelay = TimeSpan.zero
 
     /// Creates a message in flight; by default it will arrive.
@@ -44,7 +45,8 @@ public struct InFlightMessage: Hashable, Sendable {
         self.fate = fate
     }
 
-    // These properties bypass key paths, which would dominate the time to draw many messages.
+    // The subscript below would provide the next five properties too, but through key paths. Those
+    // are so slow that they would dominate the time to draw many messages.
 
     /// The number of messages sent before it in the run.
     public var number: Int { message.number }
@@ -70,12 +72,12 @@ public struct InFlightMessage: Hashable, Sendable {
     /// The time at which its first byte leaves the sender.
     package var departure: Instant { message.sentAt + queuingDelay }
 
-    /// Returns the share of the message's latency that is over at `now`, 0...1. It is 0 while the
-    /// message waits in its sender's uplink.
+    /// Returns the share of the flight, from `departure` to arrival, that is over at `now`, 0...1.
+    /// It is 0 while the message waits in the uplink, and 1 if the flight takes no time.
     public func progress(at now: Instant) -> Double {
-        let whole = (arrivesAt - departure).inSeconds
-        guard whole > 0 else { return 1 }
-        return min(1, max(0, (now - departure).inSeconds / whole))
+        let flightSeconds = (arrivesAt - departure).inSeconds
+        guard flightSeconds > 0 else { return 1 }
+        return min(1, max(0, (now - departure).inSeconds / flightSeconds))
     }
 }
 

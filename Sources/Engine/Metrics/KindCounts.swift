@@ -2,9 +2,10 @@
 /// `byKind` gives the finished list.
 ///
 /// The kind of a message is its *verb* in lower case: the name of a protocol's own message, such as
-/// Plumtree's `graft`. Without a verb, the kind is `push` if the message spreads values, and
-/// otherwise `anti-entropy`.
+/// Plumtree's `graft`. Without a verb, the kind is `push` if the message belongs to
+/// dissemination, and otherwise `anti-entropy`.
 package struct KindCounts: Hashable, Sendable {
+    /// The counts of one kind.
     package struct Entry: Hashable, Sendable {
         package let kind: String
         package fileprivate(set) var messageCount = 0
@@ -27,12 +28,15 @@ package struct KindCounts: Hashable, Sendable {
     package static let push = "push"
     package static let antiEntropy = "anti-entropy"
 
-    /// The counts by verb, in the order of their first messages. Pushes without a verb are the rest
-    /// of the traffic, so that counting them costs nothing.
+    /// The counts so far, in the order of their first messages. Here, the `kind` of an entry is
+    /// `anti-entropy` or a verb as it was sent, which need not be in lower case.
+    ///
+    /// Pushes without a verb have no entry, so that sending them costs no time here. `byKind`
+    /// computes their counts by subtracting the entries from the totals.
     fileprivate var entries: [Entry] = []
     /// The index in `entries` of the latest verb, which saves a search if the verb repeats. It is
     /// only a cache, so equality and hashing ignore it.
-    private var latest = 0
+    private var latestIndex = 0
 
     package static func == (left: Self, right: Self) -> Bool { left.entries == right.entries }
 
@@ -42,19 +46,22 @@ package struct KindCounts: Hashable, Sendable {
     @inline(__always)
     mutating func count(_ content: Message.Content, bytes: Int) {
         if !content.controlMessages.isEmpty {
-            count(content.controlMessages[0].verb, bytes: bytes)
+            // A message with several verbs counts under the first.
+            add(kind: content.controlMessages[0].verb, bytes: bytes)
         } else if content.kind != .dissemination {
-            count(Self.antiEntropy, bytes: bytes)
+            add(kind: Self.antiEntropy, bytes: bytes)
         }
     }
 
-    private mutating func count(_ verb: String, bytes: Int) {
-        if entries.isEmpty || entries[latest].kind != verb {
-            latest = entries.firstIndex { $0.kind == verb } ?? entries.count
-            if latest == entries.count { entries.append(Entry(kind: verb)) }
+    /// Adds one message to the entry of `kind`, which it creates if necessary.
+    private mutating func add(kind: String, bytes: Int) {
+        if entries.isEmpty || entries[latestIndex].kind != kind {
+            latestIndex = entries.firstIndex { $0.kind == kind } ?? entries.count
+            let isNewKind = latestIndex == entries.count
+            if isNewKind { entries.append(Entry(kind: kind)) }
         }
-        entries[latest].messageCount += 1
-        entries[latest].byteCount += bytes
+        entries[latestIndex].messageCount += 1
+        entries[latestIndex].byteCount += bytes
     }
 
     /// Subtracts the counts of `part`. Each verb of `part` must also occur in these counts.
@@ -68,7 +75,8 @@ package struct KindCounts: Hashable, Sendable {
 }
 
 extension TrafficCounts {
-    /// The messages that have neither arrived nor been dropped.
+    /// The messages between nodes ("servers"), including duplicates, that have neither arrived nor
+    /// been dropped.
     var inFlightCount: Int {
         serverSendCount + duplicateCount - serverReceiveCount - cutCount - lostCount - downCount
     }
@@ -87,7 +95,8 @@ extension TrafficCounts {
         for entry in kinds.entries {
             let kind = entry.kind.lowercased()
             let index = all.firstIndex { $0.kind == kind } ?? all.count
-            if index == all.count { all.append(KindCounts.Entry(kind: kind)) }
+            let isNewKind = index == all.count
+            if isNewKind { all.append(KindCounts.Entry(kind: kind)) }
             all[index].messageCount += entry.messageCount
             all[index].byteCount += entry.byteCount
         }

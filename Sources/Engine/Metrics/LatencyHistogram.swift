@@ -3,8 +3,8 @@
 ///
 /// Every power of two is divided into the same number of buckets, 128 by default. Latencies below
 /// 256 us then have buckets of one microsecond. A bucket is represented by the mean of its
-/// latencies, so equal latencies are reported exactly, as are the minimum and maximum. The design
-/// follows HdrHistogram (Tene).
+/// latencies, which is exact if they are all equal. The minimum and the maximum are always exact.
+/// The design follows HdrHistogram (Tene).
 ///
 ///     latency in us    0..<256    256..<512    512..<1024
 ///     bucket width     1          2            4
@@ -32,8 +32,11 @@ public struct LatencyHistogram: Hashable, Sendable {
     private static let exactLimit = 4_096
 
     private var buckets: [Bucket] = []
-    /// All latencies, ascending, while the quantiles are exact; otherwise nil.
-    private var sorted: [TimeSpan]?
+    /// All latencies, ascending. Nil if the histogram is not exact, or is no longer exact because
+    /// it has more than `exactLimit` latencies.
+    private var exactLatencies: [TimeSpan]?
+    /// True while the quantiles come from `exactLatencies`.
+    private var isExact: Bool { exactLatencies != nil }
     /// The number of latencies recorded.
     public private(set) var count = 0
     /// The smallest latency recorded; nil if there is none.
@@ -45,7 +48,7 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// 2^`precision`.
     ///
     /// `precision` is in 1...20. With 13, whole milliseconds below 8 s are exact, and a histogram
-    /// of such latencies takes three megabytes.
+    /// of such latencies takes up to three megabytes.
     public init(precision: Int = 7) {
         precondition(
             (1...20).contains(precision),
@@ -53,20 +56,21 @@ public struct LatencyHistogram: Hashable, Sendable {
         self.precision = precision
     }
 
-    /// Creates an empty histogram. If `isExact`, its quantiles equal those of a report for the
-    /// first 4,096 latencies.
+    /// Creates an empty histogram. If `isExact`, its quantiles have no error as long as it has at
+    /// most `exactLimit` latencies.
     init(isExact: Bool) {
         self.init()
-        sorted = isExact ? [] : nil
+        exactLatencies = isExact ? [] : nil
     }
 
     /// Adds a latency; 0 or more.
     public mutating func record(_ latency: TimeSpan) {
         record(latency, count: 1)
-        if sorted != nil { insertIntoSorted(latency) }
+        if isExact { insertExactLatency(latency) }
     }
 
-    /// Adds a latency several times to a histogram that is not exact.
+    /// Adds a latency `repeats` times. It does not update `exactLatencies`, so on its own it suits
+    /// only a histogram that is not exact.
     @inline(__always)
     mutating func record(_ latency: TimeSpan, count repeats: Int) {
         precondition(latency >= .zero, "a latency must be 0 or more, not \(latency)")
@@ -86,12 +90,14 @@ public struct LatencyHistogram: Hashable, Sendable {
     /// Returns the latencies of both histograms, which must have the same precision. The sum of two
     /// histograms that are not empty is not exact.
     func adding(_ other: LatencyHistogram) -> LatencyHistogram {
+        // Only an empty histogram lacks a minimum and a maximum.
         guard let minimum, let maximum else { return other }
 
-        // Add the shorter list of buckets to the longer.
+        // The loop below adds these buckets to those of `other`, which must have at least as many.
+        // If it has fewer, swap the two roles.
         guard buckets.count <= other.buckets.count else { return other.adding(self) }
         var sum = other
-        sum.sorted = nil
+        sum.exactLatencies = nil
         for index in buckets.indices {
             sum.buckets[index].count += buckets[index].count
             sum.buckets[index].sum += buckets[index].sum
@@ -104,13 +110,15 @@ public struct LatencyHistogram: Hashable, Sendable {
 
     /// The exact mean; nil if the histogram is empty. O(buckets).
     package var meanMilliseconds: Double? {
-        count == 0 ? nil : buckets.reduce(0) { $0 + Double($1.sum) } / Double(count * 1_000)
+        guard count > 0 else { return nil }
+        let totalMicroseconds: Double = buckets.reduce(0) { $0 + Double($1.sum) }
+        return totalMicroseconds / Double(count * 1_000)
     }
 
-    /// Adds a latency to `sorted`, or gives that list up beyond `exactLimit`.
-    private mutating func insertIntoSorted(_ latency: TimeSpan) {
-        guard count <= Self.exactLimit, var kept = sorted.take() else {
-            sorted = nil
+    /// Adds a latency to `exactLatencies`, or gives that list up beyond `exactLimit`.
+    private mutating func insertExactLatency(_ latency: TimeSpan) {
+        guard count <= Self.exactLimit, var kept = exactLatencies.take() else {
+            exactLatencies = nil
             return
         }
 
@@ -122,11 +130,11 @@ public struct LatencyHistogram: Hashable, Sendable {
             if kept[middle] <= latency { low = middle + 1 } else { high = middle }
         }
         kept.insert(latency, at: low)
-        sorted = kept
+        exactLatencies = kept
     }
 
-    /// Returns the latency at `share` of the sorted list, by Maelstrom's rule: the element at index
-    /// min(n - 1, floor(n * share)).
+    /// Returns a quantile, such as the median for a `share` of 0.5. It follows the rule of the test
+    /// harness Maelstrom: of the n sorted latencies, take index min(n - 1, floor(n * share)).
     ///
     /// `share` is in 0...1. Returns nil if the histogram is empty. O(buckets).
     public func quantile(_ share: Double) -> TimeSpan? {
@@ -134,7 +142,7 @@ public struct LatencyHistogram: Hashable, Sendable {
             (0...1).contains(share), "the share of a quantile must be in 0...1, not \(share)")
         guard let minimum, let maximum else { return nil }
         let rank = min(count - 1, Int(Double(count) * share))
-        if let sorted { return sorted[rank] }
+        if let exactLatencies { return exactLatencies[rank] }
         if rank == 0 { return minimum }
         if rank == count - 1 { return maximum }
 
@@ -146,8 +154,8 @@ public struct LatencyHistogram: Hashable, Sendable {
         return maximum
     }
 
-    /// Returns the number of latencies in each of `barCount` bars, where `bar` returns the bar of
-    /// a latency, 0..<barCount. Each bucket is counted at its mean. O(buckets).
+    /// Returns the number of latencies in each bar of a chart. `bar` returns the index of the bar
+    /// for a latency, in 0..<barCount. Each bucket is counted at its mean. O(buckets).
     public func bars(count barCount: Int, of bar: (TimeSpan) -> Int) -> [Int] {
         var bars = [Int](repeating: 0, count: barCount)
         for bucket in buckets where bucket.count > 0 {
@@ -160,17 +168,22 @@ public struct LatencyHistogram: Hashable, Sendable {
     @inline(__always)
     private func bucket(of microseconds: Int) -> Int {
         // Below 2^(precision + 1), each microsecond has its own bucket.
-        guard (microseconds &>> precision) >= 2 else { return microseconds }
+        let hasOwnBucket = (microseconds &>> precision) < 2
+        if hasOwnBucket { return microseconds }
 
-        // Above, buckets are 2^exponent wide: only the highest precision + 1 bits count.
-        let exponent = Int.bitWidth - 1 - microseconds.leadingZeroBitCount - precision
-        return (exponent &<< precision) + (microseconds &>> exponent)
+        // Above, only the highest precision + 1 bits count, and the others are dropped. Each
+        // dropped bit stands for one more power of two, and so moves the index by 2^precision.
+        // For 1000 us at precision 7, two bits are dropped: the index is 2 * 128 + 1000 / 4 = 506.
+        let highestBit = Int.bitWidth - 1 - microseconds.leadingZeroBitCount
+        let droppedBitCount = highestBit - precision
+        return (droppedBitCount &<< precision) + (microseconds &>> droppedBitCount)
     }
 }
 
 extension LatencyHistogram {
-    /// Creates the histogram of whole milliseconds, precise enough for the challenges, in which a
-    /// maximum may be only a millisecond below its limit.
+    /// Creates a histogram of latencies in whole milliseconds, whose quantiles are exact below 8 s.
+    /// The challenges need that precision, because a latency may be only a millisecond below its
+    /// limit.
     public init(ofMilliseconds latencies: [Int]) {
         self.init(precision: 13)
         for latency in latencies { record(.milliseconds(Int64(latency))) }

@@ -2,7 +2,7 @@ extension GraphGenerator {
     /// Random points in the unit square, linked if they are within the radius of each other
     /// (Gilbert, "Random plane networks", 1961). A small radius leaves the graph disconnected.
     ///
-    /// Without a radius, its square is (log2 n + 2) / 2n, which connects most graphs of n nodes.
+    /// The default radius for n nodes is sqrt((log2 n + 2) / 2n), which connects most graphs.
     static let geometric = GraphGenerator(
         name: "geometric",
         synonyms: [
@@ -13,29 +13,31 @@ extension GraphGenerator {
         isRandom: true,
         largestNodeCount: { arguments in
             guard let radius = arguments.first else { return .max }
-            // Each of the n² ordered pairs is linked with about this probability.
+            // Two points are linked with about the probability that one lies in the circle around
+            // the other. So n nodes have about n² × `linkProbability` arcs; solve that for n.
             let linkProbability = min(1, Double.pi * radius * radius)
             return Int((Double(maxArcCount) / linkProbability).squareRoot())
         },
         generate: { nodeCount, arguments, random in
             let radius = arguments.first ?? defaultRadius(nodeCount: nodeCount)
             let points = (0..<nodeCount).map { _ in
-                (x: random.integer(below: resolution), y: random.integer(below: resolution))
+                (x: random.integer(below: unitsPerSide), y: random.integer(below: unitsPerSide))
             }
 
-            var graph = link(points, within: Int(radius * Double(resolution)))
+            var graph = linkingNearPoints(points, within: Int(radius * Double(unitsPerSide)))
             graph.positions = points.map {
                 TopologyGraph.Position(
-                    x: Double($0.x) / Double(resolution), y: Double($0.y) / Double(resolution))
+                    x: Double($0.x) / Double(unitsPerSide), y: Double($0.y) / Double(unitsPerSide))
             }
             return graph
         })
 
-    /// The side of the square in whole units, in which distances are exact.
-    private static let resolution = 1_000_000
+    /// The side of the square in the units of the points. Their coordinates are whole numbers, so
+    /// that distances are compared without rounding.
+    private static let unitsPerSide = 1_000_000
 
     private static func defaultRadius(nodeCount: Int) -> Double {
-        // The number of binary digits stands for log2 n.
+        // The number of binary digits of n approximates log2 n.
         let bitCount = Int.bitWidth - nodeCount.leadingZeroBitCount
         return (Double(bitCount + 2) / Double(2 * nodeCount)).squareRoot()
     }
@@ -44,23 +46,27 @@ extension GraphGenerator {
     ///
     /// To avoid comparing all pairs, it divides the square into cells that are at least `radius`
     /// wide. The neighbours of a point can then be only in its own cell and the eight around it.
-    private static func link(_ points: [(x: Int, y: Int)], within radius: Int) -> TopologyGraph {
-        let cellsPerSide = max(
-            1, min(resolution / radius, Overlay.gridSide(nodeCount: points.count)))
+    private static func linkingNearPoints(_ points: [(x: Int, y: Int)], within radius: Int)
+        -> TopologyGraph
+    {
+        // A tiny radius would allow far more cells than points, so use at most about one per point.
+        let sideForOneCellPerPoint = Overlay.gridSide(nodeCount: points.count)
+        let cellsPerSide = max(1, min(unitsPerSide / radius, sideForOneCellPerPoint))
+
         // The nodes so far in each cell, row by row. A node meets only earlier nodes, so each pair
         // is compared once.
         var cells = [[Int]](repeating: [], count: cellsPerSide * cellsPerSide)
         var builder = UndirectedGraph(nodeCount: points.count)
 
         for (node, point) in points.enumerated() {
-            let column = point.x * cellsPerSide / resolution
-            let row = point.y * cellsPerSide / resolution
+            let column = point.x * cellsPerSide / unitsPerSide
+            let row = point.y * cellsPerSide / unitsPerSide
             for nearRow in max(0, row - 1)...min(cellsPerSide - 1, row + 1) {
                 for nearColumn in max(0, column - 1)...min(cellsPerSide - 1, column + 1) {
                     for other in cells[nearRow * cellsPerSide + nearColumn] {
-                        let x = points[other].x - point.x
-                        let y = points[other].y - point.y
-                        let squaredDistance: Int = x * x + y * y
+                        let dx = points[other].x - point.x
+                        let dy = points[other].y - point.y
+                        let squaredDistance: Int = dx * dx + dy * dy
                         if squaredDistance <= radius * radius { builder.link(node, other) }
                     }
                 }

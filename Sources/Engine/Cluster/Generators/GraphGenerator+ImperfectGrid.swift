@@ -20,15 +20,17 @@ extension GraphGenerator {
     private static func imperfect(
         _ lattice: Overlay, name: String, synonyms: [String]
     ) -> GraphGenerator {
-        // Only a square lattice keeps its layout in the drawing. Random links would hide a line.
+        // A square lattice is still drawn in rows and columns. Any other lattice is drawn freely,
+        // which means that its layout follows from its links.
         let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in
             var builder = UndirectedGraph(neighbors: lattice.neighbors(nodeCount: nodeCount))
             var unpaired = Array(0..<nodeCount)
             random.shuffle(&unpaired)
+
             while let node = unpaired.popLast() {
-                // A node has at most six neighbours, so the search ends within seven steps.
+                // The search is short: it skips only the node's neighbours, which are at most six.
                 if let partnerIndex = unpaired.lastIndex(where: { builder.canLink(node, $0) }) {
                     builder.link(node, unpaired.remove(at: partnerIndex))
                 }

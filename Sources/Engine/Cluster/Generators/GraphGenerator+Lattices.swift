@@ -10,9 +10,13 @@ extension GraphGenerator {
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
             let column = node % side
+            let firstInRow = node - column
+            let firstInColumn = column
             let endsRow = column == side - 1 || node == nodeCount - 1
-            let right = endsRow ? node - column : node + 1
-            let below = node + side < nodeCount ? node + side : column
+            let endsColumn = node + side >= nodeCount
+
+            let right = endsRow ? firstInRow : node + 1
+            let below = endsColumn ? firstInColumn : node + side
             builder.linkIfPossible(node, right)
             builder.linkIfPossible(node, below)
         }
@@ -37,14 +41,16 @@ extension GraphGenerator {
 
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
-            // The step is the distance to the next node in the row, in the column, and across
-            // layers.
+            // Three lines run through a node: along its row, along its column, and across the
+            // layers. On these lines, the node numbers grow in steps of 1, side and side².
             for step in [1, side, side * side] {
-                let position = (node / step) % side
-                if position < side - 1 && node + step < nodeCount {
+                let positionInLine = (node / step) % side
+                let hasNextInLine = positionInLine < side - 1 && node + step < nodeCount
+                if hasNextInLine {
                     builder.linkIfPossible(node, node + step)
                 } else if wraps {
-                    builder.linkIfPossible(node, node - position * step)
+                    let firstInLine = node - positionInLine * step
+                    builder.linkIfPossible(node, firstInLine)
                 }
             }
         }
@@ -66,9 +72,10 @@ extension GraphGenerator {
             let (row, column) = node.quotientAndRemainder(dividingBy: side)
             if column > 0 { builder.link(node - 1, node) }
 
-            // A node that is alone in the last row would otherwise have no link.
-            let isAlone = column == 0 && node == nodeCount - 1
-            let linksUpwards = (row + column) % 2 == 1 || isAlone
+            // Every second node links upwards, in the pattern of a chessboard. So does a node that
+            // is alone in the last row, because it would otherwise have no link.
+            let isAloneInRow = column == 0 && node == nodeCount - 1
+            let linksUpwards = (row + column) % 2 == 1 || isAloneInRow
             if row > 0 && linksUpwards { builder.link(node - side, node) }
         }
         return builder.graph

@@ -1,46 +1,52 @@
 extension GraphGenerator {
-    /// A random graph in which every node has the same degree, or is linked to all others if there
-    /// are too few. If the degree and the number of nodes are both odd, the last node has one link
-    /// less.
+    /// A random graph in which every node has the same number of links, its *degree*. If there are
+    /// too few nodes for that degree, each is linked to all others. If the degree and the number of
+    /// nodes are both odd, the last node has one link less.
     static let randomRegular = GraphGenerator(
         name: "random-regular", synonyms: ["regular", "random", "expander"],
         parameters: [Parameter(name: "degree", defaultValue: 4, range: 2...100)], isRandom: true,
-        largestNodeCount: { arguments in maxArcCount / Int(arguments[0]) },
+        largestNodeCount: { arguments in
+            let degree = Int(arguments[0])
+            return maxArcCount / degree
+        },
         generate: { nodeCount, arguments, random in
             let degree = min(Int(arguments[0]), nodeCount - 1)
             var degrees = [Int](repeating: degree, count: nodeCount)
             // Each link has two ends, so the sum of the degrees must be even.
-            degrees[nodeCount - 1] -= (degree * nodeCount) % 2
+            let isSumOdd = !(degree * nodeCount).isMultiple(of: 2)
+            if isSumOdd { degrees[nodeCount - 1] -= 1 }
 
             let isDense = 2 * degree >= nodeCount
-            guard isDense else { return graph(withDegrees: degrees, &random).graph }
+            guard isDense else { return draw(withDegrees: degrees, &random).graph }
 
-            // A dense graph has little room for the switches of `addLinkBySwitching`. So its
-            // complement is drawn, and the nodes are linked where the complement has no link.
-            let complement = graph(withDegrees: degrees.map { nodeCount - 1 - $0 }, &random)
+            // In a dense graph, `addLinkBySwitching` finds few nodes that it can still link. So
+            // draw the complement, which is sparse, and link the nodes that have no link there.
+            let complement = draw(withDegrees: degrees.map { nodeCount - 1 - $0 }, &random)
             return TopologyGraph(
                 neighbors: degrees.indices.map { node in
                     degrees.indices.filter { complement.canLink(node, $0) }.map(NodeID.init)
                 })
         })
 
-    /// The number of random links that are tried for one switch.
+    /// The number of random links that `addLinkBySwitching` tries before it gives up.
     private static let maxSwitchAttemptCount = 200
 
     /// Returns a random graph in which node i has `degrees[i]` links, trying until it finds one.
-    private static func graph(
+    private static func draw(
         withDegrees degrees: [Int], _ random: inout RandomStream
     ) -> UndirectedGraph {
         while true {
-            if let builder = pairing(degrees, &random) { return builder }
+            if let builder = pairLinkEnds(degrees, &random) { return builder }
         }
     }
 
     /// Returns a graph with these degrees by the configuration model (Bollobás, 1980): the ends of
     /// all links are paired at random. A pair that would be a self-loop or a parallel link is
-    /// switched with a random link. Returns nil if no switch is found, as in some tiny graphs.
-    private static func pairing(_ degrees: [Int], _ random: inout RandomStream) -> UndirectedGraph?
+    /// repaired by `addLinkBySwitching`. Returns nil if that fails, as it can in a tiny graph.
+    private static func pairLinkEnds(_ degrees: [Int], _ random: inout RandomStream)
+        -> UndirectedGraph?
     {
+        // List each node once per link that it needs. After the shuffle, take the list in pairs.
         var ends: [Int] = []
         for (node, degree) in degrees.enumerated() { ends += repeatElement(node, count: degree) }
         random.shuffle(&ends)
@@ -73,6 +79,7 @@ extension GraphGenerator {
         _ one: Int, _ other: Int, in builder: inout UndirectedGraph, _ random: inout RandomStream
     ) -> Bool {
         for _ in 0..<maxSwitchAttemptCount {
+            // Draw a link: a random node, and one of its neighbours.
             let third = random.integer(below: builder.neighbors.count)
             let degree = builder.neighbors[third].count
             guard degree > 0 else { continue }

@@ -6,16 +6,21 @@ extension GraphGenerator {
         name: "scale-free",
         synonyms: ["barabasialbert", "preferentialattachment", "powerlaw"],
         parameters: [Parameter(name: "links", defaultValue: 2, range: 1...50)], isRandom: true,
-        largestNodeCount: { arguments in maxArcCount / (2 * Int(arguments[0])) },
+        largestNodeCount: { arguments in
+            let linksPerNode = Int(arguments[0])
+            let arcsPerNode = 2 * linksPerNode
+            return maxArcCount / arcsPerNode
+        },
         generate: { nodeCount, arguments, random in
             let linksPerNode = Int(arguments[0])
             var builder = UndirectedGraph(nodeCount: nodeCount)
-            // Both ends of every link, so that a uniform draw favours nodes by their degree.
+            // Both ends of every link so far. A node occurs here once for each of its links, so a
+            // uniform draw from this list picks nodes in proportion to their degrees.
             var ends: [NodeID] = []
 
             for node in 0..<nodeCount {
                 if node <= linksPerNode {
-                    // There is no choice yet: the node needs all earlier nodes.
+                    // There are at most `linksPerNode` earlier nodes, so link to all of them.
                     for earlier in 0..<node { builder.linkIfPossible(node, earlier) }
                 } else {
                     // A node that is drawn twice adds no link, so another is drawn.

@@ -8,10 +8,14 @@ extension GraphGenerator {
             Parameter(name: "degree", defaultValue: 4, range: 2...100, step: 2),
             Parameter(name: "probability", defaultValue: 0.1, range: 0...1, step: nil),
         ], isRandom: true, outline: .circle,
-        largestNodeCount: { arguments in maxArcCount / Int(arguments[0]) },
+        largestNodeCount: { arguments in
+            let degree = Int(arguments[0])
+            return maxArcCount / degree
+        },
         generate: { nodeCount, arguments, random in
             let degree = Int(arguments[0])
-            let distances = 1...degree / 2
+            // Half of a node's neighbours are on each side of it.
+            let distances = 1...(degree / 2)
 
             // Link each node to the next nodes around the ring. The previous nodes link to it.
             var builder = UndirectedGraph(nodeCount: nodeCount)
@@ -20,22 +24,25 @@ extension GraphGenerator {
                     builder.linkIfPossible(node, (node + distance) % nodeCount)
                 }
             }
+
+            // If every node is linked to all others, no link can move.
             let isComplete = nodeCount <= degree + 1
             if isComplete { return builder.graph }
 
             // Rewire the links, the shortest first.
-            let rewiring = Probability(arguments[1])
+            let rewiringProbability = Probability(arguments[1])
             for distance in distances {
                 for node in 0..<nodeCount {
-                    guard rewiring.happens(using: &random) else { continue }
+                    guard rewiringProbability.happens(using: &random) else { continue }
                     let isLinkedToAll = builder.neighbors[node].count >= nodeCount - 1
                     if isLinkedToAll { continue }
 
                     // Draw until the target is neither the node itself nor one of its neighbours.
-                    var target = node
-                    while !builder.canLink(node, target) {
+                    var target: Int
+                    repeat {
                         target = random.integer(below: nodeCount)
-                    }
+                    } while !builder.canLink(node, target)
+
                     builder.unlink(node, (node + distance) % nodeCount)
                     builder.link(node, target)
                 }

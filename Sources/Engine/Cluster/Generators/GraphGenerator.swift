@@ -5,8 +5,9 @@ import Text
 /// Users write the name of a generator with its arguments, as in `small-world:4:0.1`. That makes an
 /// `Overlay`, which calls `generate` when it needs the links for some number of nodes.
 ///
-/// To add one, define it in a file of its own and list it in `all`. A generator serves any number
-/// of nodes, takes time linear in the number of links, and is the same on every platform.
+/// To add one, define it in a file of its own and list it in `all`. A generator must serve any
+/// number of nodes up to its `largestNodeCount`, and give the same graph on every platform. Its
+/// time should grow in proportion to the number of links.
 ///
 /// A random graph that turns out to be disconnected is not drawn again. Redrawing would change the
 /// random model, and might never end.
@@ -17,13 +18,15 @@ package struct GraphGenerator: Hashable, Sendable {
         /// The value if none is given; nil if the generator chooses one for the number of nodes.
         let defaultValue: Double?
         let range: ClosedRange<Double>
-        /// The number of which a value must be a multiple; nil if fractions are accepted too.
+        /// The number of which a value must be a multiple: 1 for whole numbers, and 2 for even
+        /// numbers. Nil if fractions are accepted too.
         var step: Int? = 1
 
         func accepts(_ value: Double) -> Bool {
             guard range.contains(value) else { return false }
             guard let step else { return true }
-            return Int(exactly: value)?.isMultiple(of: step) ?? false
+            guard let wholeValue = Int(exactly: value) else { return false }
+            return wholeValue.isMultiple(of: step)
         }
 
         /// The values that are accepted, in words, such as "an even number from 2 to 100".
@@ -54,8 +57,8 @@ package struct GraphGenerator: Hashable, Sendable {
     var outline = Overlay.Outline.free
     /// Returns the largest number of nodes, so that the links fit into memory.
     var largestNodeCount: @Sendable (_ arguments: [Double]) -> Int = { _ in .max }
-    /// Returns the graph. `arguments` has a value for each parameter, in order, except for one that
-    /// was not given and has no default.
+    /// Returns the graph. `arguments` has a value for each parameter, in order. A parameter
+    /// without a default, such as the radius of `geometric`, is missing unless the user gave it.
     let generate:
         @Sendable (_ nodeCount: Int, _ arguments: [Double], inout RandomStream) -> TopologyGraph
 
@@ -64,7 +67,8 @@ package struct GraphGenerator: Hashable, Sendable {
         torus, grid3D, hypercube, imperfectGrid, randomRegular, smallWorld, scaleFree, geometric,
     ]
 
-    /// The other lattices of course assignments, which are chosen only by name.
+    /// Further lattices, known from course assignments. Users can choose them by name, but the
+    /// dashboard does not step through them.
     package static let variants = [
         torus3D, honeycomb, imperfectLine, imperfectGrid3D, imperfectHoneycomb,
     ]
@@ -79,6 +83,7 @@ package struct GraphGenerator: Hashable, Sendable {
         return (all + variants).first { $0.name.nameKey == key || $0.synonyms.contains(key) }
     }
 
+    /// Compares generators by name, since their closures cannot be compared.
     package static func == (left: Self, right: Self) -> Bool { left.name == right.name }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
