@@ -7,9 +7,11 @@ package struct GrowthChart {
     /// The measurements of one cluster size.
     package struct Point: Hashable, Sendable {
         package let nodeCount: Int
-        /// The maximum latency in milliseconds, or the rounds if the chart `countsRounds`.
+        /// The value in the upper plot: the maximum latency in milliseconds or, if the chart
+        /// `countsRounds`, the number of rounds until convergence.
         package let latency: Double
-        /// The messages per value, or per node if the chart `countsRounds`.
+        /// The value in the lower plot: the messages per broadcast value or, if the chart
+        /// `countsRounds`, the messages per node.
         package let messagesPerBroadcast: Double
 
         package init(nodeCount: Int, latency: Double, messagesPerBroadcast: Double) {
@@ -30,25 +32,31 @@ package struct GrowthChart {
         }
     }
 
-    private static let left = SVGDocument.left
-    private static let right = SVGDocument.right
-    /// The top of the upper plot, the height of a plot, and the gap between the plots, in pixels.
-    private static let top = 104.0
-    private static let height = 200.0
-    private static let gap = 66.0
+    // All lengths are in pixels, and y grows downwards.
+    private static let upperPlotTop = 104.0
+    private static let plotHeight = 200.0
+    private static let gapBetweenPlots = 66.0
+    /// The distances from the bottom of the lower plot to the title of the horizontal axis, to the
+    /// first line of the legend, and to the end of a document that has no series.
+    private static let axisTitleOffset = 40.0
+    private static let legendOffset = 62.0
+    private static let bottomMargin = 70.0
+    private static let legendLineHeight = 18.0
+    /// The room that the label of a tick on the horizontal axis needs.
+    private static let tickLabelWidth = 40.0
 
     package let series: [Series]
     /// True if time is measured in rounds until convergence, and cost in messages per node.
     package let countsRounds: Bool
     private let subtitle: String
     /// The horizontal axis of both plots.
-    private let sizes: AxisScale
+    private let sizeScale: AxisScale
 
     package init(_ series: [Series], subtitle: String, countsRounds: Bool = false) {
         self.series = series
         self.subtitle = subtitle
         self.countsRounds = countsRounds
-        sizes = AxisScale(
+        sizeScale = AxisScale(
             .logarithmic, covering: series.flatMap(\.points).map { Double($0.nodeCount) })
     }
 
@@ -58,31 +66,36 @@ package struct GrowthChart {
             title: "\(countsRounds ? "Rounds" : "Latency") and cost against the number of nodes",
             subtitle: subtitle)
 
-        let lowerTop = Self.top + Self.height + Self.gap
-        let time = countsRounds ? "rounds until convergence" : "max latency, ms"
-        plot(time, top: Self.top, in: &svg) { $0.latency }
-        let cost = countsRounds ? "messages per node" : "messages per value"
-        plot(cost, top: lowerTop, in: &svg) { $0.messagesPerBroadcast }
+        let timeTitle = countsRounds ? "rounds until convergence" : "max latency, ms"
+        drawPlot(timeTitle, top: Self.upperPlotTop, in: &svg) { $0.latency }
 
-        // Below the plots: the title of the horizontal axis, and the legend.
-        let floor = lowerTop + Self.height
-        svg.write("nodes", at: ChartLayout.Point(x: Self.right, y: floor + 40), as: "end")
+        let lowerPlotTop = Self.upperPlotTop + Self.plotHeight + Self.gapBetweenPlots
+        let costTitle = countsRounds ? "messages per node" : "messages per value"
+        drawPlot(costTitle, top: lowerPlotTop, in: &svg) { $0.messagesPerBroadcast }
+
+        // Below the plots: the title of the horizontal axis, aligned to the right, and the legend.
+        let floor = lowerPlotTop + Self.plotHeight
+        let axisTitleEnd = ChartLayout.Point(x: SVGDocument.right, y: floor + Self.axisTitleOffset)
+        svg.write("nodes", at: axisTitleEnd, as: "end")
         for (index, series) in series.enumerated() where !series.name.isEmpty {
-            let start = ChartLayout.Point(x: Self.left, y: floor + 62 + 18 * Double(index))
+            let y = floor + Self.legendOffset + Self.legendLineHeight * Double(index)
+            let start = ChartLayout.Point(x: SVGDocument.left, y: y)
             svg.drawKey(series.name, ofSeries: index, at: start)
         }
-        return svg.text(height: floor + 70 + 18 * Double(series.count))
+
+        let legendHeight = Self.legendLineHeight * Double(series.count)
+        return svg.text(height: floor + Self.bottomMargin + legendHeight)
     }
 
     /// Draws a plot of one metric, with its axes.
-    private func plot(
+    private func drawPlot(
         _ title: String, top: Double, in svg: inout SVGDocument, _ metric: (Point) -> Double
     ) {
         let scale = AxisScale(.logarithmic, covering: series.flatMap(\.points).map(metric))
-        let floor = top + Self.height
-        func y(of value: Double) -> Double { floor - scale.position(of: value) * Self.height }
+        let floor = top + Self.plotHeight
+        func y(of value: Double) -> Double { floor - scale.position(of: value) * Self.plotHeight }
 
-        svg.write(title, at: ChartLayout.Point(x: 30, y: top - 10))
+        svg.writeVerticalAxisTitle(title, plotTop: top)
         svg.drawAxes(
             top: top, floor: floor, rows: scale.ticks(atMost: 6).map { ($0, y(of: $0)) },
             columns: sizeTicks.map { ($0, x(of: $0)) })
@@ -101,11 +114,14 @@ package struct GrowthChart {
     /// each other, round numbers.
     private var sizeTicks: [Double] {
         let counts = Set(series.flatMap(\.points).map { Double($0.nodeCount) }).sorted()
-        let areApart = zip(counts, counts.dropFirst()).allSatisfy { x(of: $1) - x(of: $0) > 40 }
-        return areApart ? counts : sizes.ticks()
+        let doLabelsFit = zip(counts, counts.dropFirst()).allSatisfy { smaller, larger in
+            x(of: larger) - x(of: smaller) > Self.tickLabelWidth
+        }
+        return doLabelsFit ? counts : sizeScale.ticks()
     }
 
     private func x(of nodeCount: Double) -> Double {
-        Self.left + sizes.position(of: nodeCount) * (Self.right - Self.left)
+        let plotWidth = SVGDocument.right - SVGDocument.left
+        return SVGDocument.left + sizeScale.position(of: nodeCount) * plotWidth
     }
 }

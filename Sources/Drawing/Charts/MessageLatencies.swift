@@ -2,23 +2,24 @@ package import Engine
 
 /// The latencies of the messages in a sequence diagram, and the slow messages among them.
 package struct MessageLatencies {
-    /// The least time by which a slow message exceeds the median. Less is the noise of real nodes.
+    /// The least time by which a latency must exceed the median to count as slow. The latencies of
+    /// real nodes (programs under test) vary a little, and that noise should not count.
     private static let minExcess = TimeSpan.milliseconds(5)
 
-    /// Entry i is the latency of message i; nil if it is unknown, or if the message is a client's
-    /// or was lost.
+    /// Entry i is the latency of message i. It is nil for a client's request or reply, for a
+    /// message that was dropped, and for a message in flight whose arrival time is unknown.
     package let values: [TimeSpan?]
+    /// The median of the known `values`, or the lower of two middle values; zero without any.
     package let median: TimeSpan
-    /// Entry i is true if a command delayed message i, or if it took at least 1.5 times the
-    /// median, and at least `minExcess` more than the median.
+    /// Entry i is true if the user or a script has delayed message i, or if its latency exceeds
+    /// the median both by half and by `minExcess`.
     package let isSlow: [Bool]
 
     /// Creates the latencies of `records`. `arrival` returns the expected arrival of a message in
     /// flight.
     package init(_ records: [MessageRecord], arrival: (MessageRecord) -> Instant? = { _ in nil }) {
         values = records.map { record in
-            let isClientMessage = record.number == nil
-            if isClientMessage { return nil }
+            if record.involvesClient { return nil }
             return switch record.fate {
             case .delivered: record.endedAt.map { $0 - record.sentAt }
             case .inFlight: arrival(record).map { $0 - record.sentAt }
@@ -29,9 +30,13 @@ package struct MessageLatencies {
         let known = values.compactMap(\.self).sorted()
         median = known.isEmpty ? .zero : known[(known.count - 1) / 2]
 
-        let limit = median + max(TimeSpan(microseconds: median.microseconds / 2), Self.minExcess)
+        let halfMedian = TimeSpan(microseconds: median.microseconds / 2)
+        let slowThreshold = median + max(halfMedian, Self.minExcess)
         isSlow = zip(records, values).map { record, latency in
-            record.delay > .zero || (latency ?? .zero) >= limit
+            let isDelayedByCommand = record.delay > .zero
+            if isDelayedByCommand { return true }
+            guard let latency else { return false }
+            return latency >= slowThreshold
         }
     }
 }

@@ -4,8 +4,15 @@ import Text
 /// A message as an arrow in a `SequenceDiagram`: the lifelines at its two ends, and its label.
 ///
 /// A label consists of the message's *type*, such as `graft`, and its *payload*, the values that it
-/// carries or names, such as `{17}`. Either may be missing.
+/// carries or names, such as `{17}`. Either may be missing. `columns` is the width that a text
+/// should keep to, in terminal columns.
+///
+/// A message of a real node, which is a program under test, has a JSON `body`. A simulated node
+/// sends either plain gossip, which is only values, or a `controlMessage`, which has a verb.
 extension MessageRecord {
+    /// True for a client's request and for the reply to it; false for a message between nodes.
+    var involvesClient: Bool { number == nil }
+
     package var sender: SequenceDiagram.Participant {
         if case .request = kind { .clients } else { .node(source) }
     }
@@ -39,30 +46,44 @@ extension MessageRecord {
     /// itself is never shortened.
     package func label(within columns: Int) -> String {
         guard let type else { return payload(within: columns) }
-        if let words = body?.words { return Self.label(type: type, words: words, within: columns) }
-
-        // Replies, computations and messages without values show only their type.
-        if case .reply = kind { return type }
-        if content.purpose() == .computation { return type }
-        guard content.valueCount > 0 || content.controlMessage?.named.isEmpty == false else {
-            return type
+        if let summary = body?.words {
+            return Self.label(type: type, summary: summary, within: columns)
         }
+        guard showsValues else { return type }
 
-        let both = "\(type) \(payload(within: columns - type.columns - 1))"
-        return both.columns <= columns ? both : type
+        let typeAndValues = "\(type) \(payload(within: columns - type.columns - 1))"
+        return typeAndValues.columns <= columns ? typeAndValues : type
     }
 
-    /// Returns the label of a real node's message from the `words` that summarize its body. A label
-    /// that is too long is cut, and ends in an ellipsis.
-    private static func label(type: String, words: String, within columns: Int) -> String {
-        let whole =
-            if words.hasPrefix(type) { words } else if words == "ok" { type } else {
-                "\(type) \(words)"
-            }
+    /// True if the label lists values after the type.
+    private var showsValues: Bool {
+        if case .reply = kind { return false }
+        // In a message that carries the state of a computation, values are only a side matter.
+        if content.purpose() == .computation { return false }
+        return content.valueCount > 0 || !namedValues.isEmpty
+    }
+
+    /// The values that a control message mentions without carrying them, as `graft {17}` does.
+    private var namedValues: [ValueID] { content.controlMessage?.named ?? [] }
+
+    /// Returns the label of a real node's message from the `summary` of its body. A label that is
+    /// too long is cut and ends in an ellipsis or, if even that does not fit, is only the type.
+    private static func label(type: String, summary: String, within columns: Int) -> String {
+        let whole: String
+        if summary.hasPrefix(type) {
+            whole = summary
+        } else if summary == "ok" {
+            // A bare acknowledgement adds nothing to a type such as `broadcast_ok`.
+            whole = type
+        } else {
+            whole = "\(type) \(summary)"
+        }
         guard whole.columns > columns else { return whole }
 
-        let start = whole.wrapped(to: columns - 2).first ?? type
-        return start.columns + 2 <= columns ? "\(start) …" : type
+        let ellipsis = " …"
+        let room = columns - ellipsis.columns
+        let start = whole.wrapped(to: room).first ?? type
+        return start.columns <= room ? start + ellipsis : type
     }
 
     /// The type of the message; nil for the plain gossip of simulated nodes.
@@ -71,6 +92,7 @@ extension MessageRecord {
         switch kind {
         case .message:
             guard let control = content.controlMessage else { return nil }
+            // The message's protocol may have a better label for it than the bare verb.
             if let label = control.words?.label, !label.isEmpty { return label }
             return control.verb
         case .request(let operation): return operation.action.type
@@ -82,25 +104,24 @@ extension MessageRecord {
 
     /// Returns the values that a control message names, or else those that the message carries.
     private func payload(within columns: Int) -> String {
-        if let named = content.controlMessage?.named, !named.isEmpty {
-            return named.setNotation(within: columns)
-        }
+        let named = namedValues
+        if !named.isEmpty { return named.setNotation(within: columns) }
         return content.payload.text(within: columns)
     }
 }
 
 extension Message.Payload {
-    /// Returns the values as a set, such as `{2-9}`. A word marks a node's whole set, `all {0-9}`,
-    /// and a digest, which only names its values.
+    /// Returns the values as a set, such as `{2-9}`. A node's whole set reads `all {0-9}`. A
+    /// digest, which lists values without delivering them, reads `digest {0-9}`.
     package func text(within columns: Int) -> String {
-        func text(_ word: String, _ values: ValueSet) -> String {
+        func prefixed(_ word: String, _ values: ValueSet) -> String {
             "\(word) \(values.ranges.setNotation(within: columns - word.columns - 1))"
         }
         return switch self {
         case .one(let value): [value].setNotation()
         case .batch(let values), .difference(let values, _): values.setNotation(within: columns)
-        case .all(let values): text("all", values)
-        case .digest(let values): text("digest", values)
+        case .all(let values): prefixed("all", values)
+        case .digest(let values): prefixed("digest", values)
         }
     }
 }

@@ -5,8 +5,8 @@ extension TradeOffChart {
     /// The chart as an SVG document.
     package var svg: String { SVGChart(self).text }
 
-    /// The start of every chart of any version, with `%` for each number. By this start, a program
-    /// recognizes a file as a chart of ours, which it may replace.
+    /// The text with which `svg` begins in every version; `%` stands for any number. Before a
+    /// program overwrites a file with a chart, it checks that the file begins like this.
     package static let svgStart = """
         <svg xmlns="http://www.w3.org/2000/svg" width="960.0" height="%" viewBox="0 0 960.0 %" \
         fill="#787878" role="img" aria-label="
@@ -17,55 +17,71 @@ extension TradeOffChart {
 ///
 /// The initializer draws everything, from top to bottom: the title, a line that names the best
 /// points, a plot for each of the chart's `panels`, the key (legend) of the series, and the notes.
+///
+/// A *challenge* is an exercise with limits on messages and latency; see `ChallengeLimits`. The
+/// *best* point for a challenge has the fewest messages among the points within its limits. All
+/// lengths are in pixels, and y grows downwards.
 private struct SVGChart {
     typealias Point = ChartLayout.Point
 
     private static let left = SVGDocument.left
     private static let right = SVGDocument.right
-    /// The top of the first plot. All lengths are in pixels.
-    private static let top = 104.0
-    /// The space between two plots.
-    private static let gap = 62.0
+    /// The baseline of the line that names the best points.
+    private static let bestLineY = 69.0
+    private static let firstPlotTop = 104.0
+    private static let singlePlotHeight = 430.0
+    /// The height of each plot if there are several.
+    private static let stackedPlotHeight = 210.0
+    private static let gapBetweenPlots = 62.0
+    /// The distances from the bottom of the last plot to the title of the x axis, and to the key.
+    private static let axisTitleOffset = 40.0
+    private static let keyOffset = 66.0
+    /// The height of a line of the key or of the notes.
+    private static let lineHeight = 18.0
+    /// The distance from the last line of the key to the first note.
+    private static let keyToNotes = 22.0
 
     private let chart: TradeOffChart
     private var svg: SVGDocument
     /// The y coordinate of the next line below the plots.
-    private var bottom = 0.0
+    private var nextLineY = 0.0
     /// True if the last plot shows the reference curve, which then needs a note.
     private var hasReference = false
 
     init(_ chart: TradeOffChart) {
         self.chart = chart
-        let title = "\(chart.yTitle) against \(chart.axes == nil ? "latency" : chart.xTitle)"
+        let xName = chart.hasChosenAxes ? chart.xTitle : "latency"
+        let title = "\(chart.yTitle) against \(xName)"
         svg = SVGDocument(
             title: title.prefix(1).uppercased() + title.dropFirst(), subtitle: chart.subtitle,
             textColor: SVGDocument.ink)
         drawBest()
 
         let panels = chart.panels
-        let height = panels.count > 1 ? 210.0 : 430
+        let height = panels.count > 1 ? Self.stackedPlotHeight : Self.singlePlotHeight
         for (index, panel) in panels.enumerated() {
             let plot = ChartLayout.Box(
-                x: Self.left, y: Self.top + Double(index) * (height + Self.gap),
+                x: Self.left,
+                y: Self.firstPlotTop + Double(index) * (height + Self.gapBetweenPlots),
                 width: Self.right - Self.left, height: height)
             draw(
                 ChartLayout(panel.chart, in: plot, unit: .pixel), called: panel.name,
                 isLast: index == panels.count - 1)
-            bottom = plot.y + height + 66
+            nextLineY = plot.y + height + Self.keyOffset
         }
 
         drawKey()
         drawNotes()
     }
 
-    var text: String { svg.text(height: bottom) }
+    var text: String { svg.text(height: nextLineY) }
 
     /// Draws one plot, from the back to the front. Only the last plot has the title of the x axis.
     private mutating func draw(_ layout: ChartLayout, called name: String, isLast: Bool) {
         let top = layout.plot.y
         let floor = layout.plot.y + layout.plot.height
 
-        // The area that each challenge allows is a shaded rectangle.
+        // The area that each challenge allows is a shaded rectangle in the lower left of the plot.
         for corner in chart.limits.reversed().map(layout.corner) {
             svg.draw("M\(Self.left) \(corner.y)H\(corner.x)V\(floor)H\(Self.left)", as: "limit")
         }
@@ -73,30 +89,41 @@ private struct SVGChart {
         svg.drawAxes(
             top: top, floor: floor, rows: layout.yTicks, columns: layout.xTicks,
             label: chart.label(ofTick:))
-        svg.write(chart.yHeading, at: Point(x: 30, y: top - 10))
+        svg.writeVerticalAxisTitle(chart.yHeading, plotTop: top)
         if !name.isEmpty {
             let middle = Point(x: (Self.left + Self.right) / 2, y: top - 10)
             svg.write(name, at: middle, as: "middle strong")
         }
-        if isLast { svg.write(chart.xHeading, at: Point(x: Self.right, y: floor + 40), as: "end") }
-
-        // The reference curve has gaps where the Pareto front dominates it. Adjacent points are
-        // about 7 pixels apart, so a longer step is such a gap.
-        for (start, end) in zip(layout.reference, layout.reference.dropFirst())
-        where end.x - start.x < 10 {
-            svg.draw(SVGDocument.line([start, end]), as: "line")
+        if isLast {
+            let end = Point(x: Self.right, y: floor + Self.axisTitleOffset)
+            svg.write(chart.xHeading, at: end, as: "end")
         }
+
+        drawReferenceCurve(through: layout.reference)
         hasReference = !layout.reference.isEmpty
+
         for (index, line) in layout.lines.enumerated() where !line.isEmpty {
             svg.draw(SVGDocument.line(line), as: "line", color: SVGDocument.color(ofSeries: index))
         }
 
         for mark in layout.marks { draw(mark, in: layout) }
         for label in layout.labels {
+            let baseline = label.box.y + 10
             svg.write(
-                label.text, at: Point(x: label.box.x, y: label.box.y + 10),
+                label.text, at: Point(x: label.box.x, y: baseline),
                 as: label.isBold ? "note strong" : "note",
                 color: label.series.map(SVGDocument.color))
+        }
+    }
+
+    /// Draws the grey curve that shows, for comparison, the messages that an efficient hub needs.
+    ///
+    /// `points` are about 7 pixels apart, but are missing where a point of the chart beats the
+    /// curve. No line is drawn across such a gap.
+    private mutating func drawReferenceCurve(through points: [Point]) {
+        let shortestGap = 10.0
+        for (start, end) in zip(points, points.dropFirst()) where end.x - start.x < shortestGap {
+            svg.draw(SVGDocument.line([start, end]), as: "line")
         }
     }
 
@@ -104,28 +131,33 @@ private struct SVGChart {
 
     /// Names the points that meet a challenge with the fewest messages, below the subtitle.
     private mutating func drawBest() {
-        let best = chart.points.filter { !$0.bestFor.isEmpty }.map { point in
+        let best = chart.points.filter(\.isBest).map { point in
             "\(point.name) for \(point.bestFor.joined(separator: " and ")) "
                 + "(\(point.place.y.fixed(2)) msgs/op)"
         }
         if best.isEmpty { return }
         let text = "Best: \(best.joined(separator: ", "))"
-        svg.write(text, at: Point(x: Self.left, y: 69), as: "strong")
+        svg.write(text, at: Point(x: Self.left, y: Self.bestLineY), as: "strong")
     }
 
-    /// Names the series below the plot.
+    /// Names the series below the plots, side by side, and in as many lines as they need.
     private mutating func drawKey() {
+        let markerAndGapWidth = 30.0
+        let characterWidth = 7.0
+
         var x = Self.left
+        var isLineEmpty = true
         for (index, series) in chart.series.enumerated() where !series.name.isEmpty {
-            let width = 30 + 7 * Double(series.name.count)
-            if x > Self.left && x + width > Self.right {
+            let width = markerAndGapWidth + characterWidth * Double(series.name.count)
+            if !isLineEmpty && x + width > Self.right {
                 x = Self.left
-                bottom += 18
+                nextLineY += Self.lineHeight
             }
-            svg.drawKey(series.name, ofSeries: index, at: Point(x: x, y: bottom))
+            svg.drawKey(series.name, ofSeries: index, at: Point(x: x, y: nextLineY))
             x += width
+            isLineEmpty = false
         }
-        if x > Self.left { bottom += 22 }
+        if !isLineEmpty { nextLineY += Self.keyToNotes }
     }
 
     /// Writes the limits and the meaning of the symbols.
@@ -137,19 +169,18 @@ private struct SVGChart {
         }
         if let name = chart.labelName { notes.append("Beside each point: the value of \(name).") }
         let points = chart.points
-        if points.contains(where: { !$0.bestFor.isEmpty }) {
+        if points.contains(where: \.isBest) {
             notes.append("Ringed: fewest messages with every run within the limits.")
         }
         if points.contains(where: { $0.rank == .front }) {
             let rule =
-                chart.axes == nil
-                ? "no other point is both as fast and cheaper"
-                : "no point under the same conditions is lower on both axes"
+                chart.hasChosenAxes
+                ? "no point under the same conditions is lower on both axes"
+                : "no other point is both as fast and cheaper"
             notes.append("Large: on the Pareto front; \(rule).")
         }
-        if points.contains(where: { !$0.yBounds.isEmpty }) {
-            notes.append("Bars: 95 % confidence intervals.")
-        }
+        let hasErrorBars = points.contains { !$0.yBounds.isEmpty }
+        if hasErrorBars { notes.append("Bars: 95 % confidence intervals.") }
         if points.contains(where: { $0.rank == .incomparable }) {
             notes.append("Crosses: values were lost or not measured; at an edge, beyond it.")
         }
@@ -157,8 +188,8 @@ private struct SVGChart {
             notes.append("Grey curve: a well-run hub by true latencies, which are never lower.")
         }
         for note in notes {
-            svg.write(note, at: Point(x: Self.left, y: bottom), as: "note")
-            bottom += 18
+            svg.write(note, at: Point(x: Self.left, y: nextLineY), as: "note")
+            nextLineY += Self.lineHeight
         }
     }
 
@@ -168,15 +199,23 @@ private struct SVGChart {
     /// if it is the best for a challenge.
     private mutating func draw(_ mark: ChartLayout.Mark, in layout: ChartLayout) {
         let point = mark.point
-        let mean = mark.point.place
 
+        // The error bars and the cross of a point that cannot be compared form one path.
+        let hasCross = point.rank == .incomparable
         let bars = [layout.xBar(of: point), layout.yBar(of: point)]
         var strokes = bars.filter { !$0.isEmpty }.map(SVGDocument.line).joined()
-        if point.rank == .incomparable {
-            let cross = "m-4 -4l8 8m0 -8l-8 8"
-            strokes += SVGDocument.line([mark.place]) + cross
+        if hasCross {
+            let moveToCenter = SVGDocument.line([mark.place])
+            let diagonals = "m-4 -4l8 8m0 -8l-8 8"
+            strokes += moveToCenter + diagonals
         }
 
+        // On axes that the user chose, error bars can be long. They are faint, so that they do not
+        // hide the lines. A path that includes a cross keeps its full strength.
+        let isFaint = chart.hasChosenAxes && !hasCross
+        let opacity = isFaint ? #" opacity="0.35""# : ""
+
+        // The radius 0 hides the marker of a point that has a cross.
         let radius =
             switch point.rank {
             case .front: 5.5
@@ -184,23 +223,26 @@ private struct SVGChart {
             case .incomparable: 0.0
             }
         let marker = SVGDocument.marker(ofSeries: mark.series, at: mark.place, radius: radius)
+
         let x = mark.place.x
         let y = mark.place.y
-        let color = SVGDocument.color(ofSeries: mark.series)
         let ring = #"<circle cx="\#(x)" cy="\#(y)" r="10" fill="none" stroke-width="2"/>"#
 
-        let values =
-            chart.axes == nil
-            ? "\(mean.y.fixed(2)) msgs/op, \(mean.x.fixed(0)) ms"
-            : "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"
-        let tooltip = "\(point.name): \(values)"
-
-        // On axes that the user chose, error bars can be long. They are faint, so that they do not
-        // hide the lines.
-        let opacity = chart.axes == nil || point.rank == .incomparable ? "" : #" opacity="0.35""#
+        let color = SVGDocument.color(ofSeries: mark.series)
+        let title = tooltip(of: point).escapedForXML
         svg.elements.append(
-            #"<g fill="\#(color)" stroke="\#(color)"><title>\#(tooltip.escapedForXML)</title>"#
+            #"<g fill="\#(color)" stroke="\#(color)"><title>\#(title)</title>"#
                 + #"<path d="\#(strokes)"\#(opacity)/>\#(marker)"#
-                + "\(point.bestFor.isEmpty ? "" : ring)</g>")
+                + "\(point.isBest ? ring : "")</g>")
+    }
+
+    /// Returns the name of a point and its two measured values.
+    private func tooltip(of point: TradeOffChart.Point) -> String {
+        let mean = point.place
+        let values =
+            chart.hasChosenAxes
+            ? "\(chart.yHeading): \(mean.y.fixed(2)); \(chart.xHeading): \(mean.x.fixed(2))"
+            : "\(mean.y.fixed(2)) msgs/op, \(mean.x.fixed(0)) ms"
+        return "\(point.name): \(values)"
     }
 }

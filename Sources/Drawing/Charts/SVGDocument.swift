@@ -4,7 +4,9 @@ import Text
 /// a heading, axes, lines, markers and text.
 ///
 /// Each `draw` or `write` appends to `elements`, and `text(height:)` returns the finished document.
-/// Lengths are in pixels. A `style` is a list of the CSS classes that `text(height:)` defines.
+/// Lengths are in pixels, and y grows downwards. A `style` is a list of the CSS classes that
+/// `text(height:)` defines. Paths are in SVG's syntax: `M` moves to a point, `L` draws a line to a
+/// point, and `H` and `V` draw a horizontal and a vertical line to a coordinate.
 ///
 /// The document has no background and uses mid-tones, so that it is readable on light and dark
 /// pages.
@@ -15,17 +17,19 @@ struct SVGDocument {
     /// The left and the right edge of every plot.
     static let left = 76.0
     static let right = 936.0
+    /// The distance from the middle of a digit down to the baseline, by which SVG places text.
+    private static let halfTextHeight = 4.0
 
     /// The colour of text and axes.
     ///
     /// This and `colors` have a relative luminance of 0.19, so their contrast is above 4 both on
     /// white and on near black.
     static let ink = "#787878"
-    /// The colours of the series; where they repeat, shapes differ.
+    /// The colours of the series. With more series than colours, the colours repeat.
     static let colors = [
         "#1577e0", "#ba5f02", "#048b3f", "#cd3f9b", "#8a5ce6", "#0c858b", "#dd3b33", "#7c7c02",
     ]
-    /// A circle, a square, a diamond and a triangle of radius 1 around (0, 0).
+    /// A circle, a square, a diamond and a triangle around (0, 0), each with a radius of about 1.
     private static let shapes = [
         "M-1 0a1 1 0 1 0 2 0a1 1 0 1 0 -2 0Z", "M-.9 -.9h1.8v1.8h-1.8Z",
         "M0 -1.3L1.3 0L0 1.3L-1.3 0Z", "M0 -1.2L1.2 1H-1.2Z",
@@ -37,6 +41,7 @@ struct SVGDocument {
     /// The default `fill` of text elements; nil to inherit the document's colour.
     private let textColor: String?
 
+    /// Creates a document that has the title and the subtitle as its first two lines.
     init(title: String, subtitle: String, textColor: String? = nil) {
         self.title = title
         self.textColor = textColor
@@ -63,26 +68,41 @@ struct SVGDocument {
         """
     }
 
-    /// Draws the axes of a plot, with a grid line at each tick. `floor` is the plot's lower edge.
+    /// Draws the axes of a plot, with a grid line and a label at each tick.
+    ///
+    /// `floor` is the plot's lower edge. `rows` are the ticks of the vertical axis, and `columns`
+    /// those of the horizontal axis. By default, a label is the number with its digits grouped.
     mutating func drawAxes(
         top: Double, floor: Double, rows: [(tick: Double, y: Double)],
         columns: [(tick: Double, x: Double)], label: (Double) -> String = \.grouped
     ) {
         for (tick, y) in rows {
             draw("M\(Self.left) \(y)H\(Self.right)", as: "grid")
-            write(label(tick), at: Point(x: Self.left - 8, y: y + 4), as: "end")
+            let labelEnd = Point(x: Self.left - 8, y: y + Self.halfTextHeight)
+            write(label(tick), at: labelEnd, as: "end")
         }
         for (tick, x) in columns {
             draw("M\(x) \(top)V\(floor)", as: "grid")
-            write(label(tick), at: Point(x: x, y: floor + 20), as: "middle")
+            let belowAxis = Point(x: x, y: floor + 20)
+            write(label(tick), at: belowAxis, as: "middle")
         }
         draw("M\(Self.left) \(top)V\(floor)H\(Self.right)", as: "axis")
     }
 
-    /// Writes the name of a series after its marker.
+    /// Writes the title of a plot's vertical axis above the labels of its ticks.
+    mutating func writeVerticalAxisTitle(_ title: String, plotTop: Double) {
+        write(title, at: Point(x: 30, y: plotTop - 10))
+    }
+
+    /// Draws an entry of the legend: the marker of a series, followed by its name. `start` is the
+    /// left end of the entry's baseline.
     mutating func drawKey(_ name: String, ofSeries index: Int, at start: Point) {
-        drawMarkers(ofSeries: index, at: [Point(x: start.x + 5, y: start.y - 4)], radius: 5)
-        write(name, at: Point(x: start.x + 14, y: start.y), as: "note")
+        let radius = 5.0
+        let center = Point(x: start.x + radius, y: start.y - Self.halfTextHeight)
+        drawMarkers(ofSeries: index, at: [center], radius: radius)
+
+        let nameIndent = 2 * radius + 4
+        write(name, at: Point(x: start.x + nameIndent, y: start.y), as: "note")
     }
 
     mutating func drawMarkers(ofSeries index: Int, at positions: [Point], radius: Double) {
@@ -95,6 +115,8 @@ struct SVGDocument {
         elements.append(#"<path class="\#(style)" d="\#(path)" stroke="\#(color)"/>"#)
     }
 
+    /// Writes a line of text whose baseline begins at `start`. With the style `middle` or `end`,
+    /// that point is the middle or the end of the baseline instead.
     mutating func write(
         _ text: String, at start: Point, as style: String = "", color: String? = nil
     ) {
@@ -107,8 +129,10 @@ struct SVGDocument {
 
     /// Returns a shape that, with the colour, distinguishes a series from the others.
     static func marker(ofSeries index: Int, at center: Point, radius: Double) -> String {
-        // Each time the colours start again, the shapes shift by one.
-        let shape = shapes[(index + index / colors.count) % shapes.count]
+        // Series 0 and 8 have the same colour, and plain cycling would give them the same shape as
+        // well. So the shapes shift by one each time the colours start again.
+        let shift = index / colors.count
+        let shape = shapes[(index + shift) % shapes.count]
         let place = "translate(\(center.x) \(center.y)) scale(\(radius))"
         return #"<path d="\#(shape)" transform="\#(place)" stroke="none"/>"#
     }
@@ -120,9 +144,13 @@ struct SVGDocument {
 }
 
 extension String {
-    /// The text escaped for XML content or attributes, without characters that XML forbids. Other
-    /// control characters are `visible`.
+    /// The text escaped for XML content or attributes.
+    ///
+    /// Tabs and line feeds become spaces. The other characters below U+0020 are dropped, and so are
+    /// the two non-characters that XML forbids. The remaining characters that could control a
+    /// terminal are replaced by a printable form.
     package var escapedForXML: String {
+        // The closure returns the replacement of a character, or nil to keep the character.
         escaping { scalar in
             switch scalar {
             case "&": "&amp;"

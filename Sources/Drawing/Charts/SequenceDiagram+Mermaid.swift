@@ -13,70 +13,84 @@ import Text
 extension SequenceDiagram {
     /// The length of the longest text that Mermaid draws by default, in UTF-16 code units.
     package static let maxMermaidLength = 50_000
+    /// The width to which the label of a message is shortened.
+    private static let mermaidLabelColumns = 40
 
     /// The diagram in Mermaid's language. Participants have generated IDs, so that any name works.
     package var mermaid: String {
         let columns = columns
         var lines = ["title \(title.escapedForMermaid)"]
-        lines += participants.enumerated().map {
-            "participant p\($0) as \(name(of: $1).escapedForMermaid)"
+        lines += participants.enumerated().map { column, participant in
+            "participant p\(column) as \(name(of: participant).escapedForMermaid)"
         }
+
+        // The note about omitted messages spans all lifelines.
         if let omission, !participants.isEmpty {
             let span = participants.count > 1 ? "p0,p\(participants.count - 1)" : "p0"
             lines.append("Note over \(span): \(omission.escapedForMermaid)")
         }
 
         for record in records {
-            // `--` is a dotted line. The heads are `)` open, `x` a cross, and `>>` filled.
-            let arrow =
-                switch record.fate {
-                case .inFlight: "--)"
-                case .dropped, .timedOut: "-x"
-                case .delivered: record.outcome == .redundant ? "-->>" : "->>"
-                }
+            // Every sender and receiver has a column, so the default 0 is never used.
             let from = columns[record.sender] ?? 0
             let to = columns[record.receiver] ?? 0
-            let text = "\(record.sentAt.timestamp) s \(record.caption(within: 40))"
+            let arrow = Self.mermaidArrow(for: record)
+            let caption = record.caption(within: Self.mermaidLabelColumns)
+            let text = "\(record.sentAt.timestamp) s \(caption)"
             lines.append("p\(from)\(arrow)p\(to): \(text.escapedForMermaid)")
         }
         return (["sequenceDiagram"] + lines.map { "    \($0)" }).joined(separator: "\n")
     }
 
-    /// Returns the diagram with as many of its oldest or newest messages as Mermaid draws, and
-    /// with a sentence about the others.
+    /// Returns the arrow for a message. `-` is a solid line, and `--` a dotted line. The head is
+    /// `)` for open, `x` for a cross, or `>>` for filled.
+    private static func mermaidArrow(for record: MessageRecord) -> String {
+        switch record.fate {
+        case .inFlight: "--)"
+        case .dropped, .timedOut: "-x"
+        case .delivered: record.outcome == .redundant ? "-->>" : "->>"
+        }
+    }
+
+    /// Returns the diagram itself if Mermaid can draw it. Otherwise returns a diagram with as many
+    /// of the oldest or newest messages as fit, and with a note that the others are left out.
     package func fittingMermaid(keepsNewest: Bool) -> SequenceDiagram {
-        // The length must be below the limit, to leave room for the line break that ends a file.
-        let fits = { (diagram: SequenceDiagram) in
-            diagram.mermaid.utf16.count < Self.maxMermaidLength
-        }
-        guard !fits(self) else { return self }
+        if fitsMermaid { return self }
 
-        let part = { (count: Int) in
+        func shortened(to count: Int) -> SequenceDiagram {
             let kept = keepsNewest ? records.suffix(count) : records.prefix(count)
-            var part = SequenceDiagram(title: title, Array(kept), names: names)
-            part.omission =
-                "\(part.extent). The others are left out, because Mermaid draws at most "
+            var diagram = SequenceDiagram(title: title, Array(kept), names: names)
+            diagram.omission =
+                "\(diagram.extent). The others are left out, because Mermaid draws at most "
                 + "\(Self.maxMermaidLength.grouped) characters."
-            return part
+            return diagram
         }
 
-        // Binary search for the largest number of messages that fit.
+        // Binary search for the largest number of messages that fit. A single message does fit.
         var fitting = 1
         var tooMany = records.count
         while tooMany - fitting > 1 {
             let middle = (fitting + tooMany) / 2
-            if fits(part(middle)) { fitting = middle } else { tooMany = middle }
+            if shortened(to: middle).fitsMermaid { fitting = middle } else { tooMany = middle }
         }
-        return part(fitting)
+        return shortened(to: fitting)
     }
+
+    /// True if the text is within Mermaid's limit even with the line break that ends a file.
+    private var fitsMermaid: Bool { mermaid.utf16.count < Self.maxMermaidLength }
 }
 
 extension String {
-    /// The text with entity codes for all characters that could be Mermaid's syntax, or HTML. It is
-    /// cut after 500 characters, so that a single message always fits.
+    /// The text with a numeric code, such as `#58;` for a colon, for each character that Mermaid
+    /// could take for its own syntax or for HTML.
+    ///
+    /// The text is first cut after 500 Unicode scalars, so that a diagram of a single message stays
+    /// below `maxMermaidLength` however long its title and names are.
     fileprivate var escapedForMermaid: String {
+        // The closure returns the replacement of a character, or nil to keep the character.
         String(unicodeScalars.prefix(500)).escaping { scalar in
-            if scalar.value < 0x20 { return " " }
+            let isControlCharacter = scalar.value < 0x20
+            if isControlCharacter { return " " }
             let isPlain =
                 scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
                 || " .,_-(){}…".unicodeScalars.contains(scalar)

@@ -5,27 +5,56 @@ import Text
 /// vertical lifeline for each participant, and a labelled arrow for each message.
 ///
 /// This file decides the horizontal positions and writes the elements. `Timeline` decides the
-/// vertical positions. All lengths are in pixels.
+/// vertical positions, and `SVGArrowLook` the colours and heads of the arrows. All lengths are in
+/// pixels, and y grows downwards.
 extension SequenceDiagram {
-    /// The start of `svg` in any version, with `%` for each number. By this start, a program
-    /// recognizes a file as a diagram of ours, which it may replace.
+    /// The text with which `svg` begins in every version; `%` stands for any number. Before a
+    /// program overwrites a file with a diagram, it checks that the file begins like this.
     package static let svgStart = """
         <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="%" height="%" \
         viewBox="0 0 % %" role="img" aria-label="
         """
 
-    /// The x coordinate of the first lifeline.
-    private static let margin = 230.0
-    /// The width of a character of a label, generously.
-    private static let characterWidth = 6.8
+    private typealias Position = (x: Double, y: Double)
+
+    /// The x coordinate at which the title, the note about omitted messages and the legend begin.
+    private static let headingX = 20.0
+    /// The x coordinate at which the times in the left margin end.
+    private static let timesEndX = 70.0
+    /// The least x coordinate of a label, which keeps the label clear of the times.
+    private static let minLabelX = 84.0
+    private static let firstLifelineX = 230.0
+    /// The room for the labels to the right of the last lifeline.
+    private static let rightMargin = 290.0
+    /// The room for the names below the lifelines.
+    private static let bottomMargin = 34.0
+    /// The least width of the picture, which has room for the legend.
+    private static let minWidth = 860.0
+    /// The distance from the middle of a line of text down to the baseline, by which SVG places it.
+    private static let halfTextHeight = 4.0
+
+    /// The numbers of characters to which names, labels and tooltips are shortened.
+    private static let maxNameLength = 24
+    private static let maxLabelLength = 32
+    private static let maxTooltipLength = 300
+
+    /// The estimated width of a character in each kind of text.
+    private enum CharacterWidth {
+        static let title = 11.0
+        static let name = 8.5
+        static let note = 7.0
+        static let label = 6.8
+    }
 
     package var svg: String {
         let spacing = lifelineSpacing
-        let lifelines = participants.indices.map { Self.margin + spacing * Double($0) }
+        let lifelines = participants.indices.map { Self.firstLifelineX + spacing * Double($0) }
         let timeline = Timeline(records)
 
-        var elements = [Self.text(title, 20, 30, "title")] + Self.legend
-        if let omission { elements.append(Self.text(omission, 20, 52, "note")) }
+        var elements = [Self.text(title, x: Self.headingX, y: 30, style: "title")] + Self.legend
+        if let omission {
+            elements.append(Self.text(omission, x: Self.headingX, y: 52, style: "note"))
+        }
         elements += lifelineElements(at: lifelines, in: timeline)
         elements += Self.timeLabels(of: timeline)
 
@@ -34,6 +63,7 @@ extension SequenceDiagram {
         let columns = columns
         let latencies = MessageLatencies(records)
         for (index, record) in records.enumerated() {
+            // Every sender and receiver has a column, so the default 0 is never used.
             let from = (x: lifelines[columns[record.sender] ?? 0], y: timeline.startYs[index])
             let to = (x: lifelines[columns[record.receiver] ?? 0], y: timeline.endYs[index])
             elements.append(arrow(record, from: from, to: to))
@@ -41,45 +71,59 @@ extension SequenceDiagram {
             labels.append(Self.label(of: record, slowLatency: slowLatency, from: from, toX: to.x))
         }
 
-        let headingWidth = 40 + Double(max(title.columns * 11, (omission?.columns ?? 0) * 7))
-        let lastLifeline = Self.margin + spacing * Double(lifelines.count - 1)
-        let width = max(860, headingWidth, lastLifeline + 290)
-        let height = timeline.bottom + 34
+        let lastLifelineX = Self.firstLifelineX + spacing * Double(lifelines.count - 1)
+        let width = max(Self.minWidth, headingWidth, lastLifelineX + Self.rightMargin)
+        let height = timeline.bottom + Self.bottomMargin
         return """
             <svg class="messages" xmlns="http://www.w3.org/2000/svg" width="\(width)" \
             height="\(height)" viewBox="0 0 \(width) \(height)" role="img" \
             aria-label="\(title.escapedForXML)">
-            \(Self.definitions)
+            \(Self.styleSheet)
+            <defs>\(SVGArrowLook.headDefinitions)</defs>
             <rect width="100%" height="100%" fill="#fff"/>
             \((elements + labels).joined(separator: "\n"))
             </svg>
             """
     }
 
-    /// The distance between two lifelines. A few lifelines spread out, and all have room for the
-    /// longest name.
-    private var lifelineSpacing: Double {
-        let longestName = participants.map { name(of: $0).columns }.max() ?? 0
-        let nameWidth = Double(min(longestName, 24)) * 8.5 + 12
-        let spreadOut = min(220, 1_100 / Double(max(1, participants.count)))
-        return max(64, spreadOut, nameWidth).rounded()
+    /// The width that the title and the note below it need, with a margin on both sides.
+    private var headingWidth: Double {
+        let titleWidth = Double(title.columns) * CharacterWidth.title
+        let noteWidth = Double(omission?.columns ?? 0) * CharacterWidth.note
+        return 2 * Self.headingX + max(titleWidth, noteWidth)
     }
 
-    /// Returns the lifelines, with their names at both ends and above each further section.
+    /// The distance between two lifelines.
+    private var lifelineSpacing: Double {
+        // The lifelines share a preferred total width, within limits on their distance.
+        let preferredTotalWidth = 1_100.0
+        let minSpacing = 64.0
+        let maxSpacing = 220.0
+        let evenSpacing = min(maxSpacing, preferredTotalWidth / Double(max(1, participants.count)))
+
+        // Long names push the lifelines further apart.
+        let longestName = participants.map { name(of: $0).columns }.max() ?? 0
+        let gapBetweenNames = 12.0
+        let nameWidth = Double(min(longestName, Self.maxNameLength)) * CharacterWidth.name
+        return max(minSpacing, evenSpacing, nameWidth + gapBetweenNames).rounded()
+    }
+
+    /// Returns the lifelines, with their names at both ends. In a long diagram, the names are
+    /// repeated in grey every `Timeline.sectionRows` rows.
     private func lifelineElements(at places: [Double], in timeline: Timeline) -> [String] {
         let top = Timeline.top
         let bottom = timeline.bottom
         let sectionStarts = stride(
             from: Timeline.sectionRows, to: timeline.rowYs.count, by: Timeline.sectionRows)
         return zip(participants, places).flatMap { participant, x -> [String] in
-            let name = name(of: participant).shortened(to: 24)
+            let name = name(of: participant).shortened(to: Self.maxNameLength)
             let repeatedNames = sectionStarts.map { row in
-                Self.text(name, x, timeline.rowYs[row] - 18, "name again")
+                Self.text(name, x: x, y: timeline.rowYs[row] - 18, style: "name again")
             }
-            return repeatedNames + [
-                #"<path class="lifeline" d="M\#(x) \#(top - 16)V\#(bottom)"/>"#,
-                Self.text(name, x, top - 24, "name"), Self.text(name, x, bottom + 18, "name"),
-            ]
+            let line = #"<path class="lifeline" d="M\#(x) \#(top - 16)V\#(bottom)"/>"#
+            let nameAbove = Self.text(name, x: x, y: top - 24, style: "name")
+            let nameBelow = Self.text(name, x: x, y: bottom + 18, style: "name")
+            return repeatedNames + [line, nameAbove, nameBelow]
         }
     }
 
@@ -89,143 +133,106 @@ extension SequenceDiagram {
         var labels: [String] = []
         for (row, time) in times.enumerated() {
             if row > 0, time.timestamp == times[row - 1].timestamp { continue }
-            labels.append(text("\(time.timestamp) s", 70, timeline.rowYs[row] + 4, "time"))
+            let baseline = timeline.rowYs[row] + halfTextHeight
+            labels.append(text("\(time.timestamp) s", x: timesEndX, y: baseline, style: "time"))
         }
         return labels
     }
 
-    /// Returns the label at the start of an arrow. `slowLatency` is nil unless the message was
-    /// slow.
+    /// Returns the label at the start of an arrow. If `slowLatency` is given, the label says how
+    /// long the message took.
+    ///
+    ///     label │──────▶      an arrow to the right
+    ///     ◀─────│ label       an arrow to the left
+    ///           │ label       a loop, or an arrow to the right whose label would
+    ///           │──────▶      run into the times in the left margin
     private static func label(
-        of record: MessageRecord, slowLatency: TimeSpan?, from: (x: Double, y: Double), toX: Double
+        of record: MessageRecord, slowLatency: TimeSpan?, from: Position, toX: Double
     ) -> String {
-        var caption = record.caption(within: 32)
+        var caption = record.caption(within: maxLabelLength)
         if let slowLatency { caption += ", took \((slowLatency.inSeconds * 1_000).fixed(0)) ms" }
 
-        // A label is on the side that its arrow does not take. If it would run into the times on
-        // the left, it goes above the arrow instead.
-        let hasRoomOnLeft = from.x - Double(caption.columns) * characterWidth > 84
-        let isLeft = toX > from.x && hasRoomOnLeft
-        let isOppositeArrow = isLeft || toX < from.x
-        let classes = "label \(style(of: record))\(isLeft ? " end" : "")"
-        return text(
-            caption, from.x + (isLeft ? -6 : 6), from.y + (isOppositeArrow ? 4 : -3), classes)
-    }
+        let style = "label \(SVGArrowLook.of(record).name)"
+        let gap = 6.0
+        let besideArrow = from.y + halfTextHeight
+        let aboveArrow = from.y - 3
 
-    /// Returns the arrow of a message, with a tooltip. A message to the sender's own lifeline is a
-    /// loop.
-    private func arrow(
-        _ record: MessageRecord, from: (x: Double, y: Double), to: (x: Double, y: Double)
-    ) -> String {
-        // A message that has not arrived stops short of its receiver.
-        let share = record.fate == .delivered ? 1 : 0.7
-        let x = from.x + (to.x - from.x) * share
-        let way =
-            from.x == to.x
-            ? "C\(x + 36) \(from.y) \(x + 36) \(to.y) \(x + (share < 1 ? 12 : 0)) \(to.y)"
-            : "L\(x.fixed(1)) \(to.y)"
-
-        let route = "\(name(of: record.sender)) → \(name(of: record.receiver))"
-        let content = record.body?.text.shortened(to: 300) ?? record.label(within: 300)
-        let tip = (record.number.map { "message \($0), " } ?? "") + "\(route): \(content)"
-
-        let style = Self.style(of: record)
-        let head = record.duplicateCount > 0 && record.fate == .delivered ? "twice" : style
-        return Self.arrow("M\(from.x) \(from.y)\(way)", style, head: head, tip: tip)
-    }
-
-    /// Returns the name of the message's `Look`.
-    private static func style(of record: MessageRecord) -> String {
-        switch record.fate {
-        case .inFlight: "flight"
-        case .dropped, .timedOut: "lost"
-        case .delivered:
-            switch record.outcome {
-            case nil: "client"
-            case .useful: "useful"
-            case .redundant: "redundant"
-            case .empty, .control, .undelivered: "other"
-            }
+        let pointsRight = toX > from.x
+        let hasRoomOnLeft = from.x - Double(caption.columns) * CharacterWidth.label > minLabelX
+        if pointsRight && hasRoomOnLeft {
+            // The class `end` makes the text end at x.
+            return text(caption, x: from.x - gap, y: besideArrow, style: "\(style) end")
         }
+        let pointsLeft = toX < from.x
+        let y = pointsLeft ? besideArrow : aboveArrow
+        return text(caption, x: from.x + gap, y: y, style: style)
     }
 
-    /// Returns an arrow along `path`. `style` names a `Look`, and `head` a marker in `definitions`.
-    private static func arrow(_ path: String, _ style: String, head: String, tip: String) -> String
-    {
-        let look = looks.first { $0.name == style } ?? looks[0]
-        return #"<path d="\#(path)" fill="none" stroke="\#(look.color)" \#(look.stroke) "#
-            + #"marker-end="url(#\#(head))"><title>\#(tip.escapedForXML)</title></path>"#
+    /// Returns the arrow of a message, with a tooltip.
+    private func arrow(_ record: MessageRecord, from: Position, to: Position) -> String {
+        let isDelivered = record.fate == .delivered
+        let path = Self.path(from: from, to: to, stopsShort: !isDelivered)
+
+        let number = record.number.map { "message \($0), " } ?? ""
+        let route = "\(name(of: record.sender)) → \(name(of: record.receiver))"
+        let content =
+            record.body?.text.shortened(to: Self.maxTooltipLength)
+            ?? record.label(within: Self.maxTooltipLength)
+
+        let look = SVGArrowLook.of(record)
+        let head = isDelivered && record.duplicateCount > 0 ? SVGArrowLook.doubleHead : look.name
+        return look.arrow(along: path, head: head, tooltip: "\(number)\(route): \(content)")
     }
 
-    private static func text(_ text: String, _ x: Double, _ y: Double, _ style: String) -> String {
+    /// Returns the SVG path of an arrow: a straight line (`L`) or, if the arrow returns to its own
+    /// lifeline, a curve (`C`) that bulges to the right. With `stopsShort`, the path does not reach
+    /// the receiver's lifeline.
+    private static func path(from: Position, to: Position, stopsShort: Bool) -> String {
+        let start = "M\(from.x) \(from.y)"
+        let isLoop = from.x == to.x
+        if isLoop {
+            let bulgeX = from.x + 36
+            let endX = stopsShort ? from.x + 12 : from.x
+            return "\(start)C\(bulgeX) \(from.y) \(bulgeX) \(to.y) \(endX) \(to.y)"
+        }
+
+        let shareOfWay = stopsShort ? 0.7 : 1
+        let endX = from.x + (to.x - from.x) * shareOfWay
+        return "\(start)L\(endX.fixed(1)) \(to.y)"
+    }
+
+    /// Returns a text element. `style` is a list of the classes in `styleSheet`.
+    private static func text(_ text: String, x: Double, y: Double, style: String) -> String {
         #"<text class="\#(style)" x="\#(x)" y="\#(y)">\#(text.escapedForXML)</text>"#
     }
 
-    // MARK: Styles
-
-    /// The appearance of one kind of arrow.
-    private struct Look {
-        /// The CSS class of the arrow's label, and the ID of its head.
-        let name: String
-        /// The text in the legend.
-        let words: String
-        let color: String
-        /// The SVG attributes of the line.
-        let stroke: String
-    }
-
-    private static let looks = [
-        Look(name: "useful", words: "new values", color: "#048b3f", stroke: #"stroke-width="2""#),
-        Look(
-            name: "redundant", words: "redundant", color: "#8a8a8a",
-            stroke: #"stroke-width="0.8" stroke-dasharray="6 3""#),
-        Look(name: "other", words: "no values", color: "#333333", stroke: #"stroke-width="1""#),
-        Look(name: "client", words: "client", color: "#1577e0", stroke: #"stroke-width="1""#),
-        Look(
-            name: "flight", words: "in flight", color: "#ba5f02",
-            stroke: #"stroke-width="1.2" stroke-dasharray="2 3""#),
-        Look(name: "lost", words: "lost or cut", color: "#dd3b33", stroke: #"stroke-width="1.2""#),
-    ]
-
-    /// A short arrow for each look, and one with the double head of a duplicated message.
+    /// A short arrow and its meaning for each look, and for a duplicated message.
     private static var legend: [String] {
-        var entries = looks.map { (style: $0.name, head: $0.name, words: $0.words) }
-        entries.append((style: "other", head: "twice", words: "duplicated"))
+        var entries = SVGArrowLook.all.map { (look: $0, head: $0.name, words: $0.words) }
+        entries.append((look: .other, head: SVGArrowLook.doubleHead, words: "duplicated"))
+
+        let entryWidth = 118.0
         return entries.enumerated().flatMap { index, entry -> [String] in
-            let x = 20 + 118 * Double(index)
+            let x = headingX + entryWidth * Double(index)
+            // The arrow is 30 pixels long, and the words follow on the same line.
             return [
-                arrow("M\(x) 74h30", entry.style, head: entry.head, tip: entry.words),
-                text(entry.words, x + 38, 78, "note"),
+                entry.look.arrow(along: "M\(x) 74h30", head: entry.head, tooltip: entry.words),
+                text(entry.words, x: x + 38, y: 78, style: "note"),
             ]
         }
     }
 
-    /// The style sheet, and the heads of the arrows: a cross for a lost message, a hollow triangle
-    /// for a message in flight, two triangles for a duplicated message, and otherwise a triangle.
-    private static var definitions: String {
-        let heads = looks.map { ($0.name, $0.color) } + [("twice", "#8a5ce6")]
-        let markers = heads.map { name, color -> String in
-            let shape =
-                switch name {
-                case "lost": #"d="M12 1l8 8m0-8l-8 8" stroke-width="2" fill="none""#
-                case "flight": #"d="M9 2l7 3l-7 3z" fill="white""#
-                case "twice": #"d="M9 2l7 3l-7 3zM1 2l7 3l-7 3z" fill="\#(color)""#
-                default: #"d="M9 2l7 3l-7 3z" fill="\#(color)""#
-                }
-            return #"<marker id="\#(name)" markerUnits="userSpaceOnUse" markerWidth="22" "#
-                + #"markerHeight="10" refX="16" refY="5" orient="auto">"#
-                + #"<path \#(shape) stroke="\#(color)"/></marker>"#
-        }
-        return """
-            <style>
-            text { font-family: system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; \
-            font-size: 11px; fill: #333 }
-            .title { font-size: 19px; font-weight: 600 } .note { font-size: 12px }
-            .name { font-size: 13px; font-weight: 600; text-anchor: middle } .again { fill: #999 }
-            .time { fill: #787878 } .time, .end { text-anchor: end } .lifeline { stroke: #ccc }
-            \(looks.map { ".\($0.name) { fill: \($0.color) }" }.joined(separator: " "))
-            </style>
-            <defs>\(markers.joined())</defs>
-            """
+    /// The CSS classes of the texts and the lifelines.
+    private static var styleSheet: String {
+        """
+        <style>
+        text { font-family: system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; \
+        font-size: 11px; fill: #333 }
+        .title { font-size: 19px; font-weight: 600 } .note { font-size: 12px }
+        .name { font-size: 13px; font-weight: 600; text-anchor: middle } .again { fill: #999 }
+        .time { fill: #787878 } .time, .end { text-anchor: end } .lifeline { stroke: #ccc }
+        \(SVGArrowLook.all.map { ".\($0.name) { fill: \($0.color) }" }.joined(separator: " "))
+        </style>
+        """
     }
 }

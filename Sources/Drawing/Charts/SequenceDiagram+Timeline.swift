@@ -18,21 +18,26 @@ extension SequenceDiagram {
     struct Timeline {
         /// The y coordinate of the first row.
         static let top = 132.0
-        /// The number of rows after which the names of the lifelines are repeated.
+        /// The number of rows in a section. The names of the lifelines are repeated above each
+        /// section after the first, in `nameRows` rows that are left free for them.
         static let sectionRows = 50
+        private static let nameRows = 2
         private static let rowHeight = 15.0
-        /// The most space that time adds between all rows, which keeps the picture below the 32,767
-        /// pixels that librsvg draws.
+        /// The upper limit of the *stretch*: the extra space that the whole picture has for time in
+        /// flight. It limits the height, because the renderer librsvg draws at most 32,767 pixels.
         private static let maxStretch = 12_000.0
         /// The most space that the delay of a message in flight adds below the last row.
         private static let maxDelayStretch = 300.0
+        /// The least distance by which the lifelines extend below the lowest arrow.
+        private static let lifelineOverhang = 6.0
 
         /// Entry i is the time of row i.
         let rowTimes: [Instant]
         /// Entry i is the y coordinate of row i.
         let rowYs: [Double]
-        /// Entry i is the y coordinate at which the arrow of message i starts, or ends.
+        /// Entry i is the y coordinate at which the arrow of message i starts.
         let startYs: [Double]
+        /// Entry i is the y coordinate at which the arrow of message i ends.
         let endYs: [Double]
         /// The lower end of the lifelines.
         let bottom: Double
@@ -44,34 +49,44 @@ extension SequenceDiagram {
             var end: Int?
         }
 
-        /// The sending of a message, or its end.
+        /// The sending of a message, or its end, which is its arrival or its loss.
         private struct Event {
             let time: Instant
-            /// The order among the events of one instant.
+            /// The order among the events of one instant:
+            ///
+            ///     -1       the end of a message that was sent at an earlier instant
+            ///     2i       the sending of message i
+            ///     2i + 1   the end of message i, if it ends in the instant of its sending
+            ///
+            /// Earlier messages end first, because their arrival may have caused the sendings.
             let rank: Int
             let recordIndex: Int
             let isEnd: Bool
 
-            /// The rank of the end of a message from an earlier instant. An arrival precedes the
-            /// sendings of its instant, which it may have caused.
-            static let arrivalRank = -1
+            static let earlierMessageEndRank = -1
         }
 
         /// Lays out `records`, which are in the order of sending.
         init(_ records: [MessageRecord]) {
             let (messages, times) = Self.assignRows(to: records)
 
+            // The stretch is as high as the rows themselves, plus 8 rows. The gaps between the rows
+            // share it in proportion to their durations. The divisor is kept above 0, in case no
+            // message takes any time.
             let gaps = Self.secondsInFlight(before: times, of: messages)
             let stretch = min(Self.maxStretch, Self.rowHeight * Double(times.count + 8))
             let pixelsPerSecond = stretch / max(1e-6, gaps.reduce(0, +))
+
+            var rowYs: [Double] = []
             var elapsed = 0.0
-            let rowYs = gaps.enumerated().map { row, gap -> Double in
+            for (row, gap) in gaps.enumerated() {
                 elapsed += gap
-                // Each further section has two free rows above it, for the repeated names.
-                let rowCount = row + 2 * (row / Self.sectionRows)
-                return Self.top + Self.rowHeight * Double(rowCount)
-                    + (pixelsPerSecond * elapsed).rounded()
+                let section = row / Self.sectionRows
+                let rowsAbove = row + Self.nameRows * section
+                let stretchAbove = (pixelsPerSecond * elapsed).rounded()
+                rowYs.append(Self.top + Self.rowHeight * Double(rowsAbove) + stretchAbove)
             }
+            let belowLastRow = (rowYs.last ?? Self.top) + Self.rowHeight
 
             rowTimes = times
             self.rowYs = rowYs
@@ -80,9 +95,9 @@ extension SequenceDiagram {
                 if let end = rows.end { return rowYs[end] }
                 // A message in flight ends below the last row, and further below if it is delayed.
                 let delay = min(Self.maxDelayStretch, pixelsPerSecond * record.delay.inSeconds)
-                return rowYs[rowYs.count - 1] + Self.rowHeight + delay.rounded()
+                return belowLastRow + delay.rounded()
             }
-            bottom = max(endYs.max() ?? 0, (rowYs.last ?? Self.top) + Self.rowHeight) + 6
+            bottom = max(endYs.max() ?? 0, belowLastRow) + Self.lifelineOverhang
         }
 
         /// Returns the rows of each message, and the time of each row.
@@ -91,17 +106,18 @@ extension SequenceDiagram {
         ) -> (messages: [MessageRows], times: [Instant]) {
             var messages = [MessageRows](repeating: MessageRows(), count: records.count)
             var times: [Instant] = []
-            var followsArrival = false
+            var isLastRowShareable = false
             for event in events(of: records) {
-                // Arrivals have no labels, so those of one instant share a row.
-                let isArrival = event.rank == Event.arrivalRank
-                let sharesRow = isArrival && followsArrival && times.last == event.time
+                // A sending needs a row of its own for its label. The ends of earlier messages have
+                // no labels, so those of one instant share a row.
+                let endsEarlierMessage = event.rank == Event.earlierMessageEndRank
+                let sharesRow = endsEarlierMessage && isLastRowShareable && times.last == event.time
                 if !sharesRow { times.append(event.time) }
-                followsArrival = isArrival
+                isLastRowShareable = endsEarlierMessage
 
                 // A client's message takes no time, and starts and ends in one row.
                 let row = times.count - 1
-                let isClientMessage = records[event.recordIndex].number == nil
+                let isClientMessage = records[event.recordIndex].involvesClient
                 if !event.isEnd { messages[event.recordIndex].start = row }
                 if event.isEnd || isClientMessage { messages[event.recordIndex].end = row }
             }
@@ -112,13 +128,12 @@ extension SequenceDiagram {
         private static func events(of records: [MessageRecord]) -> [Event] {
             var events: [Event] = []
             for (index, record) in records.enumerated() {
-                let rank = 2 * index
+                let sendingRank = 2 * index
                 events.append(
-                    Event(time: record.sentAt, rank: rank, recordIndex: index, isEnd: false))
+                    Event(time: record.sentAt, rank: sendingRank, recordIndex: index, isEnd: false))
 
-                // A message that ends in the instant of its sending ends right after that sending.
-                guard record.number != nil, let end = record.endedAt else { continue }
-                let endRank = end > record.sentAt ? Event.arrivalRank : rank + 1
+                guard !record.involvesClient, let end = record.endedAt else { continue }
+                let endRank = end > record.sentAt ? Event.earlierMessageEndRank : sendingRank + 1
                 events.append(Event(time: end, rank: endRank, recordIndex: index, isEnd: true))
             }
             events.sort { ($0.time, $0.rank, $0.recordIndex) < ($1.time, $1.rank, $1.recordIndex) }

@@ -7,7 +7,7 @@ package struct SequenceDiagram: Sendable {
     package enum Participant: Hashable, Comparable, Sendable {
         /// All clients, which share a lifeline.
         case clients
-        /// A node or a service.
+        /// A node, or a service that nodes call, such as the key-value store `lin-kv`.
         case node(NodeID)
     }
 
@@ -17,7 +17,7 @@ package struct SequenceDiagram: Sendable {
     package let records: [MessageRecord]
     /// The lifelines from left to right: clients, nodes, services.
     package let participants: [Participant]
-    /// A sentence about the messages that were left out; nil if there are none.
+    /// A note for the reader that the diagram shows only some of the messages; nil for no note.
     package var omission: String?
 
     /// Creates the diagram of `records`. The participants in `others` get a lifeline even if they
@@ -36,12 +36,14 @@ package struct SequenceDiagram: Sendable {
         participant.name(in: names)
     }
 
-    /// The index of each participant's lifeline, from the left.
+    /// The index of each participant's lifeline, from the left. The sender and the receiver of
+    /// every record have an entry. Each access builds the dictionary anew.
     package var columns: [Participant: Int] {
         Dictionary(uniqueKeysWithValues: zip(participants, participants.indices))
     }
 
-    /// The number of messages and their times: `12 messages from 0.100 s to 0.800 s`.
+    /// The number of messages, and the times at which the first and the last were sent:
+    /// `12 messages from 0.100 s to 0.800 s`.
     package var extent: String {
         let first = (records.first?.sentAt ?? .zero).timestamp
         let last = (records.last?.sentAt ?? .zero).timestamp

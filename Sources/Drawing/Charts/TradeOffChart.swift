@@ -25,8 +25,9 @@ package struct TradeOff: Hashable, Sendable {
 /// Lower is better on both axes.
 ///
 /// In the report of a sweep, which runs every combination of some options, a point is one
-/// combination. For runs of the challenges' workload, the chart also has the `ChallengeLimits` and
-/// the `ReferenceCurve`, the cost of an efficient hub.
+/// combination. A *challenge* is an exercise with a fixed workload and with limits on messages and
+/// latency. For runs of that workload (`isChallenge`), the chart also shows the `ChallengeLimits`
+/// and the `ReferenceCurve`, which is the cost of sending all values through an efficient hub.
 ///
 /// This type holds the data and the scales. `ChartLayout` places them, `svg` draws them as a
 /// picture, and `CellChart` with characters.
@@ -34,7 +35,8 @@ package struct TradeOffChart {
     package struct Point {
         /// The standing of a point among the others.
         package enum Rank {
-            /// On the Pareto front: no other point is lower on one axis, and as low on the other.
+            /// On the Pareto front: no competing point is lower on one axis, and as low on the
+            /// other.
             case front
             /// Not on the front.
             case dominated
@@ -52,7 +54,8 @@ package struct TradeOffChart {
 
         /// The values of the two metrics, in the units of the axes.
         package let place: TradeOff
-        /// The bounds of the 95 % confidence intervals of the two means; empty for a single run.
+        /// The lower and the upper end of the 95 % confidence interval of `place` on each axis;
+        /// empty if there is no interval, as for a single run.
         private(set) var xBounds: [Double] = []
         private(set) var yBounds: [Double] = []
         /// The text beside the point, such as `50ms`; may be empty.
@@ -60,12 +63,15 @@ package struct TradeOffChart {
         /// The options that tell the point from all others, such as `tree4, 50ms`.
         package let name: String
         package var rank = Rank.dominated
-        /// The challenges, or `both`, for which this point needs the fewest messages among the
-        /// points whose runs are all within the limits.
+        /// The names of the challenges for which this point needs the fewest messages, among the
+        /// points whose runs are all within the limits. The name `both` stands for meeting the
+        /// limits of the two challenges at once.
         package var bestFor: [String] = []
         package var claim = Claim.usual
         /// The name of the plot that has the point; empty if the chart has a single plot.
         package var panel = ""
+
+        var isBest: Bool { !bestFor.isEmpty }
 
         package init(_ place: TradeOff, label: String = "") {
             self.place = place
@@ -98,7 +104,8 @@ package struct TradeOffChart {
     package struct Series {
         /// The options that all points share, such as `tree4`; may be empty.
         package let name: String
-        /// The character for a point of the series; a capital on the front.
+        /// The character that `CellChart` draws for a point of the series. It is capitalized for a
+        /// point on the Pareto front.
         package let sign: Character
         package fileprivate(set) var points: [Point]
         /// True if labels may cover the points.
@@ -120,22 +127,26 @@ package struct TradeOffChart {
     let subtitle: String
     /// The limits in the picture; empty if they do not apply to the runs.
     let limits: [ChallengeLimits]
-    /// True for a small picture, which says `3d` and not `challenge 3d`.
+    /// True for a chart that must fit into a pane of the dashboard. Its names are shorter, and its
+    /// labels are placed by other rules.
     let isSmall: Bool
-    /// The names of both axes above a small picture.
+    /// The text in the upper left of a small chart, which names both axes; empty for other charts.
     let caption: String
     let xScale: AxisScale
     private(set) var yScale: AxisScale
     /// The quantities that the user chose for the axes; nil for the default, messages per operation
     /// against latency.
     package let axes: SweepReport.Axes?
-    /// The option whose values are the labels of the points; nil if they need no explanation.
+    /// The name of the option whose values label the points, such as the interval for a label
+    /// `50ms`; nil if the labels need no explanation.
     package var labelName: String?
+
+    var hasChosenAxes: Bool { axes != nil }
 
     /// Creates a chart whose axes cover the limits and the comparable points, or all points if none
     /// is comparable. A point beyond an axis is drawn at the edge.
     ///
-    /// Without `axes`, both are logarithmic if possible, so that equal ratios have equal distances
+    /// The default axes are logarithmic if possible, so that equal ratios have equal distances
     /// and a single slow run does not crowd the other points together.
     package init(
         _ series: [Series], isChallenge: Bool, hasLines: Bool = false, subtitle: String = "",
@@ -178,7 +189,8 @@ package struct TradeOffChart {
         return (comparable.isEmpty ? points : comparable).map(\.place)
     }
 
-    /// The plots of the chart, one above the other. Each has its own vertical scale.
+    /// The plots of the chart, one for each distinct `Point.panel`. Each is a copy of the chart
+    /// with only that panel's points, and with a vertical scale that fits them.
     package var panels: [(name: String, chart: TradeOffChart)] {
         var names: [String] = []
         for point in points where !names.contains(point.panel) { names.append(point.panel) }
@@ -195,24 +207,33 @@ package struct TradeOffChart {
         }
     }
 
-    /// Returns the scale of a quantity, which is linear unless its values are far apart.
+    /// Returns the scale of an axis. `quantity` is nil for a default axis, which is logarithmic. An
+    /// axis that the user chose is linear, unless its values are positive and far apart.
     private static func scale(of quantity: Quantity?, covering values: [Double]) -> AxisScale {
         guard let quantity else { return AxisScale(.logarithmic, covering: values) }
         let least = values.min() ?? 0
         let greatest = values.max() ?? 0
-        let isWide = least > 0 && greatest / least >= (quantity.metric.isTime ? 4 : 20)
 
-        // The margin leaves room for labels.
-        let room = isWide ? 0 : (greatest - least) / 20
-        let ends = [least < 0 ? least - room : max(0, least - room), greatest + room]
-        return AxisScale(isWide ? .logarithmic : .linear, covering: ends)
+        let minRatioForLogarithmic: Double = quantity.metric.isTime ? 4 : 20
+        if least > 0 && greatest / least >= minRatioForLogarithmic {
+            return AxisScale(.logarithmic, covering: [least, greatest])
+        }
+
+        // A margin of 5 % at each end leaves room for labels. The axis extends below 0 only if a
+        // value is negative.
+        let margin = (greatest - least) / 20
+        let start = least < 0 ? least - margin : max(0, least - margin)
+        return AxisScale(.linear, covering: [start, greatest + margin])
     }
 
     // MARK: Words
 
-    /// The title of the horizontal axis. The challenges limit Maelstrom's stable latency.
+    /// The title of the horizontal axis.
     package var xTitle: String {
-        axes?.x.title ?? (limits.isEmpty ? "longest latency" : "maximum stable latency")
+        if let axes { return axes.x.title }
+        // The limits of a challenge apply to the stable latency, which is measured by clients'
+        // reads, so a chart with limits plots that latency.
+        return limits.isEmpty ? "longest latency" : "maximum stable latency"
     }
     var yTitle: String { axes?.y.title ?? "messages per operation" }
 
@@ -227,21 +248,24 @@ package struct TradeOffChart {
         unit.isEmpty ? title : "\(title), \(unit)"
     }
 
-    /// True if the labels are so short that cells have room for all, each right after its sign.
+    /// True if `CellChart` writes each label right after its point's sign, as in `a16`, instead of
+    /// looking for a free place. That needs labels that are short values of one option.
     package var joinsLabels: Bool {
-        labelName != nil && points.allSatisfy { $0.label.count <= 3 }
+        let areOptionValues = labelName != nil
+        let maxJoinedLength = 3
+        return areOptionValues && points.allSatisfy { $0.label.count <= maxJoinedLength }
     }
 
     /// Returns the label of a tick. On chosen axes, large numbers such as bytes get a metric
     /// prefix: `20k`.
     func label(ofTick tick: Double) -> String {
-        guard axes != nil, abs(tick) >= 10_000 else { return tick.grouped }
+        guard hasChosenAxes, abs(tick) >= 10_000 else { return tick.grouped }
         if abs(tick) >= 1e9 { return (tick / 1e9).plain + "G" }
         if abs(tick) >= 1e6 { return (tick / 1e6).plain + "M" }
         return (tick / 1e3).plain + "k"
     }
 
-    /// Returns the name of a challenge in the picture.
+    /// Returns the name of a challenge in the picture: `challenge 3d`, or `3d` in a small chart.
     func name(of limits: ChallengeLimits) -> String {
         isSmall ? limits.shortName : limits.name
     }
@@ -251,27 +275,35 @@ package struct TradeOffChart {
     /// The points of all series.
     package var points: [Point] { series.flatMap(\.points) }
 
-    /// Returns the point of the reference curve at a position, 0...1, on the latency axis; nil if
-    /// it is outside the chart or dominated by the Pareto front.
-    func reference(at across: Double) -> TradeOff? {
-        let latency = xScale.value(at: across)
-        guard !limits.isEmpty,
-            let messages = ReferenceCurve.messagesPerOperation(
-                within: .microseconds(Int64(latency * 1_000))),
+    /// Returns the point of the reference curve at a `position`, 0...1, along the latency axis.
+    ///
+    /// Returns nil if the chart or that latency has no curve, if the point is above or below the
+    /// chart, or if a point on the Pareto front is at least as good on both axes.
+    func reference(at position: Double) -> TradeOff? {
+        let milliseconds = xScale.value(at: position)
+        let isChallenge = !limits.isEmpty
+        guard isChallenge else { return nil }
+
+        let latency = TimeSpan.microseconds(Int64(milliseconds * 1_000))
+        guard let messages = ReferenceCurve.messagesPerOperation(within: latency),
             yScale.range.contains(messages)
         else { return nil }
 
         let isDominated = points.contains {
-            $0.rank == .front && $0.place.x <= latency && $0.place.y <= messages
+            $0.rank == .front && $0.place.x <= milliseconds && $0.place.y <= messages
         }
         if isDominated { return nil }
-        return TradeOff(latency: latency, messages: messages)
+        return TradeOff(latency: milliseconds, messages: messages)
     }
 }
 
 extension Quantity {
-    /// The quantity in words, without its unit.
-    fileprivate var title: String { instant == nil ? metric.title : text }
+    /// The title of an axis, without its unit. A quantity that is measured at a given time keeps
+    /// the user's own `text`, which includes that time.
+    fileprivate var title: String {
+        let isMeasuredAtEnd = instant == nil
+        return isMeasuredAtEnd ? metric.title : text
+    }
 
     fileprivate var unitSymbol: String {
         if metric.isTime { return "ms" }
