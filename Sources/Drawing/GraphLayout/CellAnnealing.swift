@@ -6,20 +6,36 @@
 /// the cost. While the temperature is above 0, it also keeps some that raise the cost a little, to
 /// get out of local minima. The amount of work is bounded.
 ///
-/// All points are in the units of `CellBox.point`, in which a column counts as 1 and a row as 2.
+/// All points are in the units of `CellBox.point`: a column counts as 1 and a row as 2, because a
+/// cell is twice as high as wide. The constants are tuned values.
 struct CellAnnealing {
+    /// The number of moves that a *sweep*, which is one pass over all nodes, tries for each node.
+    private static let movesPerNode = 3
+    private static let maxSweepCount = 240
+    /// The limit on the estimated work of a run. A higher limit gives large graphs more sweeps.
+    private static let maxWork = 12_000_000
+    /// The temperature of the first sweep. A move may raise the cost by less than the temperature.
+    private static let startTemperature = 2.0
+    /// The share of the sweeps over which the temperature falls to 0.
+    private static let coolingShare = 0.75
+    /// The fewest sweeps for which the temperature starts above 0.
+    private static let minSweepCountForCooling = 40
+    /// The number of free columns between two boxes from which they cost nothing for being close.
+    private static let ampleColumnGap = 3
+
     /// Entry i is the box of node i.
     private(set) var boxes: [CellBox]
     /// Entry i is the centre of box i, which the inner loops would otherwise compute each time.
     private var points: [LayoutPoint]
-    /// Entry i is the centre that box i should have according to the layout.
+    /// Entry i is the *target* of box i: the centre that it should have according to the layout.
     private let targets: [LayoutPoint]
     private let area: CellBox.Size
     private let neighbors: [[Int]]
     private let links: [(first: Int, second: Int)]
     /// The distance between neighbouring boxes if they were spread evenly.
     private let spacing: Double
-    /// The distance between centres from which two boxes have no effect on each other.
+    /// The distance between centres, in x or in y, beyond which two boxes are not close: the size
+    /// of the largest box, plus `ampleColumnGap` columns or one row.
     private let margin: LayoutPoint
     private var random = LayoutRandom()
 
@@ -33,12 +49,15 @@ struct CellAnnealing {
 
         let greatestWidth = boxes.reduce(0) { max($0, $1.size.columns) }
         let greatestHeight = boxes.reduce(0) { max($0, $1.size.rows) }
-        margin = LayoutPoint(x: Double(greatestWidth + 3), y: Double(2 * greatestHeight + 2))
-        spacing = (Double(2 * area.columns * area.rows) / Double(boxes.count)).squareRoot()
+        margin = LayoutPoint(
+            x: Double(greatestWidth + Self.ampleColumnGap), y: Double(2 * (greatestHeight + 1)))
+
+        let areaPerBox = Double(2 * area.columns * area.rows) / Double(boxes.count)
+        spacing = areaPerBox.squareRoot()
     }
 
-    /// Improves `boxes` in sweeps, each of which tries three moves for every node. If the result
-    /// costs more than the start, the boxes stay as they were.
+    /// Improves `boxes` in sweeps. If the result costs more than the start, the boxes stay as they
+    /// were.
     mutating func run() {
         let sweepCount = affordableSweepCount
         guard sweepCount > 0 else { return }
@@ -46,13 +65,10 @@ struct CellAnnealing {
         let initialCost = totalCost
 
         for sweep in 0..<sweepCount {
-            // The heat falls from 1 to 0. The last quarter of a run has none, so it accepts only
-            // improvements, as does all of a short run.
-            let heat = sweepCount < 40 ? 0 : max(0, 1 - Double(sweep) / (0.75 * Double(sweepCount)))
-            let temperature = 2 * heat * heat
+            let temperature = Self.temperature(inSweep: sweep, of: sweepCount)
             for node in boxes.indices {
                 var currentCost = cost(of: node)
-                for _ in 0..<3 {
+                for _ in 0..<Self.movesPerNode {
                     tryMove(node, currentCost: &currentCost, temperature: temperature)
                 }
             }
@@ -61,21 +77,35 @@ struct CellAnnealing {
         if totalCost > initialCost { boxes = initialBoxes }
     }
 
+    /// Returns a temperature that falls quadratically, and is 0 in the last sweeps and throughout a
+    /// short run. At 0, only improvements are accepted.
+    private static func temperature(inSweep sweep: Int, of sweepCount: Int) -> Double {
+        guard sweepCount >= minSweepCountForCooling else { return 0 }
+        let coolingLeft = max(0, 1 - Double(sweep) / (coolingShare * Double(sweepCount)))
+        return startTemperature * coolingLeft * coolingLeft
+    }
+
     /// The number of sweeps that fit into the limit on work; 0 for a very large graph.
     private var affordableSweepCount: Int {
-        // Long links pass many boxes and links, which all have to be tested.
+        // Computing the cost of one node means going through all boxes and all links.
+        let workPerNode = boxes.count + links.count
+
+        // Long links add work, because they pass many boxes and links that need an exact test. A
+        // link as long as the area's width plus its height counts as 30 further nodes.
         let totalLength: Double = links.reduce(0) {
             $0 + (points[$1.first] - points[$1.second]).length
         }
-        let testCount = boxes.count + Int(30 * totalLength / Double(area.columns + 2 * area.rows))
-        let workPerSweep = testCount * (boxes.count + links.count)
-        return min(240, 12_000_000 / workPerSweep)
+        let widthPlusHeight = Double(area.columns + 2 * area.rows)
+        let linksAsNodes = Int(30 * totalLength / widthPlusHeight)
+
+        let workPerSweep = (boxes.count + linksAsNodes) * workPerNode
+        return min(Self.maxSweepCount, Self.maxWork / workPerSweep)
     }
 
     // MARK: Moves
 
-    /// Tries a random place for `node`, and updates `currentCost`, the cost of the node, if it
-    /// stays there. If another box is in the way, the two try to swap places instead.
+    /// Tries a random place for `node`. If another box is in the way, the two try to swap places
+    /// instead. `currentCost` is the cost of the node, and is updated if the node moves.
     private mutating func tryMove(_ node: Int, currentCost: inout Double, temperature: Double) {
         let old = boxes[node]
         let new = box(old.size, at: randomCenter(for: node))
@@ -95,17 +125,25 @@ struct CellAnnealing {
 
     /// Returns a point near the centre of the node's box or, one time in ten, near its target.
     private mutating func randomCenter(for node: Int) -> LayoutPoint {
-        // The point is up to `reach` rows away, and up to twice as many columns.
+        // One move in three is a long jump, of up to a little more than the `spacing`. The others
+        // go at most one row, and two columns.
         let isLongJump = random.next(below: 3) == 0
-        let reach = isLongJump ? 2 + Int(spacing / 2) : 1
-        var point = random.next(below: 10) == 0 ? targets[node] : points[node]
-        point.x += Double(random.next(below: 4 * reach + 1) - 2 * reach)
-        point.y += Double(2 * (random.next(below: 2 * reach + 1) - reach))
+        let maxRows = isLongJump ? 2 + Int(spacing / 2) : 1
+        let startsAtTarget = random.next(below: 10) == 0
+
+        var point = startsAtTarget ? targets[node] : points[node]
+        point.x += Double(randomOffset(upTo: 2 * maxRows))
+        point.y += Double(2 * randomOffset(upTo: maxRows))
         return point
     }
 
+    /// Returns a number from `-limit` through `limit`.
+    private mutating func randomOffset(upTo limit: Int) -> Int {
+        random.next(below: 2 * limit + 1) - limit
+    }
+
     /// Swaps the places of two nodes, if both fit and the sum of their costs falls. `currentCost`
-    /// is the cost of `node`.
+    /// is the cost of `node`, and is updated if they swap.
     private mutating func trySwap(_ node: Int, with other: Int, currentCost: inout Double) {
         let oldBox = boxes[node]
         let otherOldBox = boxes[other]
@@ -147,7 +185,8 @@ struct CellAnnealing {
         let region = Region(box.point).widened(by: margin)
         for other in points.indices where region.meets(Region(points[other])) && other != node {
             let gap = box.gap(to: boxes[other])
-            if gap.columns < 0 && gap.rows < 0 { return other }
+            let overlaps = gap.columns < 0 && gap.rows < 0
+            if overlaps { return other }
         }
         return nil
     }
@@ -156,6 +195,10 @@ struct CellAnnealing {
 
     /// The cost of each flaw that a picture can have.
     private enum Penalty {
+        /// The factors of a box's distance from its target, in units of `spacing`, and of the
+        /// square of that distance.
+        static let drift = 2.0
+        static let squaredDrift = 3.0
         /// Two boxes side by side without a space, whose labels would read as one.
         static let noColumnBetween = 30.0
         static let oneColumnBetween = 3.0
@@ -164,9 +207,11 @@ struct CellAnnealing {
         static let noRowBetween = 3.0
         static let linkThroughBox = 6.0
         static let crossingLinks = 1.0
-        /// A link that is too short to see.
+        /// A link between boxes that are so close that it cannot be seen, or hardly.
         static let hiddenLink = 5.0
         static let shortLink = 0.7
+        /// The factor of the amount by which a link has turned from its direction in the layout.
+        static let turnedLink = 3.0
         /// A link that should be level or upright, and so be drawn as a solid line, but is not.
         static let slantedLink = 0.5
     }
@@ -179,7 +224,7 @@ struct CellAnnealing {
         // 1. The distance of the box from its target, and the shapes of its links.
         let box = boxes[node]
         let drift = (box.point - targets[node]).length / spacing
-        var cost = 2 * drift + 3 * drift * drift
+        var cost = Penalty.drift * drift + Penalty.squaredDrift * drift * drift
         var region = Region(points[node])
         for other in neighbors[node] {
             cost += shapeCost(ofLinkFrom: node, to: other)
@@ -187,21 +232,22 @@ struct CellAnnealing {
         }
         if cost >= limit { return cost }
 
-        // 2. Other boxes that are too close, or lie on the node's links. Only what is in the region
-        // around those links can matter.
+        // 2. Other boxes that are too close, or lie on the node's links. `region` now encloses
+        // those links, and a box or a link far outside it can be skipped.
         region = region.widened(by: margin)
         let linkEnds = neighbors[node]
         for other in points.indices where region.meets(Region(points[other])) && other != node {
             let gap = box.gap(to: boxes[other])
-            let isCloseBeside = gap.rows < 0 && gap.columns < 3
-            if isCloseBeside {
+            let sharesRow = gap.rows < 0
+            if sharesRow && gap.columns < Self.ampleColumnGap {
                 switch gap.columns {
                 case 2: cost += Penalty.twoColumnsBetween
                 case 1: cost += Penalty.oneColumnBetween
                 default: cost += Penalty.noColumnBetween
                 }
             }
-            if gap.rows == 0 && gap.columns < 1 { cost += Penalty.noRowBetween }
+            let touchesAboveOrBelow = gap.rows == 0 && gap.columns < 1
+            if touchesAboveOrBelow { cost += Penalty.noRowBetween }
             for end in linkEnds where end != other {
                 if boxes[other].isOnLink(from: box, to: boxes[end]) {
                     cost += Penalty.linkThroughBox
@@ -229,21 +275,27 @@ struct CellAnnealing {
     /// it has between the targets.
     private func shapeCost(ofLinkFrom node: Int, to other: Int) -> Double {
         let gap = boxes[node].gap(to: boxes[other])
+        let isHidden = gap.rows < 1 && gap.columns < 2
+        let isShort = gap.rows < 2 && gap.columns < 4
         var cost = 0.0
-        if gap.rows < 1 && gap.columns < 2 {
+        if isHidden {
             cost = Penalty.hiddenLink
-        } else if gap.rows < 2 && gap.columns < 4 {
+        } else if isShort {
             cost = Penalty.shortLink
         }
 
-        // The projection of `wanted` onto the link has its full length if the link has not turned.
+        // `wanted` is the link as it runs between the targets. Its projection onto the actual link
+        // has its full length if the two point the same way, and shrinks as the link turns.
         let link = boxes[node].point - boxes[other].point
         let wanted = targets[node] - targets[other]
         let projectedLength = link.dot(wanted) / max(1, link.length)
-        cost += 3 * (wanted.length - projectedLength) / max(wanted.length, spacing)
+        let lostLength = wanted.length - projectedLength
+        cost += Penalty.turnedLink * lostLength / max(wanted.length, spacing)
 
-        let failsToBeLevel = abs(wanted.y) < 0.1 * abs(wanted.x) && link.y != 0
-        let failsToBeUpright = abs(wanted.x) < 0.1 * abs(wanted.y) && link.x != 0
+        // A link should be exactly level or upright if it is nearly so between the targets.
+        let maxSlope = 0.1
+        let failsToBeLevel = abs(wanted.y) < maxSlope * abs(wanted.x) && link.y != 0
+        let failsToBeUpright = abs(wanted.x) < maxSlope * abs(wanted.y) && link.x != 0
         return failsToBeLevel || failsToBeUpright ? cost + Penalty.slantedLink : cost
     }
 }

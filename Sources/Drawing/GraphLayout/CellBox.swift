@@ -25,18 +25,28 @@ package struct CellBox: Hashable, Sendable {
     /// as high as wide, so each row counts as 2.
     var point: LayoutPoint { LayoutPoint(x: Double(center.column), y: Double(2 * center.row)) }
 
-    /// Returns the free columns and rows between two boxes; both are negative if they overlap.
+    /// Returns the numbers of free columns and rows between two boxes.
+    ///
+    /// `columns` is 0 if one box begins in the column after the other's last, and negative if the
+    /// boxes have a column in common. The same goes for `rows`. The boxes overlap if both numbers
+    /// are negative.
     package func gap(to other: CellBox) -> Size {
-        Size(
-            columns: max(
-                column - other.column - other.size.columns, other.column - column - size.columns),
-            rows: max(row - other.row - other.size.rows, other.row - row - size.rows))
+        // On each axis, measure from the end of either box to the start of the other. The greater
+        // result is the one that takes the boxes in their actual order.
+        let columnsAfterOther = column - other.column - other.size.columns
+        let columnsBeforeOther = other.column - column - size.columns
+        let rowsBelowOther = row - other.row - other.size.rows
+        let rowsAboveOther = other.row - row - size.rows
+        return Size(
+            columns: max(columnsAfterOther, columnsBeforeOther),
+            rows: max(rowsBelowOther, rowsAboveOther))
     }
 
     /// Returns true if the straight line between the centres of two boxes passes through this one.
     package func isOnLink(from start: CellBox, to end: CellBox) -> Bool {
         // All coordinates are in half cells, so that the centre of the box is a whole number. In
-        // this unit, the box extends by `size` to each side of its centre.
+        // this unit, column c spans 2c to 2c + 2 and has its middle at 2c + 1, and the box extends
+        // by `size` to each side of its centre.
         let startX = 2 * start.center.column + 1
         let startY = 2 * start.center.row + 1
         let endX = 2 * end.center.column + 1
@@ -50,8 +60,10 @@ package struct CellBox: Hashable, Sendable {
             centerY + size.rows > min(startY, endY), centerY - size.rows < max(startY, endY)
         else { return false }
 
-        // At right angles to the link, the box must extend from its centre beyond the line. Both
-        // lengths are multiplied by the length of the link, which keeps them whole numbers.
+        // Measure two lengths at right angles to the link: from the centre of the box to the line
+        // (a cross product), and from the centre to the box's farthest corner. The line cuts the
+        // box if it is nearer than that corner. Both lengths come out multiplied by the length of
+        // the link, which does not affect the comparison and keeps them whole numbers.
         let linkX = endX - startX
         let linkY = endY - startY
         let distanceToLine: Int = abs(linkX * (centerY - startY) - linkY * (centerX - startX))

@@ -1,8 +1,8 @@
 /// The first step in fitting a layout into a terminal: scaling its points to the area. The results
 /// are the targets, the centres that the nodes' boxes should have. They may still overlap.
 ///
-/// Scaling alone would leave a dense spot dense. So each coordinate is blended with its rank, which
-/// spreads the nodes but keeps their order from left to right and from top to bottom:
+/// Scaling alone would leave a dense spot dense. So each coordinate is blended with its rank, its
+/// position in sorted order. That spreads the nodes, but keeps their order on both axes:
 ///
 ///     blend 0, the coordinates:   a b c               d
 ///     blend 1, the ranks:         a      b     c      d
@@ -14,30 +14,53 @@ extension CellPlacement {
     /// The number of equal steps from blend 0 to blend 1.
     private static let blendStepCount = 5
 
-    /// Returns the targets, in the units of `CellBox.point`. They are blended with the ranks only
-    /// as far as that relieves crowding.
+    /// The cost of the distortion at blend 1, on the scale of `crowding(at:)`. A higher cost keeps
+    /// the picture closer to the layout, and leaves it more crowded.
+    private static let distortionCost = 0.3
+
+    /// The most by which one axis may be stretched more than the other at blend 0, and the amount
+    /// by which that limit grows up to blend 1.
+    private static let baseStretchLimit = 1.5
+    private static let stretchLimitPerBlend = 3.0
+
+    /// The ratio of the sides up to which a layout counts as a vertical or horizontal line.
+    private static let maxLineThickness = 0.01
+
+    /// The difference, as a share of the layout's extent, up to which coordinates share a rank.
+    private static let rankTolerance = 0.002
+
+    /// Returns the targets, in the units of `CellBox.point`: a column counts as 1, and a row as 2.
+    /// It tries several blends, and takes the one with the least sum of crowding and distortion.
     func targets(for points: [LayoutPoint]) -> [LayoutPoint] {
-        // Bring the coordinates into 0...1, with y growing downwards as rows do. A nearly straight
-        // line stays straight.
+        // Bring the coordinates into 0...1, with y growing downwards as rows do. A layout that is
+        // nearly a line is centred across that line, so that its tiny deviations are not magnified.
         let (origin, size) = points.bounds
-        let isVerticalLine = size.x <= 0.01 * size.y
-        let isHorizontalLine = size.y <= 0.01 * size.x
+        let isVerticalLine = size.x <= Self.maxLineThickness * size.y
+        let isHorizontalLine = size.y <= Self.maxLineThickness * size.x
         let xs: [Double] = points.map { isVerticalLine ? 0.5 : ($0.x - origin.x) / size.x }
         let ys: [Double] = points.map { isHorizontalLine ? 0.5 : 1 - ($0.y - origin.y) / size.y }
         let xRanks = Self.ranks(of: xs)
         let yRanks = Self.ranks(of: ys)
 
+        // The largest scale at which the layout fits with its proportions unchanged.
         let room = roomForCenters
-        let undistortedScale = min(room.x / max(size.x, 1e-100), room.y / max(size.y, 1e-100))
+        let undistortedScale = min(
+            room.x / max(size.x, .leastDivisor), room.y / max(size.y, .leastDivisor))
+
+        // The middle of the area, nudged up and to the left. The nudge decides the tie for a target
+        // that would otherwise lie exactly between two cells.
+        let nudge = 0.01
         let middle = LayoutPoint(
-            x: Double(area.columns / 2) - 0.01, y: Double(area.rows - 1) - 0.01)
+            x: Double(area.columns / 2) - nudge, y: Double(area.rows - 1) - nudge)
 
         func blendedTargets(_ blend: Double) -> [LayoutPoint] {
-            // An axis with room to spare is stretched: up to 1.5 times at blend 0, and 4.5 at 1.
-            let maxScale = undistortedScale * (1.5 + 3 * blend)
+            // An axis with room to spare is stretched to fill it, but only up to a limit.
+            let stretchLimit = Self.baseStretchLimit + Self.stretchLimitPerBlend * blend
+            let maxScale = undistortedScale * stretchLimit
             let extent = LayoutPoint(
                 x: min(room.x, size.x * maxScale), y: min(room.y, size.y * maxScale))
             return points.indices.map { node in
+                // The blended coordinates, shifted from 0...1 to -0.5...0.5.
                 let x: Double = xs[node] + blend * (xRanks[node] - xs[node]) - 0.5
                 let y: Double = ys[node] + blend * (yRanks[node] - ys[node]) - 0.5
                 return middle + LayoutPoint(x: x * extent.x, y: y * extent.y)
@@ -45,19 +68,24 @@ extension CellPlacement {
         }
         guard sizes.count <= Self.maxComparedCount else { return blendedTargets(1) }
 
-        var best = (cost: Double.infinity, targets: points)
+        var leastCost = Double.infinity
+        var bestTargets = points
         for step in 0...Self.blendStepCount {
             let blend = Double(step) / Double(Self.blendStepCount)
             let targets = blendedTargets(blend)
-            let distortion = 0.3 * blend * blend
+            let distortion = Self.distortionCost * blend * blend
             let cost = crowding(at: targets) + distortion
-            if cost < best.cost { best = (cost, targets) }
+            if cost < leastCost {
+                leastCost = cost
+                bestTargets = targets
+            }
         }
-        return best.targets
+        return bestTargets
     }
 
-    /// The width and height over which the centres may spread: the area less the size of one box.
-    /// That box has the upper quartile of the widths, and the greatest height.
+    /// The width and height over which the centres may spread: the area less the size of one box,
+    /// because half a box sticks out beyond the outermost centres on each side. The width of that
+    /// box is the upper quartile of all widths, and its height is the greatest height.
     private var roomForCenters: LayoutPoint {
         let widths = sizes.map { Double($0.columns) }
         let width = widths[sortedIndices(by: widths)[widths.count * 3 / 4]]
@@ -68,18 +96,20 @@ extension CellPlacement {
     /// Returns the rank of each value, from 0 to 1. Nearly equal values share their mean rank.
     private static func ranks(of values: [Double]) -> [Double] {
         let order = sortedIndices(by: values)
-        var ranks = values
+        var ranks = [Double](repeating: 0, count: values.count)
 
         // `order[start..<end]` is a run of nearly equal values.
         var start = 0
         for end in 1...order.count {
-            let endsRun = end == order.count || values[order[end]] - values[order[start]] > 0.002
+            let endsRun =
+                end == order.count || values[order[end]] - values[order[start]] > rankTolerance
             guard endsRun else { continue }
             let rank = Double(start + end) / 2
             for node in order[start..<end] { ranks[node] = rank }
             start = end
         }
 
+        // Scale the ranks to 0...1. If all are equal, they go in the middle.
         let lowest = ranks[order[0]]
         let highest = ranks[order[order.count - 1]]
         return ranks.map { highest > lowest ? ($0 - lowest) / (highest - lowest) : 0.5 }
@@ -89,13 +119,16 @@ extension CellPlacement {
     /// Two boxes in the same place overlap by 1, and the overlap falls to 0 at a gap of three
     /// columns or one row.
     private func crowding(at targets: [LayoutPoint]) -> Double {
+        let columnGap = 3.0
+        let rowGap = 1.0
         var sum = 0.0
         for node in targets.indices {
             for other in 0..<node {
                 let offset = targets[node] - targets[other]
-                // The distances between the centres at which the overlap ends. A row counts as 2.
-                let clearX = Double(sizes[node].columns + sizes[other].columns) / 2 + 3
-                let clearY = Double(sizes[node].rows + sizes[other].rows) + 2
+                // The distances between the centres at which the overlap ends: half of each box,
+                // plus the gap. A row counts as 2, so `clearY` is twice that number of rows.
+                let clearX = Double(sizes[node].columns + sizes[other].columns) / 2 + columnGap
+                let clearY = Double(sizes[node].rows + sizes[other].rows) + 2 * rowGap
                 if abs(offset.x) >= clearX || abs(offset.y) >= clearY { continue }
                 sum += (1 - abs(offset.x) / clearX) * (1 - abs(offset.y) / clearY)
             }

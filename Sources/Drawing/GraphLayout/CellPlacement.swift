@@ -1,7 +1,8 @@
 /// The first placement of the nodes' boxes in an area of terminal cells, which ignores the links.
 ///
 /// `LayoutGraph.boxes(at:sizes:in:)` first asks `targets(for:)` for the centre that each box should
-/// have. `boxes(near:)` then puts the boxes near these targets, without overlaps.
+/// have. `boxes(near:)` then puts the boxes near these targets, without overlaps. Targets are in
+/// the units of `CellBox.point`, in which a column counts as 1 and a row as 2.
 struct CellPlacement {
     /// Entry i is the size of the box of node i.
     let sizes: [CellBox.Size]
@@ -28,14 +29,15 @@ struct CellPlacement {
         return Double(needed) / Double(max(1, available))
     }
 
-    /// Returns boxes with the widest gaps for which there is ample room; nil if no way to fit them
-    /// is found.
+    /// Returns boxes near their targets, with the first of the `preferredGaps` that works, or else
+    /// packed tightly. Returns nil if no way to fit them is found.
     func boxes(near targets: [LayoutPoint]) -> [CellBox]? {
         for (gap, maxOccupancy) in Self.preferredGaps where occupancy(gap: gap) <= maxOccupancy {
             if let boxes = nearestFreeBoxes(to: targets, gap: gap) { return boxes }
         }
 
-        // The area is crowded.
+        // The area is crowded, so pack the boxes into rows, which keeps only the rough order
+        // of the targets. If even the rows do not fit, try the nearest free places without gaps.
         if let boxes = boxesInRows(near: targets, gap: 1) { return boxes }
         if let boxes = boxesInRows(near: targets, gap: 0) { return boxes }
         return nearestFreeBoxes(to: targets, gap: Self.noGap)
@@ -48,8 +50,9 @@ struct CellPlacement {
         var boxes = sizes.map { CellBox(column: 0, row: 0, size: $0) }
         let middle = targets.centroid
         for node in sortedIndices(by: targets.map { ($0 - middle).length }) {
-            // The box is still at the origin, so this is where its upper left corner should be.
-            let corner = targets[node] - boxes[node].point
+            // The box is still at (0, 0), so its `point` leads from its corner to its centre.
+            let cornerToCenter = boxes[node].point
+            let corner = targets[node] - cornerToCenter
             guard let box = grid.nearestFreeBox(of: sizes[node], toCorner: corner) else {
                 return nil
             }
@@ -59,14 +62,14 @@ struct CellPlacement {
         return boxes
     }
 
-    /// Fills rows from top to bottom, each from left to right, which wastes the least room. `gap`
-    /// is the number of columns between boxes. Returns nil if the rows do not fit.
+    /// Fills rows from top to bottom, each from left to right, like words on a page. `gap` is the
+    /// number of columns between boxes. Returns nil if the rows do not fit.
     private func boxesInRows(near targets: [LayoutPoint], gap: Int) -> [CellBox]? {
-        // Divide the nodes into rows. Starting with a full row makes the first node open one.
+        // Divide the nodes into rows. The nodes whose targets are nearest the top come first.
         var rows: [[Int]] = []
-        var usedColumns = area.columns
+        var usedColumns = 0
         for node in sortedIndices(by: targets.map(\.y)) {
-            if usedColumns + sizes[node].columns > area.columns {
+            if rows.isEmpty || usedColumns + sizes[node].columns > area.columns {
                 rows.append([])
                 usedColumns = 0
             }
@@ -117,8 +120,8 @@ private struct OccupancyGrid {
         // Try the nearest rows first, and skip those that are too far away to hold a better place.
         let rowDistances = (0...area.rows - size.rows).map { abs(Double(2 * $0) - corner.y) }
         for row in sortedIndices(by: rowDistances) where rowDistances[row] < leastDistance {
-            // The number of adjacent columns up to `lastColumn` that are free over the whole
-            // height.
+            // Scan from left to right. `freeCount` is the number of adjacent columns, ending with
+            // `lastColumn`, that are free in all rows that the box and its gap would cover.
             var freeCount = 0
             for lastColumn in 0..<columnCount {
                 let isFree = (row..<row + height).allSatisfy {
@@ -128,8 +131,8 @@ private struct OccupancyGrid {
                 guard freeCount >= width else { continue }
 
                 let column = lastColumn + 1 - width
-                let distance = LayoutPoint(x: Double(column) - corner.x, y: rowDistances[row])
-                    .length
+                let offset = LayoutPoint(x: Double(column) - corner.x, y: rowDistances[row])
+                let distance = offset.length
                 if distance < leastDistance {
                     leastDistance = distance
                     nearest.column = column
@@ -137,7 +140,8 @@ private struct OccupancyGrid {
                 }
             }
         }
-        return leastDistance < .infinity ? nearest : nil
+        let hasFoundPlace = leastDistance < .infinity
+        return hasFoundPlace ? nearest : nil
     }
 
     /// Marks the cells of `box` and of its gap as taken.

@@ -18,6 +18,8 @@ struct GraphCut {
     /// Creates the cut with `nodes` on the true side, and all other nodes on the false side.
     init(_ graph: LayoutGraph, separating nodes: some Sequence<Int>) {
         neighbors = graph.neighbors
+
+        // Begin with all nodes on the false side, where moving a node would cut all of its links.
         sides = [Bool](repeating: false, count: graph.nodeCount)
         gains = neighbors.map { -$0.count }
         for node in nodes { move(node) }
@@ -38,45 +40,69 @@ struct GraphCut {
     /// It also makes moves at a loss, which lets it leave a local minimum. A node that has moved is
     /// locked for the rest of the pass.
     private mutating func makePass() {
-        var queues = [GainQueue(), GainQueue()]
+        // The nodes that may still move, by the side that they are on.
+        var falseQueue = GainQueue()
+        var trueQueue = GainQueue()
         for node in sides.indices {
-            queues[Self.queueIndex(ofSide: sides[node])].insert(node, gain: gains[node])
+            if sides[node] {
+                trueQueue.insert(node, gain: gains[node])
+            } else {
+                falseQueue.insert(node, gain: gains[node])
+            }
         }
         var isLocked = [Bool](repeating: false, count: sides.count)
         var movedNodes: [Int] = []
         // The number of nodes by which the true side has grown: -1, 0 or 1.
         var surplus = 0
-        var best = (linkCount: linkCount, moveCount: 0)
+        var bestLinkCount = linkCount
+        var bestMoveCount = 0
+        // The pass gives up this many moves after its best cut. More moves take longer, but can
+        // lead out of a deeper local minimum.
         let maxFruitlessMoveCount = 100 + sides.count / 50
 
-        while movedNodes.count < best.moveCount + maxFruitlessMoveCount {
-            // A node is queued again whenever its gain changes, so some entries are out of date.
-            for index in 0..<2 {
-                while let top = queues[index].top, isLocked[top.node] || gains[top.node] != top.gain
-                {
-                    queues[index].removeTop()
-                }
-            }
-            guard let onFalseSide = queues[Self.queueIndex(ofSide: false)].top,
-                let onTrueSide = queues[Self.queueIndex(ofSide: true)].top
-            else { break }
+        while movedNodes.count < bestMoveCount + maxFruitlessMoveCount {
+            removeOutdatedTops(from: &falseQueue, isLocked: isLocked)
+            removeOutdatedTops(from: &trueQueue, isLocked: isLocked)
+            guard let onFalseSide = falseQueue.top, let onTrueSide = trueQueue.top else { break }
 
-            // If the sides have their sizes, take the higher gain. Otherwise restore the sizes.
-            let movesToTrueSide = surplus == 0 ? onFalseSide.gain >= onTrueSide.gain : surplus < 0
-            let node = movesToTrueSide ? onFalseSide.node : onTrueSide.node
+            // If the sides have their original sizes, move the node with the higher gain. Otherwise
+            // move a node from the side that has one too many.
+            let node: Int
+            if surplus == 0 {
+                node = onFalseSide.gain >= onTrueSide.gain ? onFalseSide.node : onTrueSide.node
+            } else {
+                node = surplus > 0 ? onTrueSide.node : onFalseSide.node
+            }
             move(node)
             movedNodes.append(node)
             isLocked[node] = true
             surplus += sides[node] ? 1 : -1
+
+            // The move has changed the gains of the neighbours, so queue them again.
             for other in neighbors[node] where !isLocked[other] {
-                queues[Self.queueIndex(ofSide: sides[other])].insert(other, gain: gains[other])
+                if sides[other] {
+                    trueQueue.insert(other, gain: gains[other])
+                } else {
+                    falseQueue.insert(other, gain: gains[other])
+                }
             }
 
-            if surplus == 0 && linkCount < best.linkCount { best = (linkCount, movedNodes.count) }
+            if surplus == 0 && linkCount < bestLinkCount {
+                bestLinkCount = linkCount
+                bestMoveCount = movedNodes.count
+            }
         }
 
         // Undo the moves after the best cut.
-        for node in movedNodes[best.moveCount...] { move(node) }
+        for node in movedNodes[bestMoveCount...] { move(node) }
+    }
+
+    /// Removes entries until the top of `queue` is an unlocked node with its current gain. When a
+    /// node is queued again with a new gain, its old entry stays in the queue until this drops it.
+    private func removeOutdatedTops(from queue: inout GainQueue, isLocked: [Bool]) {
+        while let top = queue.top, isLocked[top.node] || gains[top.node] != top.gain {
+            queue.removeTop()
+        }
     }
 
     /// Puts `node` on the other side, and updates `linkCount` and `gains`.
@@ -84,14 +110,18 @@ struct GraphCut {
         linkCount -= gains[node]
         sides[node].toggle()
         gains[node] = -gains[node]
-        // A link adds 1 to the gains of its ends while it is cut, and -1 while it is not.
-        for other in neighbors[node] { gains[other] += sides[other] == sides[node] ? -2 : 2 }
-    }
 
-    private static func queueIndex(ofSide side: Bool) -> Int { side ? 1 : 0 }
+        // A link adds 1 to the gains of its ends while it is cut, and -1 while it is not. Each link
+        // of `node` has just changed from one case to the other, which makes a difference of 2.
+        for other in neighbors[node] {
+            let isCut = sides[other] != sides[node]
+            gains[other] += isCut ? 2 : -2
+        }
+    }
 }
 
-/// A binary heap of nodes with the highest gain on top, and among equal gains the latest.
+/// A binary heap of nodes with the highest gain on top, and among equal gains the entry that was
+/// inserted last. The children of entry i are the entries 2i + 1 and 2i + 2.
 private struct GainQueue {
     struct Entry {
         let gain: Int
@@ -125,8 +155,11 @@ private struct GainQueue {
 
         // Sift down the entry that has taken the place of the top.
         var index = 0
-        while case var child = 2 * index + 1, child < entries.count {
-            if child + 1 < entries.count && belongsAbove(child + 1, child) { child += 1 }
+        while true {
+            let left = 2 * index + 1
+            let right = left + 1
+            guard left < entries.count else { return }
+            let child = right < entries.count && belongsAbove(right, left) ? right : left
             guard belongsAbove(child, index) else { return }
             entries.swapAt(index, child)
             index = child

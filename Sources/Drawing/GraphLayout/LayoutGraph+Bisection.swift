@@ -3,9 +3,17 @@
 /// This is a heuristic: it tries several first guesses, lets `GraphCut` improve each, and keeps
 /// the best.
 extension LayoutGraph {
+    /// The limits on the number of attempts for one cut, each of which makes a few guesses.
+    private static let minAttemptCount = 2
+    private static let maxAttemptCount = 16
+    /// The limit on the attempts times the size of the graph, unless `minAttemptCount` exceeds it.
+    private static let maxCutWork = 1_000_000
+    private static let minCutPivotCount = 4
+
     /// Returns a cut with few links into two halves, whose sizes differ by at most one. Entry i is
     /// true if node i is not on the side of node 0. O((n + links) log n).
     package func bisection() -> [Bool] {
+        // The half that is being filled has the side true, and lacks `missingCount` nodes.
         var sides = [Bool](repeating: false, count: nodeCount)
         var missingCount = nodeCount / 2
 
@@ -27,6 +35,8 @@ extension LayoutGraph {
                 sides[node] = side
             }
         }
+
+        // Name the sides so that node 0 is on the false side.
         return sides.map { $0 != sides[0] }
     }
 
@@ -35,24 +45,31 @@ extension LayoutGraph {
     ///
     /// Each guess takes the first `size` nodes of an order that tends to keep neighbours together.
     private func cut(size: Int) -> [Bool] {
-        // The larger the graph, the fewer attempts it gets.
+        // The size of the graph is the number of its nodes and of the ends of its links.
         let graphSize: Int = neighbors.reduce(nodeCount) { $0 + $1.count }
-        let attemptCount = max(2, min(16, 1_000_000 / graphSize))
-        let pivots = Pivots(of: self, count: max(4, attemptCount))
+        let affordableCount = min(Self.maxAttemptCount, Self.maxCutWork / graphSize)
+        let attemptCount = max(Self.minAttemptCount, affordableCount)
+        let isVeryLarge = attemptCount == Self.minAttemptCount
+
+        // Pivots are nodes far from each other. They give a quick layout in the plane, and each
+        // attempt starts its searches at one of them.
+        let pivots = Pivots(of: self, count: max(Self.minCutPivotCount, attemptCount))
         let points = pivots.roughLayout()
 
+        // The first guess is the order of the nodes' numbers.
         var best = GraphCut(self, separating: 0..<size)
         best.improve()
 
         var direction = LayoutPoint(x: 1, y: 0)
         for attempt in 0..<attemptCount {
-            // The orders: across the layout in `direction`, depth first, and breadth first.
+            // The orders are: across the layout in `direction`, depth first and, unless the graph
+            // is very large, breadth first.
             let origin = pivots.nodes[attempt % pivots.nodes.count]
             var orders = [
                 sortedIndices(by: points.map { $0.dot(direction) }), depthFirstOrder(from: origin),
             ]
-            if attemptCount > 2 {
-                var hops = [Int](repeating: -1, count: nodeCount)
+            if !isVeryLarge {
+                var hops = [Int](repeating: Self.unreached, count: nodeCount)
                 orders.append(search(from: [origin], hops: &hops))
             }
 
@@ -62,7 +79,8 @@ extension LayoutGraph {
                 if cut.linkCount < best.linkCount { best = cut }
             }
 
-            // Turn by about 53 degrees, which never repeats a direction.
+            // Turn by the angle of the unit vector (0.6, 0.8), about 53 degrees. No multiple of
+            // that angle is a full turn, so each attempt has a new direction.
             direction = direction.rotated(by: LayoutPoint(x: 0.6, y: 0.8))
         }
         return best.sides

@@ -1,7 +1,7 @@
 /// Fitting a layout into the cells of a terminal, where each node needs a box for its label.
 extension LayoutGraph {
     /// Returns a box of the given size for each node, within `area` and without overlaps; nil if
-    /// they do not fit. Sizes are at least one cell.
+    /// no way to fit them is found. Each size must be at least one cell.
     ///
     /// The picture keeps the shape of `points`, but dense spots are spread out. Where there is
     /// room, boxes leave gaps for links, and keep off the links of other nodes.
@@ -14,9 +14,9 @@ extension LayoutGraph {
         guard nodeCount > 0 else { return [] }
 
         let placement = CellPlacement(sizes: sizes, area: area)
-        guard placement.occupancy(gap: CellPlacement.noGap) <= 1,
-            sizes.allSatisfy({ $0.columns <= area.columns && $0.rows <= area.rows })
-        else { return nil }
+        let hasEnoughCells = placement.occupancy(gap: CellPlacement.noGap) <= 1
+        let doesEachBoxFit = sizes.allSatisfy { $0.columns <= area.columns && $0.rows <= area.rows }
+        guard hasEnoughCells, doesEachBoxFit else { return nil }
 
         // 1. Scale the points to the area. This gives each box a target: the centre it should have.
         let targets = placement.targets(for: points)

@@ -6,39 +6,58 @@
 extension LayoutGraph {
     // MARK: Without given positions
 
-    /// Returns the best of up to 12 layouts. `timeShare`, from 0 to 1, is the part of the time for
+    /// The most layouts from random points that are tried, besides the layout from pivots.
+    private static let maxRandomStartCount = 11
+    /// The estimated work that all components together may spend on layouts from random points.
+    private static let maxRandomStartWork = 120_000.0
+    /// The size of the random shifts that separate nodes which start in the same place.
+    private static let startNoise = 1e-3
+
+    /// Returns the best of several layouts. `timeShare`, from 0 to 1, is the part of the time for
     /// the whole graph that this component may take.
     func freeLayout(timeShare: Double) -> [LayoutPoint] {
         guard nodeCount > 2 else { return (0..<nodeCount).map { LayoutPoint(x: Double($0), y: 0) } }
         var model = StressModel(self)
         var random = LayoutRandom()
 
-        // The first layout starts from the distances to a few pivots. That gives the leaves of one
-        // parent the same place, so a little noise is added.
-        let pivots = Pivots(of: self, count: max(6, min(40, 2_000_000 / nodeCount)))
-        var first = model.scaled(pivots.roughLayout()).map { $0 + random.point() * 1e-3 }
+        // The first layout starts from the distances to a few far-apart nodes, the pivots. Leaves
+        // of one parent can have the same distances, and so the same place, until noise is added.
+        let guess = model.scaled(Pivots(of: self, count: layoutPivotCount).roughLayout())
+        var first = guess.map { $0 + random.point() * Self.startNoise }
+        // This step corrects short distances at once, but long distances only gradually.
         model.relax(&first, firstStep: max(4, model.longestDistance))
         var layouts = [first]
 
         // Further layouts start from random points, as many as there is time for. Each must be
-        // relaxed, and have its crossings counted, which is quadratic in the links.
+        // relaxed, and have its crossings counted, which is quadratic in the links. The estimate
+        // takes 100 tests for a crossing to cost as much as relaxing one term of the model.
         let linkCount: Int = neighbors.reduce(0) { $0 + $1.count } / 2
         let workPerLayout = Double(model.termCount) + Double(linkCount) * Double(linkCount) / 100
-        let randomStartCount = min(11, Int(timeShare * 120_000 / workPerLayout))
-        for _ in 0..<randomStartCount {
+        let affordableCount = Int(timeShare * Self.maxRandomStartWork / workPerLayout)
+        for _ in 0..<min(Self.maxRandomStartCount, affordableCount) {
             var points: [LayoutPoint] = neighbors.map { _ in random.point() }
+            // A step of the longest distance squared is large enough to rearrange everything.
             model.relax(&points, firstStep: model.longestDistance * model.longestDistance)
             layouts.append(points)
         }
         guard layouts.count > 1 else { return upright(first) }
 
-        // With the fourth root, half as many crossings are worth a fifth more stress.
-        let costs: [Double] = layouts.map { points in
-            let crossings = Double(crossingCount(at: points) + 2)
-            return (model.stress(of: points) + 0.01) * crossings.squareRoot().squareRoot()
-        }
+        let costs: [Double] = layouts.map { cost(of: $0, in: model) }
         let cheapest = sortedIndices(by: costs)[0]
         return upright(layouts[cheapest])
+    }
+
+    /// The number of pivots for the first layout: 40, or down to 6 in a very large graph, because
+    /// each pivot costs a search of the whole graph.
+    private var layoutPivotCount: Int { max(6, min(40, 2_000_000 / nodeCount)) }
+
+    /// Returns the cost by which layouts are compared: the stress times the fourth root of the
+    /// number of crossing links. Halving many crossings thus makes up for a fifth more stress.
+    private func cost(of points: [LayoutPoint], in model: StressModel) -> Double {
+        // Both factors are kept above 0, so that the other factor still counts if one is perfect.
+        let crossings = Double(crossingCount(at: points) + 2)
+        let stress = model.stress(of: points) + 0.01
+        return stress * crossings.squareRoot().squareRoot()
     }
 
     /// Returns the layout centred, turned so that its main axis is horizontal, and mirrored so that
@@ -57,10 +76,13 @@ extension LayoutGraph {
     /// spread most. If there is no such direction, or if the links form a grid, it is instead the
     /// direction that makes the links level and upright.
     ///
-    /// Directions are averaged as complex numbers. Squaring a vector doubles its angle, so opposite
-    /// vectors add up instead of cancelling. With fourth powers, so do vectors at right angles.
+    /// Directions are averaged as complex numbers. `v.rotated(by: v)` is the square of v, and has
+    /// twice its angle. Opposite vectors, such as those at 10° and 190°, have squares with the same
+    /// angle, 20°, so the squares add up instead of cancelling. In the same way, vectors at right
+    /// angles have fourth powers with the same angle. `halfAngle` undoes one squaring.
     private func mainAxis(of points: [LayoutPoint], around center: LayoutPoint) -> LayoutPoint {
-        // The angle of `offsetSquares` is twice that of the direction of the greatest spread.
+        // The angle of `offsetSquares` is twice that of the direction of the greatest spread. Its
+        // length is `spread` if the points lie on a line, and near 0 if they form a disc.
         var offsetSquares = LayoutPoint.zero
         var spread = 0.0
         for point in points {
@@ -75,24 +97,28 @@ extension LayoutGraph {
         let links = links
         for (first, second) in links {
             let link = points[first] - points[second]
-            let unitSquare = link.rotated(by: link) * (1 / max(1e-100, link.length * link.length))
+            let squaredLength = max(.leastDivisor, link.length * link.length)
+            let unitSquare = link.rotated(by: link) * (1 / squaredLength)
             linkFourthPowers = linkFourthPowers + unitSquare.rotated(by: unitSquare)
         }
 
+        // Compare each sum with the greatest length that it could have.
         let spreadsEvenly = offsetSquares.length < 0.05 * spread
         let isGrid = linkFourthPowers.length > 0.8 * Double(links.count)
         guard spreadsEvenly || isGrid else { return offsetSquares.halfAngle }
 
-        // Of the two directions of the links, take the one nearer to the greatest spread. Negating
-        // a doubled angle turns the direction by a right angle.
-        let doubledLinkAngle = linkFourthPowers.halfAngle
-        let isAcrossSpread = doubledLinkAngle.dot(offsetSquares) < 0
-        return (isAcrossSpread ? doubledLinkAngle * -1 : doubledLinkAngle).halfAngle
+        // The links run in two directions at right angles, whose squares are opposite vectors. Take
+        // the direction that is nearer to that of the greatest spread.
+        let linkSquare = linkFourthPowers.halfAngle
+        let otherLinkSquare = linkSquare * -1
+        let isOtherNearer = linkSquare.dot(offsetSquares) < 0
+        return isOtherNearer ? otherLinkSquare.halfAngle : linkSquare.halfAngle
     }
 
     // MARK: Around given positions
 
     /// Returns `given`, which has at least one position, with the missing positions filled in.
+    /// The nodes with a given position are the *anchors*, and do not move.
     func completing(_ given: [LayoutPoint?]) -> [LayoutPoint] {
         var points = given.map { $0 ?? .zero }
         let isFixed = given.map { $0 != nil }
@@ -101,17 +127,17 @@ extension LayoutGraph {
 
         // Work outwards from the anchors. Each node starts near those of its neighbours that are
         // closer to an anchor, and so have a place already.
-        var hops = [Int](repeating: -1, count: nodeCount)
+        var hops = [Int](repeating: Self.unreached, count: nodeCount)
         var random = LayoutRandom()
         for node in search(from: anchors, hops: &hops).dropFirst(anchors.count) {
             let placed = neighbors[node].filter { hops[$0] < hops[node] }.map { points[$0] }
             points[node] = placed.centroid + random.point()
         }
 
-        // If most positions are given, the graph is taken for a map. There, the number of hops to a
-        // distant node says little about its place, so only nodes within two hops count.
+        // If most positions are given, they are taken to be places on a map. There, the number of
+        // hops to a distant node says little about the distance, so only nearby nodes count.
         let isMap = 2 * anchors.count > nodeCount
-        var model = StressModel(self, fixed: isFixed, reach: isMap ? 2 : .max)
+        var model = StressModel(self, isFixed: isFixed, maxHops: isMap ? 2 : .max)
         model.relax(&points, firstStep: 2 * model.longestDistance * model.longestDistance)
         return points
     }

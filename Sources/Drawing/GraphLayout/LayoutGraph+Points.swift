@@ -13,9 +13,10 @@ extension LayoutGraph {
 
     /// Returns a position for each node.
     ///
-    /// Nodes with an entry in `given` stay there, and the others are placed among their neighbours.
-    /// If no position is given, links are about 1 long, and the longer axis is horizontal.
-    /// Components are side by side. The time is quadratic up to 700 nodes, and about linear above.
+    /// `given` is empty, or has an entry for each node. Nodes with a position in it stay there, and
+    /// the others are placed among their neighbours. If no position is given, links are about 1
+    /// long, and components are side by side. The time is quadratic up to 700 nodes
+    /// (`StressModel.denseLimit`), and about linear above.
     package func points(keeping given: [LayoutPoint?] = []) -> [LayoutPoint] {
         precondition(
             given.isEmpty || given.count == nodeCount,
@@ -24,18 +25,19 @@ extension LayoutGraph {
         if known.count == nodeCount { return known }
 
         // A component with a given position is anchored there. The others are loose.
-        let unit = typicalLinkLength(at: given)
+        let linkLength = typicalLinkLength(at: given)
         var points = [LayoutPoint](repeating: .zero, count: nodeCount)
+        // The positions of all nodes of anchored components, in units of one link.
         var anchored: [LayoutPoint] = []
         var loose: [LooseComponent] = []
         for component in components {
             let nodes = component.nodes
             let isAnchored = !known.isEmpty && nodes.contains { given[$0] != nil }
             if isAnchored {
-                let givenInLinks = nodes.map { node in given[node].map { $0 * (1 / unit) } }
+                let givenInLinks = nodes.map { node in given[node].map { $0 * (1 / linkLength) } }
                 let placed = component.graph.completing(givenInLinks)
                 for (node, point) in zip(nodes, placed) {
-                    points[node] = given[node] ?? point * unit
+                    points[node] = given[node] ?? point * linkLength
                 }
                 anchored += placed
             } else {
@@ -46,9 +48,11 @@ extension LayoutGraph {
             }
         }
 
-        for (component, shift) in zip(loose, Self.shifts(packing: loose, beside: anchored)) {
+        // Move the loose components to free places beside the anchored ones.
+        let shifts = Self.shifts(packing: loose, beside: anchored)
+        for (component, shift) in zip(loose, shifts) {
             for (node, point) in zip(component.nodes, component.points) {
-                points[node] = (point + shift) * unit
+                points[node] = (point + shift) * linkLength
             }
         }
         return points
@@ -66,14 +70,18 @@ extension LayoutGraph {
     private static func shifts(
         packing loose: [LooseComponent], beside anchored: [LayoutPoint]
     ) -> [LayoutPoint] {
+        // Lengths are in links, and y grows upwards. A box's origin is its lower left corner.
         let gap = 1.2
         let (origin, size) = anchored.bounds
-        let upperLeft = origin + LayoutPoint(x: anchored.isEmpty ? 0 : size.x + gap, y: size.y)
+        let indent = anchored.isEmpty ? 0 : size.x + gap
+        let upperLeft = origin + LayoutPoint(x: indent, y: size.y)
 
-        // Aim at a block as high as the anchored points, or without any, 2.5 times as wide as high.
+        // Choose the width of the rows so that together they are about as high as the anchored
+        // points. Without such points, aim at a block that is 2.5 times as wide as high.
         let boxes = loose.map { $0.points.bounds }
         let area: Double = boxes.reduce(0) { $0 + ($1.size.x + gap) * ($1.size.y + gap) }
-        let rowWidth = anchored.isEmpty ? (2.5 * area).squareRoot() : area / (size.y + gap)
+        let aspectRatio = 2.5
+        let rowWidth = anchored.isEmpty ? (aspectRatio * area).squareRoot() : area / (size.y + gap)
 
         var shifts: [LayoutPoint] = []
         // The upper left corner of the next box, relative to `upperLeft`.
@@ -85,6 +93,8 @@ extension LayoutGraph {
                 cursor = LayoutPoint(x: 0, y: cursor.y - rowHeight - gap)
                 rowHeight = 0
             }
+
+            // Move the box's origin to the cursor, and then down by the box's height.
             shifts.append(upperLeft + cursor - box.origin - LayoutPoint(x: 0, y: box.size.y))
             cursor.x += box.size.x + gap
             rowHeight = max(rowHeight, box.size.y)
@@ -92,9 +102,11 @@ extension LayoutGraph {
         return shifts
     }
 
-    /// Returns the positions after an edit. `previous` has an entry for each node, nil for a new
-    /// one. The picture adapts to the links, but no node moves by more than a third of a typical
-    /// link; with `points(keeping:)`, none moves at all.
+    /// Returns the positions after nodes or links were edited. `previous` has the old position of
+    /// each node, or nil for a new node.
+    ///
+    /// Unlike `points(keeping:)`, this lets the old nodes move, so that the picture adapts to the
+    /// new links. No node moves by more than a third of a typical link.
     package func points(after previous: [LayoutPoint?]) -> [LayoutPoint] {
         var points = points(keeping: previous)
         guard previous.contains(where: { $0 != nil }) else { return points }
@@ -104,7 +116,8 @@ extension LayoutGraph {
             let nodes = component.nodes
             let old = nodes.map { points[$0] }
 
-            // Relax the layout gently, at the scale of the stress model.
+            // `StressModel` moves nodes so that their distances approach their distances in hops.
+            // Scale the points to that unit, and use a small step, which only refines the layout.
             var model = StressModel(component.graph)
             let scaled = model.scaled(old)
             let scaledExtent = scaled.bounds.size.length
@@ -115,7 +128,7 @@ extension LayoutGraph {
             // Scale the moves back, and shorten them all alike if one would exceed `maxMove`.
             let scale = old.bounds.size.length / scaledExtent
             let moves = zip(relaxed, scaled).map { ($0 - $1) * scale }
-            let longestMove: Double = moves.reduce(1e-100) { max($0, $1.length) }
+            let longestMove: Double = moves.reduce(.leastDivisor) { max($0, $1.length) }
             let share = min(1, maxMove / longestMove)
             for index in nodes.indices { points[nodes[index]] = old[index] + moves[index] * share }
         }
@@ -134,10 +147,12 @@ extension LayoutGraph {
         }
 
         let extent = given.compactMap { $0 }.bounds.size.length
+        // Nodes that are spread evenly over a square are about extent / √n apart.
         if lengths.isEmpty { return extent > 0 ? extent / Double(nodeCount).squareRoot() : 1 }
 
         let median = lengths[sortedIndices(by: lengths)[lengths.count / 2]]
-        // The lower limit keeps the squares of distances, in links, from overflowing.
+        // Positions are divided by this length. If it were tiny compared with the extent, the
+        // quotients would be so large that their squares could overflow.
         return max(1e-9 * extent, median)
     }
 }

@@ -15,6 +15,9 @@ package struct LayoutGraph: Sendable {
         let graph: LayoutGraph
     }
 
+    /// The number of hops that is recorded for a node which a search has not reached.
+    static var unreached: Int { -1 }
+
     /// Entry i holds the nodes that share a link with node i, in ascending order.
     let neighbors: [[Int]]
 
@@ -30,7 +33,7 @@ package struct LayoutGraph: Sendable {
         }
 
         // Visit the nodes in ascending order, and append each to the lists of its neighbours. This
-        // sorts the lists, and a duplicate can only be the last entry.
+        // sorts the lists. If a link is a duplicate, the node is already at the end of the list.
         var sorted = [[Int]](repeating: [], count: neighbors.count)
         for node in unsorted.indices {
             for other in unsorted[node] where sorted[other].last != node {
@@ -70,8 +73,10 @@ package struct LayoutGraph: Sendable {
     /// Returns up to `limit` nodes in breadth-first order, beginning with `origins`.
     ///
     /// For each node returned, the entry in `hops` becomes the distance from the nearest origin.
-    /// The search enters only nodes whose entry is negative, so callers start with -1 everywhere.
+    /// The search enters only nodes whose entry is `unreached`, so a caller that keeps `hops` for a
+    /// further search excludes the nodes found so far.
     func search(from origins: [Int], hops: inout [Int], limit: Int = .max) -> [Int] {
+        // The queue keeps all nodes found, and is the result. `head` is the next node to expand.
         var queue = origins
         var head = 0
         for origin in origins { hops[origin] = 0 }
@@ -79,7 +84,7 @@ package struct LayoutGraph: Sendable {
         while head < queue.count && queue.count < min(limit, nodeCount) {
             let node = queue[head]
             head += 1
-            for other in neighbors[node] where hops[other] < 0 {
+            for other in neighbors[node] where hops[other] == Self.unreached {
                 if queue.count >= limit { return queue }
                 hops[other] = hops[node] + 1
                 queue.append(other)
@@ -88,24 +93,26 @@ package struct LayoutGraph: Sendable {
         return queue
     }
 
-    /// Returns the distance from `origin` to each node; -1 where there is no path.
+    /// Returns the distance from `origin` to each node; `unreached` where there is no path.
     func hops(from origin: Int) -> [Int] {
-        var hops = [Int](repeating: -1, count: nodeCount)
+        var hops = [Int](repeating: Self.unreached, count: nodeCount)
         _ = search(from: [origin], hops: &hops)
         return hops
     }
 
     /// The connected components, largest first.
     var components: [Component] {
-        var hops = [Int](repeating: -1, count: nodeCount)
-        var numberInComponent = hops
+        var hops = [Int](repeating: Self.unreached, count: nodeCount)
+        var numberInComponent = [Int](repeating: 0, count: nodeCount)
         var parts: [Component] = []
-        for root in 0..<nodeCount where hops[root] < 0 {
+        for root in 0..<nodeCount where hops[root] == Self.unreached {
             let found = search(from: [root], hops: &hops)
-            if found.count == nodeCount {
+            let isWholeGraph = found.count == nodeCount
+            if isWholeGraph {
                 return [Component(nodes: Array(0..<nodeCount), graph: self)]
             }
 
+            // Renumber the nodes from 0 in ascending order, which keeps the lists sorted.
             let nodes = found.sorted()
             for index in nodes.indices { numberInComponent[nodes[index]] = index }
             let lists = nodes.map { node in neighbors[node].map { numberInComponent[$0] } }

@@ -1,4 +1,5 @@
-/// A position or a vector in the plane, with y growing upwards.
+/// A position or a vector in the plane, with y growing upwards. In points that stand for
+/// terminal cells, such as `CellBox.point`, y grows downwards instead.
 ///
 /// For rotations it also serves as the complex number x + iy, so that the layout needs no
 /// trigonometric functions.
@@ -36,24 +37,29 @@ package struct LayoutPoint: Hashable, Sendable {
 
     /// The unit vector whose angle to the x axis is half that of this vector.
     var halfAngle: Self {
-        // The sum of two vectors of equal length bisects the angle between them.
+        // The sum of two vectors of equal length bisects the angle between them. Here they are
+        // this vector and (length, 0), which lies on the x axis.
         let bisector = Self(x: x + length, y: y)
-        if bisector.length > 1e-9 * length { return bisector * (1 / bisector.length) }
+        let hasDirection = bisector.length > 1e-9 * length
+        if hasDirection { return bisector * (1 / bisector.length) }
 
-        // The sum vanishes if the vector points to the left, or is zero.
+        // The sum vanishes if the vector points to the left, at 180 degrees; half of that points
+        // up. It also vanishes for the zero vector, whose angle is taken to be 0.
         return x < 0 ? Self(x: 0, y: 1) : Self(x: 1, y: 0)
     }
 
     /// Returns true if the segments from `a` to `b` and from `c` to `d` cross. Segments that only
     /// touch do not cross.
     static func segmentsCross(_ a: Self, _ b: Self, _ c: Self, _ d: Self) -> Bool {
-        /// Returns a positive number if `point` is left of the line, and a negative one if right.
+        /// Returns a cross product that is positive if `point` is left of the line from `start` to
+        /// `end`, negative if it is right of the line, and 0 if it is on the line.
         func side(_ start: Self, _ end: Self, _ point: Self) -> Double {
             let along = end - start
             let across = point - start
             return along.x * across.y - along.y * across.x
         }
-        // The ends of each segment must lie on opposite sides of the other segment.
+        // The ends of each segment must lie on opposite sides of the other segment, so that the
+        // product of their sides is negative.
         return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0
     }
 }
@@ -72,4 +78,9 @@ extension [LayoutPoint] {
         }
         return (low, high - low)
     }
+}
+
+extension Double {
+    /// A tiny number that takes the place of a divisor of 0, as in `x / max(.leastDivisor, y)`.
+    static var leastDivisor: Double { 1e-100 }
 }

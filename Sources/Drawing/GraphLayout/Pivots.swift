@@ -4,6 +4,9 @@
 /// The distances to these pivots stand in for the distances between all pairs of nodes, which would
 /// take quadratic time. They give a first layout, and the long distances in a large `StressModel`.
 struct Pivots {
+    /// The number of steps of the power iteration. More steps give more exact eigenvectors.
+    private static let iterationCount = 100
+
     /// Entry k is the node that is pivot k.
     private(set) var nodes: [Int] = []
     /// `hops[k][i]` is the distance from pivot k to node i.
@@ -21,10 +24,13 @@ struct Pivots {
             nodes.append(farthest)
             hops.append(row)
 
+            // The new pivot takes over the nodes that are nearer to it than to any earlier pivot.
             for node in row.indices where row[node] < hopsToNearest[node] {
                 hopsToNearest[node] = row[node]
                 nearest[node] = pivot
             }
+
+            // The next pivot is the node that is farthest from its nearest pivot.
             for node in row.indices where hopsToNearest[node] > hopsToNearest[farthest] {
                 farthest = node
             }
@@ -39,6 +45,7 @@ struct Pivots {
     /// vary most: the leading eigenvectors of a k × k matrix.
     func roughLayout() -> [LayoutPoint] {
         let rows = centeredSquaredDistances()
+        // The k × k matrix has the dot product of each pair of rows.
         let products: [[Double]] = rows.map { row in rows.map { Self.dot(row, $0) } }
 
         var random = LayoutRandom()
@@ -55,12 +62,16 @@ struct Pivots {
     /// Returns the squares of `hops`, shifted so that each row and each column has the mean 0.
     private func centeredSquaredDistances() -> [[Double]] {
         var rows: [[Double]] = hops.map { row in row.map { Double($0 * $0) } }
+
+        // Subtract from each row its mean, and add up the column means of the result.
         var columnMeans = [Double](repeating: 0, count: nodeCount)
         for pivot in nodes.indices {
             let rowMean = rows[pivot].reduce(0, +) / Double(nodeCount)
-            Self.add(-rowMean, times: [Double](repeating: 1, count: nodeCount), to: &rows[pivot])
+            rows[pivot] = rows[pivot].map { $0 - rowMean }
             Self.add(1 / Double(nodes.count), times: rows[pivot], to: &columnMeans)
         }
+
+        // Subtract from each column its mean.
         for pivot in nodes.indices { Self.add(-1, times: columnMeans, to: &rows[pivot]) }
         return rows
     }
@@ -70,24 +81,27 @@ struct Pivots {
         var axis = [Double](repeating: 0, count: nodeCount)
         for pivot in nodes.indices { Self.add(direction[pivot], times: rows[pivot], to: &axis) }
 
-        // The distances were squared, so the vector has the square of the length that it should
-        // have.
-        let rootOfLength = max(1e-100, Self.dot(axis, axis).squareRoot().squareRoot())
+        // `rows` holds squared distances, so a graph that is 3 times as wide as high would come out
+        // about 9 times as wide. Dividing `axis` by the square root of its length undoes that.
+        let rootOfLength = max(.leastDivisor, Self.dot(axis, axis).squareRoot().squareRoot())
         return axis.map { $0 / rootOfLength }
     }
 
     // MARK: Linear algebra
 
-    /// Approximates the unit eigenvector with the largest eigenvalue, by power iteration from a
-    /// random vector. If `known` is that eigenvector, the result is the next one.
+    /// Approximates the unit eigenvector with the largest eigenvalue by power iteration, that is,
+    /// by multiplying a random vector with the matrix again and again.
+    ///
+    /// To get the eigenvector with the second largest eigenvalue, pass the first as `known`. Each
+    /// step then removes the part of the vector that points along `known`.
     private static func leadingEigenvector(
         of matrix: [[Double]], orthogonalTo known: [Double]?, using random: inout LayoutRandom
     ) -> [Double] {
         var vector: [Double] = matrix.map { _ in random.fraction() }
-        for _ in 0..<100 {
+        for _ in 0..<iterationCount {
             vector = matrix.map { dot($0, vector) }
             if let known { add(-dot(known, vector), times: known, to: &vector) }
-            let length = max(1e-100, dot(vector, vector).squareRoot())
+            let length = max(.leastDivisor, dot(vector, vector).squareRoot())
             vector = vector.map { $0 / length }
         }
         return vector

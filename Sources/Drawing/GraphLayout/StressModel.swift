@@ -16,11 +16,16 @@ struct StressModel {
         let secondWeight: Float
     }
 
-    /// The largest number of nodes for which all pairs have a term.
+    /// The largest number of nodes for which the model is *dense*: it has terms for all pairs, and
+    /// not only for nearby nodes and pivots.
     static let denseLimit = 700
 
     /// The step size with which `relax` ends.
     private static let lastStep = 0.004
+    /// The number of terms from which `relax` saves time by making about half as many epochs.
+    private static let termCountForFewerEpochs = 5_000
+    /// The number of terms from which `relax` saves time by not shuffling them again.
+    private static let termCountForNoShuffling = 50_000
 
     private var terms: [Term] = []
     private var random = LayoutRandom()
@@ -29,38 +34,49 @@ struct StressModel {
 
     var termCount: Int { terms.count }
 
-    /// Creates the terms of nodes at most `reach` hops apart. Nodes that are `fixed` never move.
+    /// Creates the terms of nodes at most `maxHops` apart. Node i never moves if `isFixed[i]`.
     ///
-    /// In a large graph, a node has terms only with the nodes near it and with pivots, which stand
-    /// for the nodes around them (Ortmann, Klimenta and Brandes, "A sparse stress model", 2016).
-    init(_ graph: LayoutGraph, fixed: [Bool]? = nil, reach: Int = .max) {
+    /// In a large graph, a node has terms only with the nodes near it and, if `maxHops` sets no
+    /// limit, with a few far-apart nodes, the `Pivots`. Each pivot stands for the nodes around it
+    /// (Ortmann, Klimenta and Brandes, "A sparse stress model", 2016).
+    init(_ graph: LayoutGraph, isFixed: [Bool]? = nil, maxHops: Int = .max) {
         let count = graph.nodeCount
-        let fixed = fixed ?? [Bool](repeating: false, count: count)
+        let isFixed = isFixed ?? [Bool](repeating: false, count: count)
         let isDense = count <= Self.denseLimit
-        let nearCount = isDense ? count : max(4, min(100, 300_000 / count))
+        let nearCount = isDense ? count : Self.sparseNearCount(nodeCount: count)
 
-        var hops = [Int](repeating: -1, count: count)
-        for node in 0..<count where !fixed[node] {
+        var hops = [Int](repeating: LayoutGraph.unreached, count: count)
+        for node in 0..<count where !isFixed[node] {
             // The search finds at least the node itself and all its neighbours.
             let limit = max(nearCount, graph.neighbors[node].count + 1)
             for other in graph.search(from: [node], hops: &hops, limit: limit) {
-                // If the search from `other` is sure to find `node` too, the two share one term,
-                // which moves both. The lower node adds it.
-                let isMutual = (isDense || hops[other] == 1) && !fixed[other]
+                // If there is a search from `other` too, and it is sure to find `node`, the two
+                // share one term that moves both, and the node with the lower number adds it.
+                // Otherwise the term moves only `node`.
+                let isMutual = (isDense || hops[other] == 1) && !isFixed[other]
                 let isAddedByOther = isMutual && other < node
-                if other != node, hops[other] <= reach, !isAddedByOther {
+                if other != node, hops[other] <= maxHops, !isAddedByOther {
                     addTerm(
                         node, other, hops: hops[other], firstFactor: 1,
                         secondFactor: isMutual ? 1 : 0)
                 }
                 // Reset the entry for the next search.
-                hops[other] = -1
+                hops[other] = LayoutGraph.unreached
             }
         }
 
-        if !isDense && reach == .max { addPivotTerms(of: graph, fixed: fixed) }
+        if !isDense && maxHops == .max { addPivotTerms(of: graph, isFixed: isFixed) }
         shuffle()
     }
+
+    /// Returns the number of nearest nodes with which each node of a large graph has terms. It
+    /// aims at 300,000 such terms in all, which limits the time of `relax`.
+    private static func sparseNearCount(nodeCount: Int) -> Int {
+        max(4, min(100, 300_000 / nodeCount))
+    }
+
+    /// Returns the number of pivots of a large graph. It aims at 600,000 terms with pivots in all.
+    private static func pivotCount(nodeCount: Int) -> Int { max(6, min(150, 600_000 / nodeCount)) }
 
     /// Adds a term whose weights are the two factors divided by the square of `hops`.
     private mutating func addTerm(
@@ -77,10 +93,11 @@ struct StressModel {
 
     /// Adds terms that move each node to its distance from each pivot, but do not move the pivot.
     ///
-    /// A pivot's region is the nodes to which it is the nearest pivot. A term over h hops counts as
-    /// many times as the region has nodes within h / 2 hops of the pivot.
-    private mutating func addPivotTerms(of graph: LayoutGraph, fixed: [Bool]) {
-        let pivots = Pivots(of: graph, count: max(6, min(150, 600_000 / graph.nodeCount)))
+    /// A pivot's region is the nodes to which it is the nearest pivot. A term with a pivot that is
+    /// h hops away replaces the terms with the region's nodes within h / 2 hops of the pivot, so
+    /// its weight is multiplied by the number of those nodes.
+    private mutating func addPivotTerms(of graph: LayoutGraph, isFixed: [Bool]) {
+        let pivots = Pivots(of: graph, count: Self.pivotCount(nodeCount: graph.nodeCount))
         for (pivot, hops) in pivots.hops.enumerated() {
             // Entry d becomes the number of nodes in the region within d hops of the pivot.
             var countWithin = [Float](repeating: 0, count: (hops.max() ?? 0) + 1)
@@ -92,7 +109,7 @@ struct StressModel {
             }
 
             // The pivot's neighbours already have a term with it.
-            for node in hops.indices where hops[node] > 1 && !fixed[node] {
+            for node in hops.indices where hops[node] > 1 && !isFixed[node] {
                 addTerm(
                     node, pivots.nodes[pivot], hops: hops[node],
                     firstFactor: countWithin[hops[node] / 2], secondFactor: 0)
@@ -100,26 +117,28 @@ struct StressModel {
         }
     }
 
+    /// Puts the terms in random order (Fisher–Yates).
     private mutating func shuffle() {
         for index in terms.indices { terms.swapAt(index, random.next(below: index + 1)) }
     }
 
     /// Moves the points towards less stress, with links of length 1.
     ///
-    /// Each epoch applies every term once, and the step size falls from epoch to epoch. A term is
-    /// satisfied at once while the step size is above the square of its distance. So a large
-    /// `firstStep` rearranges the whole layout, and a small one only refines it.
+    /// An *epoch* applies every term once, and the step size falls from epoch to epoch. While the
+    /// step size is above the square of a term's distance, the term makes its whole move at once.
+    /// So a large `firstStep` rearranges the whole layout, and a small one only refines it.
     mutating func relax(_ points: inout [LayoutPoint], firstStep: Double) {
-        // The step size falls geometrically to `lastStep`. The number of times that it falls is a
-        // power of two, so that repeated square roots give the factor.
-        let rootCount = terms.count < 5_000 ? 6 : 5
+        // The step size is multiplied by `decay` 64 or 32 times to reach `lastStep`. So `decay` is
+        // the 64th or 32nd root of their ratio, which 6 or 5 square roots give without `pow`.
+        let rootCount = terms.count < Self.termCountForFewerEpochs ? 6 : 5
         let lastEpoch = 1 << rootCount
         var decay = Self.lastStep / firstStep
         for _ in 0..<rootCount { decay = decay.squareRoot() }
 
+        let shufflesAgain = terms.count < Self.termCountForNoShuffling
         var step = firstStep
         for epoch in 0...lastEpoch {
-            if terms.count < 50_000 && epoch % 2 == 0 { shuffle() }
+            if shufflesAgain && epoch % 2 == 0 { shuffle() }
             for term in terms {
                 let first = Int(term.first)
                 let second = Int(term.second)
@@ -127,7 +146,8 @@ struct StressModel {
                 // Points in the same place need some direction in which to separate.
                 if offset.x == 0 && offset.y == 0 { offset = random.point() * 1e-3 }
 
-                // If both nodes make this whole move, they end up at the term's distance.
+                // `move` is half of the error, (length - distance) / 2, along the line between the
+                // nodes. If both make the whole move, they end up at the term's distance.
                 let length = max(1e-9, offset.length)
                 let move = offset * (0.5 - 0.5 * Double(term.distance) / length)
                 points[first] = points[first] - move * min(1, step * Double(term.firstWeight))
@@ -153,7 +173,7 @@ struct StressModel {
         // By least squares, the factor is Σ(weight × distance × length) / Σ(weight × length²). The
         // divisor starts just above 0, in case all lengths are 0.
         var product = 0.0
-        var square = 1e-100
+        var square = Double.leastDivisor
         for term in terms {
             let length = (points[Int(term.first)] - points[Int(term.second)]).length
             product += Double(term.firstWeight * term.distance) * length
