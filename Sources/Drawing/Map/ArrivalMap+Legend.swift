@@ -4,7 +4,11 @@ import Engine
 ///
 /// Each explanation comes in several versions, longest first, and the caller takes one that fits.
 /// A version has a part for the arrivals that were on time (blue), and perhaps a part for those
-/// that a fault has made late (orange). An "age" is the index of a colour, and also its digit.
+/// that a fault has made late (orange). The longer versions begin with a heading, such as
+/// `reached after`.
+///
+/// An "age" is the index of a colour in `Style.heard`, and also the digit that replaces the colour
+/// where a terminal cannot show it. Ages 0 to 5 are blue, and 6 to 9 orange.
 extension ArrivalMap {
     private struct LegendParts {
         var onTime: StyledText
@@ -14,7 +18,8 @@ extension ArrivalMap {
         var both: [StyledText] { [onTime, late] }
     }
 
-    /// The scale in one line, at most `columns` wide; empty if that is too narrow.
+    /// Returns the longest version of the scale that fits into `columns`; empty if none does. Here
+    /// is one for colours, and one for digits:
     ///
     /// ```
     /// reached after 0 ██████ 2.6 s   late: 4.8 s ████ over 7.0 s   ◆ anti-entropy
@@ -44,19 +49,24 @@ extension ArrivalMap {
             brief = digitKey("", form)
         }
 
+        // The sign is explained only if repairs are anti-entropy, and have no name of their own.
         let hasAntiEntropy = !repairedNodes.isEmpty && repairName == nil
         let repairSign: StyledText =
             hasAntiEntropy ? StyledText("◆", .repair) + .faint(" anti-entropy") : .empty
         let headed: [[StyledText]] = [
             wide.both + [repairSign], wide.both, medium.both, narrow.both,
         ]
-        // Orange needs its explanation more than blue needs its scale.
-        let shortest = form == .colors && firstLateTime != nil ? brief.late : brief.onTime
+
+        // The shortest version has room for only one part. If an arrival was late, it says
+        // what orange means, which matters more than the times of the blue colours.
+        let explainsOrange = form == .colors && hasLateArrivals
+        let shortest = explainsOrange ? brief.late : brief.onTime
         return headed.map { .joining($0, by: "   ") } + [.joining(brief.both), shortest]
     }
 
-    /// The versions of the scale without the times of late arrivals, longest first. The last two
-    /// have no heading.
+    /// The versions of the colour scale for a value that a cut (a partition) has held up, longest
+    /// first. They say that orange means late, but give no times for it. The last two have no
+    /// heading.
     var legendsAfterCut: [StyledText] {
         let late = Self.bar(of: Style.heard.dropFirst(Self.blueCount)) + .faint(" late")
         let headings = ["reached after ", "latency ", ""]
@@ -68,6 +78,7 @@ extension ArrivalMap {
     func markLegends(_ form: ArrivalScale) -> [StyledText] {
         guard namesTimes else { return legends(form) }
 
+        // The mark `+4` serves as the example for all marks with a number.
         let time = (markUnit * 4).brief
         let shortest = StyledText.faint("+4 = \(time)")
         let onTime: [StyledText] = [
@@ -75,7 +86,7 @@ extension ArrivalMap {
         ]
         let lateSign: StyledText =
             form == .digits ? .faint("++") : .sign(" ", Self.ground(age: Self.blueCount, form))
-        let late = firstLateTime == nil ? .empty : lateSign + .faint(" late")
+        let late = hasLateArrivals ? lateSign + .faint(" late") : .empty
         return onTime.map { .joining([$0, late]) } + [shortest]
     }
 
@@ -87,15 +98,18 @@ extension ArrivalMap {
     }
 
     /// Returns the blue and the orange colours with their time ranges. Each colour is `width` cells
-    /// wide. Without a heading, the orange colours have no times.
+    /// wide. An empty `heading` asks for the brief version, in which orange has no times.
     private func colorScale(_ heading: String, width: Int = 1) -> LegendParts {
         let blue = Self.bar(of: Style.heard.prefix(Self.blueCount), width: width)
-        var parts = LegendParts(onTime: .faint("\(heading)0 ") + blue + .faint(" \(usual.brief)"))
+        var parts = LegendParts(
+            onTime: .faint("\(heading)0 ") + blue + .faint(" \(blueSpan.brief)"))
         if let hops {
-            // In a large tree, the colours stand for hops.
+            // In a large tree, the colours stand for hops: `hop 1-3 ██████ 8+`. The first colour
+            // includes all earlier hops, and `+` says that the last includes later hops.
             let colored = hops.coloredHops
             let first = colored.lowerBound > 1 ? "1-\(colored.lowerBound)" : "1"
-            let more = hops.newNodeCounts.count > colored.upperBound ? "+" : ""
+            let lastHopReached = hops.newNodeCounts.count
+            let more = lastHopReached > colored.upperBound ? "+" : ""
             parts.onTime = .faint("hop \(first) ") + blue + .faint(" \(colored.upperBound)\(more)")
         }
         guard let lateTimes else { return parts }
@@ -111,25 +125,26 @@ extension ArrivalMap {
         return parts
     }
 
-    /// Returns the times for which some of the digits stand. Without a heading, the late arrivals
-    /// have only their first digit.
+    /// Returns the times for which some of the digits stand. An empty `heading` asks for the brief
+    /// version, which explains only the first of the digits for late arrivals.
     private func digitKey(_ heading: String, _ form: ArrivalScale) -> LegendParts {
         func entry(age: Int, _ time: String) -> StyledText {
             let cell = Self.cell(age: age, form)
             return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
         }
 
-        // The first four digits count eighths of the expected time.
+        // The digits 0 to 3 count units of `markUnit`, so one example explains them all. The digits
+        // 4 and 5 stand for wider ranges, and the legend only says that they mean more.
         let example = entry(age: 3, "\((markUnit * 3).brief), 4-5 more")
         var parts = LegendParts(onTime: .faint(heading) + example)
         if let hops {
-            // In a large tree, the digits stand for hops.
+            // In a large tree, the digits stand for hops, with letters from hop 10 on.
             let lastHop = max(hops.coloredHops.upperBound, hops.newNodeCounts.count)
             parts.onTime = .faint(lastHop < 10 ? "digit: hop" : "digit: hop (A = 10)")
         }
         guard let lateTimes else { return parts }
 
-        let lastAge = Self.blueCount + Self.lateBounds.count
+        let lastAge = Self.blueCount + Self.orangeBounds.count
         let first = entry(age: Self.blueCount, lateTimes.lowerBound.brief)
         let last = entry(age: lastAge, "over \(lateTimes.upperBound.brief)")
         parts.late = heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last
@@ -141,9 +156,12 @@ extension ArrivalMap {
         styles.map { StyledText.sign(" ", $0, count: width) }.reduce(.empty, +)
     }
 
+    private var hasLateArrivals: Bool { firstLateTime != nil }
+
     /// The times at which the first and the last orange colour begin; nil if no arrival was late.
     private var lateTimes: ClosedRange<TimeSpan>? {
-        guard let start = firstLateTime, let lastBound = Self.lateBounds.last else { return nil }
-        return start...start + .microseconds(usual.microseconds * lastBound / 16)
+        guard let start = firstLateTime, let lastBound = Self.orangeBounds.last else { return nil }
+        let offset = TimeSpan.microseconds(blueSpan.microseconds * lastBound / Self.partsPerSpan)
+        return start...(start + offset)
     }
 }

@@ -4,15 +4,16 @@ package import Engine
 package enum ArrivalScale: Hashable, Sendable {
     /// A colour for each range of times.
     case colors
-    /// Digits on two colours, for on time and late. Terminals with few colours could darken a
-    /// colour only by stippling, which leaves a patch around each name.
+    /// Digits on one of two colours, for on time and late. This is for terminals with few colours,
+    /// which can show a darker shade only as a pattern of dots.
     case digitsOnColors
-    /// Digits.
+    /// Digits, for terminals without colours.
     case digits
 }
 
-/// The time at which a value arrived at each node, as a colour: orange if the run's record says
-/// that it was late, and otherwise blue, both from bright (early) to dark.
+/// The time at which a value arrived at each node, as a colour. An arrival is *late* if a fault has
+/// held the value up on its way. Late arrivals are orange and the others blue, both from bright
+/// (early) to dark.
 ///
 /// A colour is given as an "age", which is an index into `ArrivalColor.all`. Pictures without
 /// colours show it as a digit. If the value is expected to reach all nodes in 1.6 s, and the first
@@ -24,52 +25,65 @@ package enum ArrivalScale: Hashable, Sendable {
 /// from   0   0.1  0.3  0.5  0.7  1.1   5   5.2  5.6  6.4 s
 /// ```
 ///
-/// Equal times have equal colours in all topologies, as long as values take the expected time.
-///
 /// The finished map shows the value's whole history: where it started, where a partition delayed
-/// it, and where anti-entropy delivered it. `ClusterPane` colours its nodes by it.
+/// it, and where a *repair* delivered it. A repair is an exchange that brings nodes the values
+/// which they have missed, usually anti-entropy. `ClusterPane` colours its nodes by this map.
 package struct ArrivalMap: Hashable, Sendable {
     package let value: ValueID
     /// Entry i is the value's latency to node i; nil if the value has not arrived there.
     private let times: [TimeSpan?]
-    /// The nodes that got the value through anti-entropy or another repair.
+    /// The nodes that got the value through a repair.
     package let repairedNodes: NodeSet
-    /// The name of the exchange that brought them the value; nil for anti-entropy.
+    /// The protocol's own name for its repairs; nil if they are called anti-entropy.
     let repairName: String?
     /// The node that got the value first.
     let origin: NodeID
-    /// The end of the blue scale, which covers all arrivals that are not late: the expected time,
-    /// doubled as often as necessary.
-    let usual: TimeSpan
-    /// The time of the first late arrival; nil if there is none.
+    /// The time that the blue colours divide among them: the expected time to reach all nodes,
+    /// doubled as often as the arrivals that are not late require.
+    let blueSpan: TimeSpan
+    /// The time of the first late arrival, here or in a rival cluster; nil if there is none.
     let firstLateTime: TimeSpan?
     /// The nodes to which a fault has held the value up, however briefly.
     private let lateNodes: NodeSet
-    /// False to leave the expected time out of the legend, where it would answer a question.
+    /// False to leave all times out of the legend. While the user is asked to predict a result, the
+    /// times could give the answer away.
     package var namesTimes = true
     /// The hops that decide the blue colours in place of the times; nil unless the map is that of a
     /// large tree.
     private(set) var hops: HopCounts?
 
-    /// The upper bounds of the blue colours, in sixteenths of `usual`. They lie between the hops of
-    /// a small cluster, because messages arrive slightly late.
-    private static let expectedBounds: [Int64] = [1, 3, 5, 7, 11, 17]
-    /// The upper bounds of all but the last orange colour, measured from `firstLateTime` in the
-    /// same unit. The ranges widen, because a value may be late by a hop or by minutes.
-    static let lateBounds: [Int64] = [2, 6, 14]
+    /// The bounds of the colours are given in sixteenths of `blueSpan`.
+    static let partsPerSpan: Int64 = 16
+    /// The upper bound of each blue colour.
+    ///
+    /// If the span is 8 hops, such as 800 ms at 100 ms a hop, values arrive at even numbers of
+    /// sixteenths, or slightly later. The bounds are odd, so that they lie between the hops, and a
+    /// slight delay does not change a node's colour.
+    private static let blueBounds: [Int64] = [1, 3, 5, 7, 11, lastBlueBound]
+    private static let lastBlueBound: Int64 = 17
+    /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
+    /// ranges widen, because a value may be late by a hop or by minutes.
+    static let orangeBounds: [Int64] = [2, 6, 14]
     /// The number of blue colours, which is also the age of the first orange colour.
-    static var blueCount: Int { expectedBounds.count }
+    static var blueCount: Int { blueBounds.count }
 
     /// The character for each hop; `+` stands for 36 and more.
     private static let hopDigits = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ+".unicodeScalars)
 
-    /// Creates the map of a value that is expected to reach `nodeCount` nodes within `usual`. In a
-    /// race, `rivals` has the arrivals in the other clusters, so that all maps use the same scale.
-    /// `hasRepairs` is false for a protocol that spreads all values by its exchanges. They are
-    /// called anti-entropy unless they have a `repairName`.
+    /// Creates the map of a value that usually reaches all `nodeCount` nodes within `expectedTime`.
+    ///
+    /// - Parameters:
+    ///   - arrivals: The value's arrivals, in order of time.
+    ///   - nodeCount: The number of nodes in the cluster.
+    ///   - expectedTime: The least `blueSpan`.
+    ///   - rivals: The arrivals in the other clusters of a race, which run side by side. They count
+    ///     towards the scale, so that a time has the same colour in all maps.
+    ///   - hasRepairs: False if the protocol spreads all values by anti-entropy, whose deliveries
+    ///     are then not repairs.
+    ///   - repairName: The protocol's own name for its repairs, if it has one.
     package init(
-        _ arrivals: ValueArrivals, nodeCount: Int, usual: TimeSpan, rivals: [ValueArrivals] = [],
-        hasRepairs: Bool = true, repairName: String? = nil
+        _ arrivals: ValueArrivals, nodeCount: Int, usual expectedTime: TimeSpan,
+        rivals: [ValueArrivals] = [], hasRepairs: Bool = true, repairName: String? = nil
     ) {
         value = arrivals.value
         self.repairName = repairName
@@ -78,9 +92,10 @@ package struct ArrivalMap: Hashable, Sendable {
         var repairedNodes = NodeSet()
         // A node that lost the value in a crash may get it again; the latest arrival counts.
         for arrival in arrivals.arrivals {
+            let hasArrivedBefore = times[arrival.node.index] != nil
             if hasRepairs && arrival.isByAntiEntropy {
                 repairedNodes.insert(arrival.node)
-            } else if times[arrival.node.index] != nil {
+            } else if hasArrivedBefore {
                 repairedNodes.remove(arrival.node)
             }
             times[arrival.node.index] = arrival.at - arrivals.acceptedAt
@@ -90,6 +105,7 @@ package struct ArrivalMap: Hashable, Sendable {
         origin = arrivals.origin
         lateNodes = arrivals.lateNodes
 
+        // Fit the blue and the orange scale to the arrivals in all clusters.
         var longestOnTime = TimeSpan.zero
         var firstLateTime: TimeSpan?
         for path in [arrivals] + rivals {
@@ -106,7 +122,7 @@ package struct ArrivalMap: Hashable, Sendable {
             }
         }
         self.firstLateTime = firstLateTime
-        self.usual = Self.scale(usual, covering: longestOnTime)
+        blueSpan = Self.scale(expectedTime, covering: longestOnTime)
     }
 
     /// Gives the nodes of a large tree the colours of their hops. `path` must be the arrivals from
@@ -116,17 +132,20 @@ package struct ArrivalMap: Hashable, Sendable {
             path, nodeCount: times.count, expectedCount: snapshot.treeHopCount(from: origin))
     }
 
-    /// Returns `usual`, doubled until its colours cover `time`. Doubling keeps the colours from
-    /// changing often.
-    package static func scale(_ usual: TimeSpan, covering time: TimeSpan) -> TimeSpan {
-        var end = max(usual, .milliseconds(1))
-        while time.microseconds * 16 >= end.microseconds * (expectedBounds.last ?? 16) {
-            end = end * 2
-        }
-        return end
+    /// Returns the `blueSpan` whose colours cover `time`: `expectedTime`, doubled as often as
+    /// necessary. A span that followed `time` exactly would recolour the map at each slow arrival.
+    package static func scale(_ expectedTime: TimeSpan, covering time: TimeSpan) -> TimeSpan {
+        var span = max(expectedTime, .milliseconds(1))
+        while !isBelow(time, bound: lastBlueBound, of: span) { span = span * 2 }
+        return span
     }
 
-    /// True if anti-entropy or another repair has brought the value to a node that was late.
+    /// Returns true if `time` is less than `bound` sixteenths of `span`.
+    private static func isBelow(_ time: TimeSpan, bound: Int64, of span: TimeSpan) -> Bool {
+        time.microseconds * partsPerSpan < span.microseconds * bound
+    }
+
+    /// True if a repair has brought the value to a node that was late.
     package var isRepaired: Bool { !lateNodes.intersection(repairedNodes).isEmpty }
 
     /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
@@ -135,51 +154,61 @@ package struct ArrivalMap: Hashable, Sendable {
         guard let time = times[node] else { return nil }
 
         if let firstLateTime, isLate(at: node) {
-            let lateness = (time - firstLateTime).microseconds * 16
-            let orange = Self.lateBounds.firstIndex { lateness < usual.microseconds * $0 }
-            return Self.blueCount + (orange ?? Self.lateBounds.count)
+            let lateness = time - firstLateTime
+            let orange = Self.orangeBounds.firstIndex {
+                Self.isBelow(lateness, bound: $0, of: blueSpan)
+            }
+            let lastOrange = Self.orangeBounds.count
+            return Self.blueCount + (orange ?? lastOrange)
         }
         if let hops { return hops.age(ofHop: hops.hop(of: node)) }
 
-        let blue = Self.expectedBounds.firstIndex {
-            time.microseconds * 16 < usual.microseconds * $0
-        }
-        return blue ?? Self.blueCount - 1
+        let blue = Self.blueBounds.firstIndex { Self.isBelow(time, bound: $0, of: blueSpan) }
+        let lastBlue = Self.blueCount - 1
+        return blue ?? lastBlue
     }
 
-    /// Returns the digit that stands for the colour `age` of a node. If hops decide the colours,
-    /// that is its hop, with letters from 10 on.
+    /// Returns the digit that stands for the colour `age` of a node. If hops decide the colours, a
+    /// node that is not late shows its hop instead, with letters from 10 on.
     func digit(at node: Int, age: Int) -> Unicode.Scalar {
         guard let hops, !isLate(at: node) else { return GlyphSet.digits[age] }
         return Self.hopDigits[min(hops.hop(of: node), Self.hopDigits.count - 1)]
     }
 
-    /// Returns the cell for the latest arrival at the `holders` among `nodes`; nil for none.
+    /// Returns one cell that stands for many `nodes`. It shows the highest age among those of them
+    /// that are `holders` of the value; nil if the value has arrived at none of those.
     func cell(
         forLatestOf nodes: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
     ) -> Cell? {
-        var latest = (age: -1, node: 0)
+        let noAge = -1
+        var latestAge = noAge
+        var latestNode = 0
         for range in nodes {
             for node in range where holders.contains(NodeID(node)) {
-                if let age = age(at: node), age > latest.age { latest = (age, node) }
+                guard let age = age(at: node), age > latestAge else { continue }
+                latestAge = age
+                latestNode = node
             }
         }
-        guard latest.age >= 0 else { return nil }
+        guard latestAge != noAge else { return nil }
 
-        var cell = Self.cell(age: latest.age, form)
-        if form != .colors { cell.glyph = digit(at: latest.node, age: latest.age) }
+        var cell = Self.cell(age: latestAge, form)
+        if form != .colors { cell.glyph = digit(at: latestNode, age: latestAge) }
         return cell
     }
 
-    /// The time for which each unit of a `mark` stands: a hop, in a small cluster.
-    var markUnit: TimeSpan { .microseconds(max(1, usual.microseconds / 8)) }
+    /// The unit in which `mark(at:)` counts. It is one hop if `blueSpan` is 8 hops.
+    var markUnit: TimeSpan { .microseconds(max(1, blueSpan.microseconds / 8)) }
 
-    /// Returns the arrival time at a node for a picture without colours: `+3` after about three
-    /// units, and `++` if it was late. Nil if the value has not arrived.
+    /// Returns the arrival time at a node as a short text to write beside it: `+3` after about
+    /// three times `markUnit`, and `++` if it was late. Nil if the value has not arrived.
     func mark(at node: Int) -> String? {
         guard let time = times[node] else { return nil }
+        if isLate(at: node) { return "++" }
+
         let unit = markUnit.microseconds
-        return isLate(at: node) ? "++" : "+\((time.microseconds + unit / 2) / unit)"
+        let roundedUnits = (time.microseconds + unit / 2) / unit
+        return "+\(roundedUnits)"
     }
 
     func isLate(at node: Int) -> Bool { lateNodes.contains(NodeID(node)) }
@@ -190,12 +219,13 @@ package struct ArrivalMap: Hashable, Sendable {
     /// reverse video, so that they stand out as a region.
     static func cell(age: Int, _ form: ArrivalScale) -> Cell {
         if form == .colors { return Cell(glyph: " ", style: Style.heard[age]) }
-        let isBlue = age < blueCount
-        let style = form == .digits && isBlue ? .label : ground(age: age, form)
+        let isPlainDigit = form == .digits && age < blueCount
+        let style = isPlainDigit ? .label : ground(age: age, form)
         return Cell(glyph: GlyphSet.digits[age], style: style)
     }
 
-    /// Returns the background style of a named node for `age`.
+    /// Returns the style whose background shows `age`, as behind the name of a node. `Style.heard`
+    /// has a style for each age.
     static func ground(age: Int, _ form: ArrivalScale) -> Style {
         guard form == .digitsOnColors else { return Style.heard[age] }
         // This form has only the first blue and the first orange colour.

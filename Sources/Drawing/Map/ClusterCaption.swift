@@ -6,8 +6,11 @@ import Text
 ///
 /// `Value 12, new at n7: 9 of 25 nodes have it.   4 nodes lack other values.`
 ///
-/// The value in focus is the one that the map shows in colour. The result of `text(within:)` is
-/// meant for the `caption` of a `ClusterPane`.
+/// The first sentence is about the *spread* of the value in focus, which is the value that the map
+/// shows in colour. The second is a *warning* or, if there is nothing to warn of, may be a
+/// countdown. The result of `text(within:)` is meant for the `caption` of a `ClusterPane`.
+///
+/// The texts are mostly joined from two styles: `.label` for words, and `.metric` for numbers.
 package struct ClusterCaption {
     let snapshot: ClusterSnapshot
     /// The value in focus; nil for none.
@@ -16,13 +19,14 @@ package struct ClusterCaption {
     let latency: TimeSpan?
     /// True if anti-entropy delivered the value to nodes that had missed it.
     let isRepaired: Bool
-    /// False if a pane beside the picture already shows the time.
+    /// True if the caption may state the `latency`.
     let hasTime: Bool
     /// The start of the next value, to count down to; nil for no countdown.
     package var nextValueTime: Instant?
-    /// False to only count the nodes, and not say whether the value can reach the others.
+    /// True if the caption may say that the value cannot reach all nodes. It is false while the
+    /// user is asked to predict the result, and the caption then only counts the nodes.
     package var tellsFate = true
-    /// True if the value spread under other settings than those of the map.
+    /// True if the value finished spreading before the latest change of settings.
     package var isFromEarlierSettings = false
 
     package init(
@@ -32,8 +36,14 @@ package struct ClusterCaption {
         self.snapshot = snapshot
         self.focus = focus
         self.latency = latency
-        // If gossip is all there is, it repairs nothing.
-        self.isRepaired = isRepaired && !snapshot.scenario.broadcastProtocol.rule.sendsNothing
+
+        // If anti-entropy is the protocol's only way to spread values, its deliveries are normal,
+        // and are not called a repair.
+        let usesOnlyAntiEntropy = snapshot.scenario.broadcastProtocol.rule.sendsNothing
+        self.isRepaired = isRepaired && !usesOnlyAntiEntropy
+
+        // Real nodes may send values in a form that cannot be recognized in their messages. The
+        // true latency of such hidden values is unknown.
         self.hasTime = hasTime && !snapshot.hasHiddenValues
     }
 
@@ -41,16 +51,20 @@ package struct ClusterCaption {
     package func text(within columns: Int) -> StyledText {
         guard snapshot.liveCount > 0 else { return StyledText("All nodes are down.", .crashed) }
 
-        // The candidates, best first. A warning displaces any countdown.
-        let long = spread(isDetailed: true)
+        let detailedSpread = spread(isDetailed: true)
         let warning = warning
-        let waits = warning.columns == 0 ? warmUpTexts + countdowns.map { long + $0 } : []
-        var texts = waits + [.joining([long, warning], by: "   ")]
-        // Without a focus, the warning explains the grey nodes, and the rest only counts values.
-        if focus == nil, warning.columns > 0 { texts.append(warning) }
+        let hasWarning = warning.columns > 0
 
-        return texts.first { $0.columns <= columns }
-            ?? .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
+        // List the candidates, best first. Countdowns appear only if there is no warning.
+        var candidates: [StyledText] = []
+        if !hasWarning { candidates = warmUpTexts + countdowns.map { detailedSpread + $0 } }
+        candidates.append(.joining([detailedSpread, warning], by: "   "))
+        // Without a value in focus, the first sentence says little. If only one sentence fits, the
+        // warning is the better one, because it explains the nodes that the map sets apart.
+        if focus == nil, hasWarning { candidates.append(warning) }
+
+        if let fitting = candidates.first(where: { $0.columns <= columns }) { return fitting }
+        return .joining([briefSpread(within: columns), warning], by: "   ", within: columns)
     }
 
     /// Returns a short sentence about the value or, if that is too long, only its numbers.
@@ -68,6 +82,9 @@ package struct ClusterCaption {
         let workload = scenario.workload
         guard snapshot.valueCount == 0, snapshot.now.sinceStart < workload.warmUp else { return [] }
         let wait = seconds(until: .zero + workload.warmUp)
+
+        // In some protocols, each node uses the warm-up to choose the neighbours that it will push
+        // values to: its mesh.
         let texts =
             scenario.broadcastProtocol.traits.sending.hasMesh
             ? [
@@ -77,7 +94,7 @@ package struct ClusterCaption {
         return (texts + ["Warm-up: values start in \(wait)."]).map(StyledText.label)
     }
 
-    /// The sentences about the next value, longest first; empty if it is not awaited.
+    /// The countdowns to the next value, longest first; empty without a `nextValueTime` or a focus.
     private var countdowns: [StyledText] {
         guard let nextValueTime, focus != nil else { return [] }
         let wait = seconds(until: nextValueTime)
@@ -86,13 +103,17 @@ package struct ClusterCaption {
 
     /// Returns the time until `instant`, rounded up to seconds.
     private func seconds(until instant: Instant) -> String {
-        "\(Int(((instant - snapshot.now).microseconds + 999_999) / 1_000_000).grouped) s"
+        let microseconds = (instant - snapshot.now).microseconds
+        let wholeSeconds = Int((microseconds + 999_999) / 1_000_000)
+        return "\(wholeSeconds.grouped) s"
     }
 
     /// Returns the sentence about the value in focus or, without one, about the workload.
     /// `isDetailed` adds details such as the value's origin or its final time.
     private func spread(isDetailed: Bool) -> StyledText {
+        // A snapshot has `answers` only if its workload broadcasts no values.
         if let answers = snapshot.answers { return summary(of: answers) }
+
         guard let focus else {
             return snapshot.valueCount == 0
                 ? .label("Clients give values to single nodes. All nodes must get them.")
@@ -100,7 +121,8 @@ package struct ClusterCaption {
         }
 
         let live = snapshot.liveCount
-        let noun = live < snapshot.nodeStates.count ? "live node" : "node"
+        let isSomeNodeDown = live < snapshot.nodeStates.count
+        let noun = isSomeNodeDown ? "live node" : "node"
         if focus.holderCount >= live {
             return completion(of: focus, live: live, noun: noun, isDetailed: isDetailed)
         }
@@ -122,26 +144,32 @@ package struct ClusterCaption {
     private func completion(of focus: ValueSpread, live: Int, noun: String, isDetailed: Bool)
         -> StyledText
     {
-        let time = isDetailed && hasTime ? latency : nil
         let all = isRepaired ? "Repaired: all" : "All"
-        return StyledText(live == 1 ? "1" : "\(all) \(live.grouped)", .pass)
-            + .label(live == 1 ? " \(noun) has value " : " \(noun)s have value ")
-            + .metric("\(focus.value)")
-            + .label(time.map { " after \($0.wholeMilliseconds) ms" } ?? "")
-            + .label(isDetailed && isFromEarlierSettings ? ", before the last change." : ".")
+        let count = live == 1 ? "1" : "\(all) \(live.grouped)"
+        let nodesHave = live == 1 ? "\(noun) has" : "\(noun)s have"
+
+        var time = ""
+        if isDetailed, hasTime, let latency { time = " after \(latency.wholeMilliseconds) ms" }
+        let ending = isDetailed && isFromEarlierSettings ? ", before the last change." : "."
+
+        return StyledText(count, .pass) + .label(" \(nodesHave) value ")
+            + .metric("\(focus.value)") + .label(time) + .label(ending)
     }
 
-    /// Returns a sentence that says why the value does not reach all `live` nodes: it is stranded,
-    /// or a cut will stop it. Nil if neither is the case.
+    /// Returns a sentence that says why the value does not reach all `live` nodes, or nil if no
+    /// reason is known. Either the value is *stranded*, which means that it has stopped, is blocked
+    /// or waits for a repair, or it is still spreading, but cut links will stop it.
     private func obstacle(to focus: ValueSpread, live: Int, isDetailed: Bool) -> StyledText? {
         let state = snapshot.valueStates.state(of: focus.value)
         if state.isStranded {
+            // The `predicate` is the part of the sentence that describes the state.
             return .label("Value ") + .metric("\(focus.value)") + .label(" \(state.predicate()): ")
                 + .metric(focus.holderCount.grouped + (isDetailed ? " of \(live.grouped)" : ""))
                 + .label(focus.holderCount == 1 ? " has it." : " have it.")
         }
 
-        // The nodes of a protocol file may reach fewer nodes than their links do, or more.
+        // The forecast follows the links that are not cut. It does not hold for a protocol that the
+        // user has written in a file, whose nodes may ignore links, or send to any node.
         guard !snapshot.blockedLinks.isEmpty, !snapshot.runsProtocolFile else { return nil }
         let reachableCount = snapshot.reachableNodes(of: focus).count
         guard reachableCount < live, focus.holderCount > 0 else { return nil }
@@ -154,9 +182,12 @@ package struct ClusterCaption {
     /// Returns a summary of the replies, for workloads that broadcast no values.
     private func summary(of answers: NodeAnswers) -> StyledText {
         let total = answers.counts.reduce(0, +)
-        guard answers.hasNumbers else {
+        let areNodesCounters = answers.hasNumbers
+        guard areNodesCounters else {
             return .label(total.grouped("reply", plural: "replies") + " so far.")
         }
+
+        // A counter is current if it last showed the sum of all additions.
         let current = snapshot.neighbors.indices.count { answers.isCurrent(at: NodeID($0)) }
         return .label("The sum is ") + .metric("\(answers.sum)") + .label(", and ")
             + .metric("\(current) of \(snapshot.neighbors.count)") + .label(" nodes show it.")
@@ -169,11 +200,14 @@ package struct ClusterCaption {
             return StyledText("\(words) declared dead.", .fail)
         }
 
-        let others = snapshot.valueStates.incomplete.filter { $0.value != focus?.value }
-        // The first sentence already covers nodes that lack only the value in focus.
+        // An outdated node lacks a value that has stopped, is blocked, or waits for a repair. The
+        // first sentence already covers the nodes that lack only the value in focus.
+        let otherValues = snapshot.valueStates.incomplete.filter { $0.value != focus?.value }
         let count = snapshot.outdatedNodes.count { node in
-            guard let focus, !focus.holders.contains(node) else { return true }
-            return others.contains { !$0.holders.contains(node) }
+            guard let focus else { return true }
+            // If an outdated node has the value in focus, it must lack another value.
+            if focus.holders.contains(node) { return true }
+            return otherValues.contains { !$0.holders.contains(node) }
         }
         guard count > 0 else { return .empty }
 
