@@ -1,7 +1,8 @@
 import Engine
 
-/// The line between the sides of a partition. Each side but the largest gets a line across the
-/// picture or, if other nodes surround it, a frame.
+/// The *wall* that the map draws between the sides of a network partition, which is also called a
+/// cut. Each side but the largest is fenced off, by a line across the picture or by a frame around
+/// its nodes.
 ///
 /// ```
 ///  n0    n1 ┃ n2
@@ -9,10 +10,11 @@ import Engine
 ///  n3   ┃ n4  n5
 /// ```
 ///
-/// A side is a number that the nodes of one part of the partition share. `SeparatingLine` finds the
-/// lines, and `ClusterPicture` draws the wall.
+/// A side is identified by a number that its nodes share. `SeparatingLine` finds the lines across
+/// the picture, and `ClusterPicture` draws the wall.
 struct CutWall: Sendable {
-    /// The cells of the line, each with a mask of `Direction.bit` for where the line continues.
+    /// The cells of the wall. Each has a mask with the `Direction.bit` of every direction in which
+    /// the wall leaves the cell: up and right for `┗`.
     private(set) var cells: [Point: UInt8] = [:]
     /// Entry i is the side of node i.
     private let sides: [Int]
@@ -20,27 +22,35 @@ struct CutWall: Sendable {
     /// The largest number of sides whose lines leave the picture legible.
     private static let maxSideCount = 5
 
-    /// Creates the line among the nodes and links of `plan`. `sides` has the side of each node.
+    /// The number of corners of a rectangular frame.
+    private static let frameCornerCount = 4
+
+    /// Creates the wall. `sides` has the side of each node, and `plan` has the places of the nodes,
+    /// links and labels in the picture.
     ///
-    /// Nil if all nodes are on one side, or if the sides are too scattered for a simple line. The
-    /// map then has crosses on the cut links instead.
+    /// Nil if all nodes are on one side, if there are too many sides, or if a side is too scattered
+    /// for a line or a frame.
     init?(between sides: [Int], in plan: LinkPlan) {
         self.sides = sides
 
-        // The nodes of each side, the smallest side first.
-        let groups = Dictionary(grouping: sides.indices) { sides[$0] }.values
+        // The node indices of each side, the smallest side first. Among sides of the same size, the
+        // side with the lowest node index comes first.
+        let nodesBySide = Dictionary(grouping: sides.indices) { sides[$0] }.values
             .sorted { ($0.count, $0[0]) < ($1.count, $1[0]) }
-        guard (2...Self.maxSideCount).contains(groups.count) else { return nil }
+        guard (2...Self.maxSideCount).contains(nodesBySide.count) else { return nil }
 
-        for group in groups.dropLast() {
-            guard let path = Self.boundary(of: group, sides: sides, in: plan) else { return nil }
+        for nodes in nodesBySide.dropLast() {
+            guard let path = Self.boundary(of: nodes, sides: sides, in: plan) else { return nil }
             add(path)
         }
 
-        // Where the line cannot avoid an intact link, it passes behind that link. But links that
-        // come and go must not change the line.
-        guard !plan.input.isVolatile else { return }
-        for cell in plan.cellsOfLinks(within: sides) { cells[cell] = nil }
+        // A link between two nodes of the same side should not look cut. So where the wall has to
+        // cross such a link, the wall gets a hole. But if the links can change from frame to frame,
+        // the holes would come and go with them, so the wall then gets none.
+        let linksCanChange = plan.input.isVolatile
+        if !linksCanChange {
+            for cell in plan.cellsOfLinks(within: sides) { cells[cell] = nil }
+        }
     }
 
     /// True if the nodes are on different sides.
@@ -48,16 +58,22 @@ struct CutWall: Sendable {
         max(one.index, other.index) < sides.count && sides[one.index] != sides[other.index]
     }
 
-    /// Returns the path that parts `group`, the nodes of one side, from the others; nil if there is
-    /// none. A clear line with fewer corners than a frame is best, then a frame, then any line.
-    private static func boundary(of group: [Int], sides: [Int], in plan: LinkPlan) -> [Point]? {
-        let isInside = sides.map { $0 == sides[group[0]] }
-        let line = SeparatingLine(around: isInside, in: plan)
-        if let line, line.isClear, line.cornerCount < 4 { return line.path }
-        return frame(around: group, in: plan) ?? line?.path
+    /// Returns the path that parts `nodes`, which form one side, from the other nodes. It is the
+    /// first of these that exists, or nil:
+    ///
+    /// 1. a line that has room between the sides all the way, and fewer corners than a frame;
+    /// 2. a frame;
+    /// 3. any line.
+    private static func boundary(of nodes: [Int], sides: [Int], in plan: LinkPlan) -> [Point]? {
+        let side = sides[nodes[0]]
+        let line = SeparatingLine(around: sides.map { $0 == side }, in: plan)
+        if let line, line.hasRoomEverywhere, line.cornerCount < frameCornerCount {
+            return line.path
+        }
+        return frame(around: nodes, in: plan) ?? line?.path
     }
 
-    /// Adds horizontal and vertical pieces through the points of `path`.
+    /// Adds the cells from each point of `path` to the next, which is in the same row or column.
     private mutating func add(_ path: [Point]) {
         var cell = path[0]
         for corner in path {
@@ -70,11 +86,15 @@ struct CutWall: Sendable {
         }
     }
 
-    /// Returns a closed path around `nodes` and their labels; nil if it would meet another node.
+    /// Returns a rectangle around `nodes` as a closed path; nil if it would cross or enclose
+    /// another node.
     private static func frame(around nodes: [Int], in plan: LinkPlan) -> [Point]? {
-        let areas =
-            nodes.map { plan.input.boxes[$0] }
-            + plan.labels.filter { nodes.contains($0.source.index) }.map(\.area)
+        // A node has a box, and the links that start at it may have labels.
+        let boxes = nodes.map { plan.input.boxes[$0] }
+        let labelAreas = plan.labels.filter { nodes.contains($0.source.index) }.map(\.area)
+        let areas = boxes + labelAreas
+
+        // The frame runs one cell outside the areas. `endColumn` and `endRow` are outside already.
         let left = areas.map(\.column).reduce(.max, min) - 1
         let top = areas.map(\.row).reduce(.max, min) - 1
         let right = areas.map(\.endColumn).reduce(0, max)
@@ -90,25 +110,27 @@ struct CutWall: Sendable {
 }
 
 extension ClusterPicture {
-    /// Draws the line between the sides of a cut, under the nodes and the messages.
+    /// Draws the wall, if there is one, with heavy box-drawing characters.
     mutating func drawWall() {
-        for (cell, directions) in wall?.cells ?? [:] where isVacant(cell) {
+        guard let cells = wall?.cells else { return }
+        for (cell, directions) in cells where isVacant(cell) {
             canvas[cell] = Cell(glyph: LineWeight.heavy[Int(directions)], style: .cut)
         }
     }
 
-    /// Returns the wall of the current partition; nil if there is none.
+    /// Returns the wall of the current partition; nil if no link is cut or no wall can be drawn.
     static func wall(in snapshot: ClusterSnapshot, _ plan: LinkPlan) -> CutWall? {
         guard !snapshot.blockedLinks.isEmpty else { return nil }
-        return walls.value(for: WallKey(sides: snapshot.sides, picture: plan.input)) {
+        return wallCache.value(for: WallKey(sides: snapshot.sides, picture: plan.input)) {
             CutWall(between: snapshot.sides, in: plan)
         }
     }
 
+    /// The inputs from which a wall is computed.
     private struct WallKey: Equatable {
         let sides: [Int]
         let picture: LinkPlan.Input
     }
 
-    private static let walls = Cache<WallKey, CutWall?>()
+    private static let wallCache = Cache<WallKey, CutWall?>()
 }

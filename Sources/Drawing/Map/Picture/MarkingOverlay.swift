@@ -2,11 +2,12 @@ import Engine
 import Text
 
 /// Draws the marks that a protocol has given its nodes over the cluster's finished picture, and
-/// explains them in a legend. `ClusterPane` creates it from the protocol's `Marking`.
+/// explains them in a legend. `ClusterPane` creates it.
 ///
-/// A mark (`NodeMark`) has a shade, which becomes the node's colour, and a symbol. If the marks are
-/// the steps of a scale from low to high, and the terminal has enough colours, the symbols are left
-/// out. A node with three rows looks like this:
+/// A *mark* (`NodeMark`) stands for a state of a node, such as being the leader. It has a symbol,
+/// and a *shade* from -4 to 4, which becomes the node's colour. A `Marking` has the marks of all
+/// nodes. In some markings, the marks are the steps of a *scale* from low to high. Their symbols
+/// are left out if the terminal has enough colours. A node with three rows looks like this:
 ///
 /// ```
 /// ░░░░░░▲   ← the symbol
@@ -15,30 +16,37 @@ import Text
 /// ```
 struct MarkingOverlay {
     private let marking: Marking
-    /// The way in which the picture shows colours. It is unrelated to `marking.scale`.
-    private let colorForm: ArrivalScale
+    /// True if the terminal has enough colours to tell all shades apart.
+    private let hasAllColors: Bool
 
-    /// The styles of `NodeMark.shades`, from dark blue over green to dark orange.
+    /// The styles of the shades -4 to 4, from dark blue over green to dark orange. They are chosen
+    /// for their colours alone; elsewhere on the map, the `heard` styles show arrival times.
     private static let styles: [Style] = [
         .heard5, .heard4, .heard2, .heard0, .holder, .heard6, .heard7, .heard8, .heard9,
     ]
 
+    /// Creates the overlay. `scale` only says whether the picture can rely on colours; it is
+    /// unrelated to a scale of marks.
     init(_ marking: Marking, scale: ArrivalScale) {
         self.marking = marking
-        colorForm = scale
+        hasAllColors = scale == .colors
     }
 
-    /// True unless the marks are the steps of a scale, and colours alone can tell them apart.
-    private var showsSymbols: Bool { marking.scale == nil || colorForm != .colors }
+    /// True if the marks are the steps of a scale.
+    private var isScale: Bool { marking.scale != nil }
+
+    private var showsSymbols: Bool { !isScale || !hasAllColors }
 
     private func style(of mark: NodeMark) -> Style {
-        // Where symbols tell the steps of a scale apart, three colours suffice.
-        let shade = marking.scale != nil && showsSymbols ? mark.shade.signum() : mark.shade
-        return Self.style(ofShade: shade)
+        // With few colours, the symbols tell the steps of a scale apart. The colour then only says
+        // whether a step is below the middle, at it, or above it.
+        let usesThreeShades = isScale && !hasAllColors
+        return Self.style(ofShade: usesThreeShades ? mark.shade.signum() : mark.shade)
     }
 
     static func style(ofShade shade: Int) -> Style { styles[shade - NodeMark.shades.lowerBound] }
 
+    /// Returns a cell in the colour of `mark`, with its symbol if symbols are shown.
     private func cell(of mark: NodeMark) -> Cell {
         Cell(glyph: showsSymbols ? mark.symbol : " ", style: style(of: mark))
     }
@@ -49,18 +57,25 @@ struct MarkingOverlay {
         guard node.index < marking.numbers.count, let number = marking.numbers[node.index],
             abs(number) < 1e12
         else { return "" }
+
+        // From these limits on, the number would be rounded up to `100.00` or `1000.0`.
         if number < 99.995 { return number.fixed(2) }
         return number.fixed(number < 999.95 ? 1 : 0)
     }
 
-    /// Draws over the running nodes of a finished picture.
+    // MARK: Drawing
+
+    /// Draws the marks over a finished picture. Nodes that are down or paused keep their look.
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
-        let states = pane.snapshot.nodeStates
+        // A territory is the picture of a cluster that is too large for names. Unless its nodes are
+        // in groups, it is drawn cell by cell, and not node by node.
         if layout.isTerritory && !layout.isGrouped {
             return drawTerritory(on: &canvas, layout: layout)
         }
 
-        let valueSets = marking.value == nil ? nil : pane.tileValues(in: layout)
+        let states = pane.snapshot.nodeStates
+        let isAboutValue = marking.value != nil
+        let heldValues = isAboutValue ? pane.tileValues(in: layout) : nil
         for index in layout.positions.indices.prefix(states.count) where states[index] == .running {
             let node = NodeID(index)
             guard let mark = marking.mark(of: node) else { continue }
@@ -75,94 +90,121 @@ struct MarkingOverlay {
                 continue
             }
 
-            // In a node of one or two rows, the symbol takes the last cell of the name's row.
-            let row = area.rows == 2 ? area.row : area.middle.row
-            let room = area.columns - (showsSymbols && area.rows < 3 ? 1 : 0)
+            // The symbol takes the top right cell. In a node of one or two rows, the name is in the
+            // top row too, and has one column less.
+            let nameRow = area.rows == 2 ? area.row : area.middle.row
+            let sharesRowWithSymbol = showsSymbols && area.rows <= 2
+            let room = area.columns - (sharesRowWithSymbol ? 1 : 0)
             let fullName = layout.labels.isEmpty ? pane.snapshot.names[node] : layout.labels[index]
-            let name = fitting(fullName, of: node, beside: mark, in: area, of: pane)
+            let name = shortName(for: fullName, of: node, beside: mark, in: area, of: pane)
                 .shortened(to: room)
             canvas.write(
-                name, column: area.column + (room - name.columns) / 2, row: row, style: textStyle)
+                name, column: area.column + (room - name.columns) / 2, row: nameRow,
+                style: textStyle)
             if showsSymbols { canvas[area.endColumn - 1, area.row] = cell(of: mark) }
 
-            let detail = area.rows > 1 ? valueSets?.texts[index] ?? numberText(of: node) : ""
+            // The node's values, or else its number, go below the name if they fit.
+            guard area.rows > 1 else { continue }
+            let detail = heldValues?.texts[index] ?? numberText(of: node)
             if detail.columns <= area.columns {
                 canvas.write(
                     detail, column: area.column + (area.columns - detail.columns) / 2,
-                    row: row + 1, style: style)
+                    row: nameRow + 1, style: style)
             }
         }
     }
 
-    /// Returns what fits of a node's name into its `area`. In a node of one row, that leaves room
-    /// for the symbol of `mark`.
-    private func fitting(
-        _ fullName: String, of node: NodeID, beside mark: NodeMark, in area: Rect,
+    /// The least room for a name that is cut short. In less room, a node shows its number.
+    private static let minColumnsForCutName = 3
+
+    /// Returns what fits of a node's name into its `area`. In a node of one row, the name stands
+    /// directly before the symbol of `mark`, and leaves room for it.
+    private func shortName(
+        for fullName: String, of node: NodeID, beside mark: NodeMark, in area: Rect,
         of pane: ClusterPane
     ) -> String {
         let isSymbolBeside = showsSymbols && area.rows == 1
-        // Without a colon before it, a symbol that is a digit would look like a part of the name.
+        // A symbol that is a digit would look like a part of the name, so a colon comes between
+        // them: `n1:5`, and not `n15`.
         let needsColon = isSymbolBeside && GlyphSet.digits.contains(mark.symbol)
         let room = area.columns - (isSymbolBeside ? 1 : 0) - (needsColon ? 1 : 0)
 
         var name = fullName
         if name.columns > room {
-            // `n12` becomes `12`. If not even that fits, the symbol takes the place of the name.
+            // `n12` becomes `12`. If not even that fits, the node shows no name.
             let number = "\(pane.snapshot.overlay.editNumber(of: node))"
-            if name == "n\(number)" || room < 3 { name = number.columns <= room ? number : "" }
+            let hasDefaultName = name == "n\(number)"
+            if hasDefaultName || room < Self.minColumnsForCutName {
+                name = number.columns <= room ? number : ""
+            }
             name = name.shortened(to: room)
         }
         guard needsColon, !name.isEmpty else { return name }
         return (name + ":").rightAligned(to: area.columns - 1)
     }
 
-    /// Draws over a cluster that is too large for names (see `Territory`). Each cell shows the mark
-    /// of its first node. Partitions, outages and the selection stay visible.
+    /// Draws over a territory, in which a node may have several cells or share a cell with other
+    /// nodes. Each cell shows the mark of its first node.
     private func drawTerritory(on canvas: inout Canvas, layout: ClusterLayout) {
-        let tiles = TerritoryMap(layout, in: canvas.bounds)
+        let map = TerritoryMap(layout, in: canvas.bounds)
+        // Partitions, outages and the selection stay visible. Their cells are known by their style.
         let keptStyles: [Style] = [.cut, .crashed, .paused, .selected]
-        // In colour, one symbol in the middle of a node's tile is enough.
-        let side = Overlay.gridSide(nodeCount: layout.positions.count)
-        let isSparse = colorForm == .colors && canvas.columns >= 2 * side
+        // If the nodes are wide and in colour, a symbol in each node's middle column is enough.
+        let nodesPerRow = Overlay.gridSide(nodeCount: layout.positions.count)
+        let hasWideNodes = canvas.columns >= 2 * nodesPerRow
+        let hasSymbolsOnlyInMiddle = hasAllColors && hasWideNodes
 
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns where !keptStyles.contains(canvas[column, row].style) {
-                guard let index = tiles.nodes[column, row].first?.lowerBound else { continue }
-                let isMiddle = tiles.territory.middle(of: index).column == column
-                guard let mark = marking.mark(of: NodeID(index)) else {
-                    // Clear the cell of an unmarked node. The picture below may have coloured it
-                    // for another node in the same cell, which would look like one more state.
-                    if canvas[column, row].style != .frame { canvas[column, row] = .blank }
+                guard let firstNode = map.nodes[column, row].first?.lowerBound else { continue }
+                let isMiddle = map.territory.middle(of: firstNode).column == column
+                guard let mark = marking.mark(of: NodeID(firstNode)) else {
+                    // The picture below may have coloured this cell for another node in it, and
+                    // that colour would look like one more mark. So only the grey outline stays.
+                    let isOutline = canvas[column, row].style == .frame
+                    if !isOutline { canvas[column, row] = .blank }
                     continue
                 }
                 canvas[column, row] = cell(of: mark)
-                if isSparse && !isMiddle { canvas[column, row].glyph = " " }
+                if hasSymbolsOnlyInMiddle && !isMiddle { canvas[column, row].glyph = " " }
             }
         }
     }
 
+    // MARK: Legend
+
     /// Returns the meaning of the colours and symbols in at most `columns`.
     func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         let marks = marking.groups.map(\.mark)
-        let signs = marks.map(cell).map { StyledText.sign($0.glyph, $0.style) }
+        if let scale = marking.scale { return legend(of: scale, steps: marks, within: columns) }
 
-        guard let words = marking.scale else {
-            // Explain each mark, and then the nodes without a mark.
-            let entries = zip(signs, marks).map { sign, mark in sign + .faint(" \(mark.meaning)") }
-            let hasGreyTiles = colorForm == .colors && !layout.isTerritory && layout.size != .dot
-            let sample: StyledText = hasGreyTiles ? .sign(" ", .tile) : .faint("else")
-            let rest = marking.unmarked.map { [sample + .faint(" \($0)")] } ?? []
-            return .joining(entries + rest, within: columns)
+        var entries = marks.map { sample(of: $0) + .faint(" \($0.meaning)") }
+        if let meaningOfNoMark = marking.unmarked {
+            // Where the nodes without a mark are not grey boxes, the word "else" stands for them.
+            let hasGreyBoxes = hasAllColors && !layout.isTerritory && layout.size != .dot
+            let unmarked: StyledText = hasGreyBoxes ? .sign(" ", .tile) : .faint("else")
+            entries.append(unmarked + .faint(" \(meaningOfNoMark)"))
         }
+        return .joining(entries, within: columns)
+    }
 
-        // The marks of a scale form a bar, of which only the ends and the middle are explained.
-        let bar = signs.reduce(StyledText.empty, +)
-        let full: StyledText = .faint("\(words.low) ") + bar + .faint(" \(words.high)")
+    /// Returns the steps of a scale as a bar. Only its ends and its middle step are explained.
+    private func legend(of scale: Marking.Scale, steps: [NodeMark], within columns: Int)
+        -> StyledText
+    {
+        let bar = steps.map(sample).reduce(StyledText.empty, +)
+        let full: StyledText = .faint("\(scale.low) ") + bar + .faint(" \(scale.high)")
         let brief: StyledText = .faint("low ") + bar + .faint(" high")
         var middle = StyledText.empty
-        if let index = marks.firstIndex(where: { $0.shade == 0 }) {
-            middle = .faint("  ") + signs[index] + .faint(" \(words.middle)")
+        if let middleStep = steps.first(where: { $0.shade == 0 }) {
+            middle = .faint("  ") + sample(of: middleStep) + .faint(" \(scale.middle)")
         }
         return [full + middle, brief + middle, brief].first { $0.columns <= columns } ?? .empty
+    }
+
+    /// Returns the cell of `mark` as a piece of the legend.
+    private func sample(of mark: NodeMark) -> StyledText {
+        let cell = cell(of: mark)
+        return .sign(cell.glyph, cell.style)
     }
 }

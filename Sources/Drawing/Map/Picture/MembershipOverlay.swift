@@ -1,8 +1,11 @@
 package import Engine
 import Text
 
-/// Draws a failure detector's view over the cluster's finished picture: the status of each node
-/// (alive, suspect or dead), and an indirect probe. `ClusterPane` calls it.
+/// Draws a failure detector's view over the cluster's finished picture: the status of each node,
+/// and an indirect probe. `ClusterPane` calls it.
+///
+/// A *status* is what the detector believes: alive (✓), suspect (?) or dead (✗). An *outage* is
+/// what has really happened to the node: a crash or a pause. The two need not agree.
 ///
 /// In an indirect probe, a node whose ping got no answer asks helpers to ping the target. Here n3
 /// has failed to reach n7, which is suspect, and tries the helper n9:
@@ -20,6 +23,11 @@ package struct MembershipOverlay {
     /// The indirect probe to draw; nil for none.
     package let probe: MembershipMatrix.IndirectProbe?
 
+    /// The width of the narrowest node that shows a name.
+    private static let minColumnsForName = 2
+    /// The style of the nodes that probe, and of the paths through the helpers.
+    private static let probeStyle = Style.useful
+
     package init(
         statuses: [MemberStatus], observer: NodeID?, probe: MembershipMatrix.IndirectProbe?
     ) {
@@ -31,30 +39,38 @@ package struct MembershipOverlay {
     /// Returns the meaning of the symbols in at most `columns`.
     func legend(of layout: ClusterLayout, in pane: ClusterPane, within columns: Int) -> StyledText {
         let names = pane.snapshot.names
-        let marksAlive = Self.marksAlive(in: layout, of: pane)
-        var signs = MemberStatus.allCases.filter { marksAlive || $0 != .alive }.map {
+        let showsAliveSigns = Self.showsAliveSigns(in: layout, of: pane)
+        let statusesWithSigns = MemberStatus.allCases.filter { showsAliveSigns || $0 != .alive }
+        var entries = statusesWithSigns.map {
             StyledText.sign($0.sign, $0.fillStyle) + .label(" \($0)")
         }
-        if probe != nil { signs.append(StyledText("··", .useful) + .label(" indirect probe")) }
-        if !marksAlive { signs.append(.label("else alive")) }
-        guard let observer else { return .joining(signs, within: columns) }
+        if probe != nil {
+            entries.append(StyledText("··", Self.probeStyle) + .label(" indirect probe"))
+        }
+        if !showsAliveSigns { entries.append(.label("else alive")) }
+
+        guard let observer else { return .joining(entries, within: columns) }
         let start = StyledText.metric(names[observer]) + .label(" sees:")
-        return .joining([start] + signs, within: columns)
+        return .joining([start] + entries, within: columns)
     }
 
-    /// Returns true if every node has room for the sign of a live member. Otherwise none gets it.
-    private static func marksAlive(in layout: ClusterLayout, of pane: ClusterPane) -> Bool {
+    /// Returns true if the nodes that are believed to be alive show their ✓. They do so only if
+    /// every node has room for a sign. Suspect and dead nodes show their signs in any case.
+    private static func showsAliveSigns(in layout: ClusterLayout, of pane: ClusterPane) -> Bool {
+        // A node without a name shows its sign instead. In a territory, the picture of a very large
+        // cluster, no node has a name.
         if layout.isTerritory { return true }
         return layout.positions.indices.allSatisfy { index in
             let columns = layout.area(of: index).columns
-            // A node of one column shows the sign in place of a name.
-            return columns < 2 || name(of: NodeID(index), within: columns, pane).columns < columns
+            guard columns >= minColumnsForName else { return true }
+            return name(of: NodeID(index), within: columns, pane).columns < columns
         }
     }
 
-    /// Returns the node's name, or only its number in a node of two columns.
+    /// Returns the node's name, shortened to `columns`. The narrowest nodes get only their number:
+    /// `12` for `n12`.
     private static func name(of node: NodeID, within columns: Int, _ pane: ClusterPane) -> String {
-        columns == 2
+        columns == minColumnsForName
             ? "\(pane.snapshot.overlay.editNumber(of: node))"
             : pane.snapshot.names[node].shortened(to: columns)
     }
@@ -63,23 +79,24 @@ package struct MembershipOverlay {
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {
         let nodes = Array(layout.positions.indices.prefix(statuses.count))
         if let probe { draw(probe, on: &canvas, layout: layout, glyphs: pane.glyphs) }
-        let marksAlive = Self.marksAlive(in: layout, of: pane)
-        // If nodes share a cell, the worst status is drawn last.
+        let showsAliveSigns = Self.showsAliveSigns(in: layout, of: pane)
+
+        // The statuses are drawn from alive to dead. So if nodes share a cell, the worst one shows.
         for status in MemberStatus.allCases {
             for index in nodes where statuses[index] == status {
-                if layout.isTerritory || layout.area(of: index).columns < 2 {
+                if layout.isTerritory || layout.area(of: index).columns < Self.minColumnsForName {
                     drawDot(NodeID(index), on: &canvas, at: layout.positions[index], of: pane)
                 } else {
                     let tile = Tile(
-                        area: layout.area(of: index), hasSign: marksAlive || status != .alive)
+                        area: layout.area(of: index), hasSign: showsAliveSigns || status != .alive)
                     drawNode(NodeID(index), on: &canvas, in: tile, of: pane)
                 }
             }
         }
     }
 
-    /// Draws a node without a name as one cell: its status or, if it is believed to be alive, a
-    /// real outage.
+    /// Draws a node without a name as one cell, with the sign of its status. A node that is still
+    /// believed to be alive during an outage gets the sign of the outage instead.
     private func drawDot(
         _ node: NodeID, on canvas: inout Canvas, at point: Point, of pane: ClusterPane
     ) {
@@ -98,7 +115,8 @@ package struct MembershipOverlay {
         let hasSign: Bool
     }
 
-    /// Draws the status before the name, and a real outage (a crash or a pause) after it.
+    /// Draws a node's name, with the sign of its status before it and that of an outage after it.
+    /// A node of several rows also has its status, or `probing`, as a word in its last row.
     private func drawNode(
         _ node: NodeID, on canvas: inout Canvas, in tile: Tile, of pane: ClusterPane
     ) {
@@ -106,7 +124,7 @@ package struct MembershipOverlay {
         let status = statuses[node.index]
         let takesPartInProbe = probe.map { $0.source == node || $0.helpers.contains(node) } ?? false
         let isShownProbing = takesPartInProbe && status == .alive
-        let style = isShownProbing ? .useful : status.fillStyle
+        let style = isShownProbing ? Self.probeStyle : status.fillStyle
         canvas.fill(area, with: Cell(glyph: " ", style: style))
 
         let word = isShownProbing ? "probing" : "\(status)"
@@ -114,25 +132,27 @@ package struct MembershipOverlay {
             canvas.write(StyledText(word, style), centeredIn: area.lowest(1))
         }
 
+        // The name is centred. An odd spare column goes to its left, where the sign needs it.
         let name = Self.name(of: node, within: area.columns, pane)
-        let start = area.column + (area.columns - name.columns + 1) / 2
+        let nameStart = area.column + (area.columns - name.columns + 1) / 2
         let row = area.row + (area.rows - 1) / 2
-        canvas.write(
-            name, column: start, row: row, style: node == pane.selectedNode ? .selected : style)
+        let nameStyle = node == pane.selectedNode ? .selected : style
+        canvas.write(name, column: nameStart, row: row, style: nameStyle)
 
-        // Without room inside the node, only a suspect or dead node takes a cell beside it.
+        // If the name fills the node, the signs take the cells just outside it.
         if tile.hasSign {
-            // At the left edge of the picture, the sign goes after the name.
-            let column = start > 0 ? start - 1 : name.columns
+            // A name that starts in the picture's first column gets the sign after it instead.
+            let column = nameStart > 0 ? nameStart - 1 : name.columns
             canvas[column, row] = Cell(glyph: status.sign, style: style)
         }
-        if let outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs)) {
-            canvas[start + name.columns, row] =
-                status == .alive ? outage : Cell(glyph: outage.glyph, style: style)
+        if var outage = pane.snapshot.nodeStates[node.index].sign(in: ClusterGlyphs(pane.glyphs)) {
+            // A suspect or dead node is filled with a colour, which the sign takes on.
+            if status != .alive { outage.style = style }
+            canvas[nameStart + name.columns, row] = outage
         }
     }
 
-    /// Draws the paths through the helpers, and the direct ping with a cross.
+    /// Draws a dotted path through each helper, and the failed direct ping with a cross on it.
     private func draw(
         _ probe: MembershipMatrix.IndirectProbe, on canvas: inout Canvas, layout: ClusterLayout,
         glyphs: GlyphSet
@@ -145,8 +165,9 @@ package struct MembershipOverlay {
             return (0...path.lastStep).map(path.cell)
         }
 
+        // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
         let signs = ClusterGlyphs(glyphs)
-        let dot = Cell(glyph: signs.pick("·", "·", "."), style: .useful)
+        let dot = Cell(glyph: signs.pick("·", "·", "."), style: Self.probeStyle)
         for helper in probe.helpers {
             let detour =
                 cells(from: probe.source, to: helper) + cells(from: helper, to: probe.target)
@@ -168,6 +189,7 @@ package struct MembershipOverlay {
 }
 
 extension MemberStatus {
+    /// The symbol of the status on the map.
     package var sign: Unicode.Scalar {
         switch self {
         case .alive: "✓"
@@ -176,6 +198,7 @@ extension MemberStatus {
         }
     }
 
+    /// The style of the status as coloured text, such as a symbol in `MembershipChart`.
     package var style: Style {
         switch self {
         case .alive: .informed
@@ -184,7 +207,7 @@ extension MemberStatus {
         }
     }
 
-    /// The style of a node on the map. Only suspect and dead nodes are filled.
+    /// The style of a node on the map. Only suspect and dead nodes get a coloured background.
     fileprivate var fillStyle: Style {
         switch self {
         case .alive: .informed

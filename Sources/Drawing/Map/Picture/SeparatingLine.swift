@@ -4,44 +4,55 @@ import Engine
 /// other. It runs from top to bottom or from left to right, and never turns back. `CutWall` draws
 /// it between the sides of a partition.
 ///
-/// Dynamic programming finds the cheapest line, row by row, in O(cells). Crossings of intact links
-/// (those within a side) cost most, then corners, then other crossings, then closeness to nodes.
-/// Where the sides touch, the line passes behind a node.
+/// ```
+///  n0    n1 ┃ n2
+///       ┏━━━┛
+///  n3   ┃ n4  n5
+/// ```
 ///
-/// The search knows only lines that run downwards, so it is tried in four `Orientation`s: with
-/// either side on the left, and with rows and columns exchanged or not.
+/// Each cell and each corner of a line has a cost. Dynamic programming finds the cheapest line, row
+/// by row, in O(cells). The search knows only lines that run downwards, so it is tried in four
+/// `Orientation`s: with either side on the left, and with rows and columns exchanged or not.
 struct SeparatingLine {
     /// The ends, which lie outside the picture, and the corners between them.
     let path: [Point]
-    /// True if the sides leave room for the line everywhere.
-    let isClear: Bool
+    /// True if the line has room between the sides all the way. False if nodes of the two sides
+    /// touch somewhere, so that the line has to pass behind one of them.
+    let hasRoomEverywhere: Bool
     private let cost: Int
 
     var cornerCount: Int { path.count - 2 }
 
+    /// The cost of a cell of an intact link, which is a link between two nodes of the same side.
     private static let intactCrossingCost = 400
     private static let cornerCost = 150
+    /// The cost of a cell that a node or a label covers.
     private static let behindNodeCost = cornerCost
-    private static let crossingCost = 40
+    /// The cost of a cell of a link between the sides.
+    private static let cutCrossingCost = 40
+    /// The extra cost of a free cell next to a node. It falls with the distance from the nodes.
     private static let closenessCost = 6
+    /// The cost of a cell that no line can reach. It leaves room to add costs without overflow.
+    private static let unreachable = Int.max / 2
     /// With more corners, the line would be a maze.
     private static let maxCornerCount = 12
-    private static let unreachable = Int.max / 2
 
-    /// The picture, turned so that the line runs down, with the first side on its left.
+    /// The picture, turned so that the line runs down, with one chosen side on its left.
     private struct Orientation {
+        /// The places of the nodes (its `boxes`), links and labels in the real picture.
         let plan: LinkPlan
         /// True if the rows here are the columns of the real picture, and the other way round.
         let isTransposed: Bool
-        /// Entry i has the first and the last column that the line may take in row i. The columns
-        /// right outside the picture are allowed.
+        /// Entry i is the *gap* of row i: the first and the last column that the line may take
+        /// there. A gap may include column -1 and column `columns`, just outside the picture.
         private(set) var gaps: [(first: Int, last: Int)] = []
-        /// False if the line has to pass behind a node in some row.
-        private(set) var isClear = true
+        /// False if the sides touch in some row.
+        private(set) var hasRoomEverywhere = true
         let columns: Int
         /// The cells of the links within a side, in the real picture.
         private let intactCells: Set<Point>
 
+        /// Creates the orientation in which node i is left of the line if `isLeft[i]`.
         init(_ plan: LinkPlan, isLeft: [Bool], isTransposed: Bool) {
             func turned(_ area: Rect) -> Rect {
                 isTransposed
@@ -67,16 +78,21 @@ struct SeparatingLine {
                 }
             }
 
-            // The outermost nodes of the sides are adjacent, or share a cell. Widen the gap by a
-            // cell on each side, so that the line can pass behind one of them.
-            for (row, gap) in gaps.enumerated() where (1...2).contains(gap.first - gap.last) {
+            // A gap is empty if the sides touch in its row. Widen such a gap by a column at each
+            // end, so that the line can pass behind a node. If the sides overlap by more than a
+            // column, the gap stays empty, and this orientation has no line.
+            for (row, gap) in gaps.enumerated() {
+                let overlapColumns = gap.first - gap.last - 1
+                let sidesTouch = overlapColumns == 0 || overlapColumns == 1
+                guard sidesTouch else { continue }
+
                 // While nodes move to a new layout, they may overhang the picture.
-                gaps[row] = (max(-1, gap.first - 1), min(columns, gap.last + 1))
-                isClear = false
+                gaps[row] = (first: max(-1, gap.first - 1), last: min(columns, gap.last + 1))
+                hasRoomEverywhere = false
             }
         }
 
-        /// Returns the cell of the real picture.
+        /// Converts a column and a row of this orientation to the cell of the real picture.
         func cell(_ column: Int, _ row: Int) -> Point {
             isTransposed ? Point(column: row, row: column) : Point(column: column, row: row)
         }
@@ -87,84 +103,138 @@ struct SeparatingLine {
             guard (0..<columns).contains(column) else { return 0 }
             let here = cell(column, row)
             if isCovered(here) { return behindNodeCost }
-            // Links that come and go must not move the line.
-            if plan.router.strokes[here] != nil, !plan.input.isVolatile {
-                return intactCells.contains(here) ? intactCrossingCost : crossingCost
+
+            // If the links can change from frame to frame, they are ignored. Otherwise the line
+            // would move whenever a link comes or goes.
+            let isOnLink = plan.router.strokes[here] != nil
+            let linksCanChange = plan.input.isVolatile
+            if isOnLink, !linksCanChange {
+                return intactCells.contains(here) ? intactCrossingCost : cutCrossingCost
             }
 
+            // A free cell costs 1, and more near a node or an end of the gap.
             let touchesNode = isCovered(cell(column, row - 1)) || isCovered(cell(column, row + 1))
             let distance = touchesNode ? 0 : min(column - gaps[row].first, gaps[row].last - column)
             return 1 + closenessCost / (1 + distance)
         }
 
         /// True if a node or a label covers a cell of the real picture.
-        private func isCovered(_ cell: Point) -> Bool { plan.router.owners[cell] >= 0 }
+        private func isCovered(_ cell: Point) -> Bool {
+            plan.router.owners[cell] != LinkRouter.noOwner
+        }
     }
 
     /// Finds the line that parts each node i with `isInside[i]` from the rest; nil if there is
-    /// none.
+    /// none. A line that has room everywhere is preferred to a cheaper line that has not.
     init?(around isInside: [Bool], in plan: LinkPlan) {
-        let lines = [isInside, isInside.map(!)].flatMap { isLeft in
-            [false, true].compactMap { Self(Orientation(plan, isLeft: isLeft, isTransposed: $0)) }
+        let isOutside = isInside.map { !$0 }
+        var lines: [SeparatingLine] = []
+        for isLeft in [isInside, isOutside] {
+            for isTransposed in [false, true] {
+                let picture = Orientation(plan, isLeft: isLeft, isTransposed: isTransposed)
+                guard let line = Self(picture), line.cornerCount <= Self.maxCornerCount else {
+                    continue
+                }
+                lines.append(line)
+            }
         }
-        let simple = lines.filter { $0.cornerCount <= Self.maxCornerCount }
-        let clear = simple.filter(\.isClear)
-        guard let best = (clear.isEmpty ? simple : clear).min(by: { $0.cost < $1.cost }) else {
-            return nil
-        }
-        self = best
+
+        let linesWithRoom = lines.filter(\.hasRoomEverywhere)
+        let candidates = linesWithRoom.isEmpty ? lines : linesWithRoom
+        guard let cheapest = candidates.min(by: { $0.cost < $1.cost }) else { return nil }
+        self = cheapest
     }
 
-    /// Finds the cheapest line from the top to the bottom; nil if some row has no gap.
+    /// A number for each column that a line can take, from column -1, just left of the picture, to
+    /// the column just right of it.
+    private struct ByColumn {
+        var numbers: [Int]
+
+        subscript(column: Int) -> Int {
+            get { numbers[column + 1] }
+            set { numbers[column + 1] = newValue }
+        }
+
+        /// The leftmost column that has the lowest number.
+        var columnOfMinimum: Int? {
+            numbers.indices.min { numbers[$0] < numbers[$1] }.map { $0 - 1 }
+        }
+    }
+
+    /// The cheapest lines from the top of the picture through one row, by the column at which they
+    /// leave that row downwards.
+    private struct RowExits {
+        /// The cost of each line, from the top of the picture.
+        var costs: ByColumn
+        /// The column at which each line has entered the row from above.
+        var entryColumns: ByColumn
+    }
+
+    /// Finds the cheapest line from the top to the bottom; nil if the gap of some row is empty, or
+    /// if the gaps do not connect.
     private init?(_ picture: Orientation) {
         guard picture.gaps.allSatisfy({ $0.first <= $0.last }) else { return nil }
 
-        // Go down row by row. Arrays over the columns begin with column -1, so column c has the
-        // index c + 1. `entries[row][c + 1]` is where the best line to c enters that row.
-        var costs = [Int](repeating: 0, count: picture.columns + 2)
-        let entries = picture.gaps.indices.map { Self.cross($0, of: picture, costs: &costs) }
-        guard let cost = costs.min(), cost < Self.unreachable, let end = costs.firstIndex(of: cost)
-        else { return nil }
+        // Go down row by row. Above the picture, a line may start in any column at no cost.
+        let rows = picture.gaps.indices
+        var costs = ByColumn(numbers: Array(repeating: 0, count: picture.columns + 2))
+        var entryColumnsByRow: [ByColumn] = []
+        for row in rows {
+            let exits = Self.exits(from: row, of: picture, entryCosts: costs)
+            costs = exits.costs
+            entryColumnsByRow.append(exits.entryColumns)
+        }
+        guard let endColumn = costs.columnOfMinimum, costs[endColumn] < Self.unreachable else {
+            return nil
+        }
 
         // Trace the line back from the bottom. It has two corners wherever it moves sideways.
-        var column = end - 1
-        var path = [picture.cell(column, entries.count)]
-        for row in entries.indices.reversed() where entries[row][column + 1] != column {
+        var column = endColumn
+        var path = [picture.cell(column, rows.count)]
+        for row in rows.reversed() {
+            let entryColumn = entryColumnsByRow[row][column]
+            guard entryColumn != column else { continue }
             path.append(picture.cell(column, row))
-            column = entries[row][column + 1]
-            path.append(picture.cell(column, row))
+            path.append(picture.cell(entryColumn, row))
+            column = entryColumn
         }
         self.path = path + [picture.cell(column, -1)]
-        self.cost = cost
-        isClear = picture.isClear
+        cost = costs[endColumn]
+        hasRoomEverywhere = picture.hasRoomEverywhere
     }
 
-    /// Turns the `costs` of entering `row` at each column into those of leaving it there. Returns
-    /// the best column of entry for each.
-    private static func cross(_ row: Int, of picture: Orientation, costs: inout [Int]) -> [Int] {
-        let gap = Array(picture.gaps[row].first...picture.gaps[row].last)
-        let steps = gap.map { (column: $0, cost: picture.cost($0, row)) }
+    /// Extends the cheapest lines through `row`. `entryCosts` has their costs up to that row.
+    private static func exits(from row: Int, of picture: Orientation, entryCosts: ByColumn)
+        -> RowExits
+    {
+        let gap = picture.gaps[row].first...picture.gaps[row].last
+        let cells = gap.map { (column: $0, cost: picture.cost($0, row)) }
 
-        // The line may pass straight down.
-        var exits = [Int](repeating: unreachable, count: costs.count)
-        var entries = Array(-1...picture.columns)
-        for step in steps { exits[step.column + 1] = costs[step.column + 1] + step.cost }
+        // A line may pass straight down, so that it leaves the row in the column where it entered.
+        var exits = RowExits(
+            costs: ByColumn(numbers: Array(repeating: unreachable, count: picture.columns + 2)),
+            entryColumns: ByColumn(numbers: Array(-1...picture.columns)))
+        for cell in cells { exits.costs[cell.column] = entryCosts[cell.column] + cell.cost }
 
-        // Or it may turn, run to the right or the left, and turn down again. `sideways` is the
-        // cheapest such run that gets to the present column.
-        for sweep in [steps, steps.reversed()] {
-            var sideways = (entry: 0, cost: unreachable)
-            for step in sweep {
-                let turning = costs[step.column + 1] + 2 * cornerCost
-                if turning < sideways.cost { sideways = (step.column, turning) }
-                sideways.cost += step.cost
-                guard sideways.cost < exits[step.column + 1] else { continue }
-                exits[step.column + 1] = sideways.cost
-                entries[step.column + 1] = sideways.entry
+        // Or it may turn, run sideways, and turn down again. One sweep tries the runs to the right,
+        // and another those to the left.
+        for sweep in [cells, cells.reversed()] {
+            // The cheapest sideways run that gets to the present cell; at first there is none.
+            var run = (entryColumn: 0, cost: unreachable)
+            for cell in sweep {
+                let costOfTurningHere = entryCosts[cell.column] + 2 * cornerCost
+                if costOfTurningHere < run.cost {
+                    run = (entryColumn: cell.column, cost: costOfTurningHere)
+                }
+                run.cost += cell.cost
+
+                if run.cost < exits.costs[cell.column] {
+                    exits.costs[cell.column] = run.cost
+                    exits.entryColumns[cell.column] = run.entryColumn
+                }
             }
         }
-        costs = exits
-        return entries
+        return exits
     }
 }
 

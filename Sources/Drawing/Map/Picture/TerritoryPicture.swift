@@ -7,21 +7,31 @@ import Text
 /// A `Territory` says which nodes lie in which cell: a `TileGrid`, or `TreeLevels` for a tree. The
 /// initializer draws the whole picture into `canvas`, in layers:
 ///
-/// 1. The nodes' areas, which `TerritoryShading` fills as the value in focus spreads.
+/// 1. The nodes' areas, which `TerritoryShading` fills as the value in focus (the value that the
+///    picture follows) spreads.
 /// 2. The outline: the forks and labels of a tree, or a dot for each node of a grid.
 /// 3. Walls between the sides of a partition.
-/// 4. Dotted lines for anti-entropy messages that deliver the value.
-/// 5. Signs for single nodes: the origin, repairs, outages and the selection.
+/// 4. Dotted lines for *repairs*, which are deliveries of the value by anti-entropy.
+/// 5. Signs for single nodes: the value's origin, repaired nodes, outages and the selection.
 struct TerritoryPicture {
     @Indirect private var pane: ClusterPane
     private let glyphs: ClusterGlyphs
     private let territory: any Territory
-    /// The cell for nodes without the value.
-    private let lackingCell: Cell
+    /// The cell that fills the area of a node without the value; blank if such areas stay empty.
+    private let lackingFill: Cell
     private(set) var canvas: Canvas
     private let states: [NodeState]
-    /// Each node's side of the partition.
+    /// Entry i is the side of the partition that node i is on; all zeros without a partition.
     private let sides: [Int]
+
+    /// The dot for a node without the value.
+    private static let nodeDot = Cell(glyph: "·", style: .frame)
+    /// The number of cells that the picture must have for each node to get a dot.
+    private static let minCellsPerNodeDot = 2.5
+    /// Walls are drawn only if they take less than one in this many cells of the picture.
+    private static let cellsPerWallCell = 3
+    /// Repaired nodes get signs only if these take less than one in this many cells.
+    private static let cellsPerRepairSign = 8
 
     init(_ pane: ClusterPane, layout: ClusterLayout, columns: Int, rows: Int) {
         let snapshot = pane.snapshot
@@ -31,18 +41,20 @@ struct TerritoryPicture {
         let map = TerritoryMap(layout, in: canvas.bounds)
         territory = map.territory
         let fillsLackingNodes = Self.fillsLackingNodes(pane, in: layout)
-        lackingCell = fillsLackingNodes ? Self.lackingCell(of: pane, in: layout) : .blank
+        lackingFill = fillsLackingNodes ? Self.lackingCell(of: pane, in: layout) : .blank
         states = snapshot.nodeStates
         sides = snapshot.sides
 
-        let shading = TerritoryShading(pane, layout: layout, lackingCell: lackingCell)
+        let shading = TerritoryShading(pane, layout: layout, lackingCell: lackingFill)
         shading.draw(map.nodes, on: &canvas)
-        if let levels = layout.levels {
-            levels.drawOutline(on: &canvas)
+
+        if let treeLevels = layout.levels {
+            treeLevels.drawOutline(on: &canvas)
             if snapshot.drawnOverlay.hasLinksOutsideTree { drawNoteOnLeaves() }
         } else {
             drawNodeDots()
         }
+
         drawWalls()
         drawRepairPaths()
         markOriginAndRepairs()
@@ -53,37 +65,44 @@ struct TerritoryPicture {
 
     // MARK: Cells that the legend shows too
 
-    /// The mark of a filled node without an arrival time.
+    /// The cell for nodes that hold the value, if the picture shows no arrival time for them.
     static let filledCell = Cell(glyph: "█", style: .informed)
 
-    /// Returns true if nodes without the value cover their areas too. Otherwise a tree would have
-    /// no shape, and the map would be empty when every node has missed some value.
+    /// Returns true if the areas of nodes without the value are drawn, instead of staying blank.
+    ///
+    /// A tree needs these areas to show its shape. A picture that shows which nodes are up to date,
+    /// instead of one value, would be empty without them when every node has missed some value.
     private static func fillsLackingNodes(_ pane: ClusterPane, in layout: ClusterLayout) -> Bool {
-        layout.levels != nil || pane.isAboutAllValues
+        let isTree = layout.levels != nil
+        return isTree || pane.isAboutAllValues
     }
 
-    /// Returns the mark of a node without the value.
+    /// Returns the cell that stands for a node without the value: grey if the areas of such nodes
+    /// are drawn and the picture is in colour, and otherwise a dot.
     static func lackingCell(of pane: ClusterPane, in layout: ClusterLayout) -> Cell {
         let isGrey = fillsLackingNodes(pane, in: layout) && pane.scale(in: layout) == .colors
-        return isGrey ? Cell(glyph: " ", style: .tile) : Cell(glyph: "·", style: .frame)
+        return isGrey ? Cell(glyph: " ", style: .tile) : nodeDot
     }
 
     // MARK: Outline
 
-    /// Draws a dot for each node without the value, if that leaves enough space between the dots.
+    /// Draws a dot in the middle of each node that is still blank, unless the dots would be too
+    /// dense.
     private mutating func drawNodeDots() {
-        // Each node needs 2.5 cells.
-        guard 2 * cellCount >= 5 * states.count else { return }
+        guard Double(cellCount) >= Self.minCellsPerNodeDot * Double(states.count) else { return }
         for index in states.indices {
             let point = territory.middle(of: index)
-            if canvas[point] == .blank { canvas[point] = Cell(glyph: "·", style: .frame) }
+            if canvas[point] == .blank { canvas[point] = Self.nodeDot }
         }
     }
 
-    /// Says beside the root that the heap topology has more links than the tree shows. Without this
-    /// note, a value from a leaf would seem to jump.
+    /// Writes a note to the right of the tree's root. In the heap topology, the leaves have links
+    /// back up the tree, which the picture does not show. Without the note, a value that takes such
+    /// a link would seem to jump.
     private mutating func drawNoteOnLeaves() {
-        let free = canvas.bounds.line(0).droppingColumns(territory.middle(of: 0).column + 2)
+        // The root is node 0, in the top row. One column after its middle stays free.
+        let rootColumn = territory.middle(of: 0).column
+        let free = canvas.bounds.line(0).droppingColumns(rootColumn + 2)
         let notes = [
             "the leaves link back to all levels", "links from leaves not drawn",
             "leaf links hidden",
@@ -94,11 +113,13 @@ struct TerritoryPicture {
 
     // MARK: Walls
 
-    /// Draws a line between the sides of a partition, unless they are too scattered. Where it can,
-    /// the line takes a cell without nodes, so that it hides as few nodes as possible.
+    /// Draws a line between the sides of a partition, unless they are too scattered.
     private mutating func drawWalls() {
-        guard sides.contains(where: { $0 > 0 }) else { return }
+        let isPartitioned = sides.contains { $0 > 0 }
+        guard isPartitioned else { return }
 
+        // Where two adjacent cells are on different sides, one of them becomes a piece of wall. If
+        // only one of the two has nodes, the wall takes the other, so that it hides no node.
         var walls: [(point: Point, glyph: Unicode.Scalar)] = []
         for row in 0..<canvas.rows {
             for column in 0..<canvas.columns {
@@ -115,7 +136,7 @@ struct TerritoryPicture {
             }
         }
 
-        let isTooScattered = 3 * walls.count >= cellCount
+        let isTooScattered = Self.cellsPerWallCell * walls.count >= cellCount
         if isTooScattered { return }
         for (point, glyph) in walls {
             canvas[point] = Cell(glyph: glyph, style: .cut)
@@ -131,30 +152,35 @@ struct TerritoryPicture {
 
     // MARK: Repairs and signs
 
-    /// Draws the paths of anti-entropy messages that deliver the value, across nodes that lack it.
+    /// Draws a dotted line from the sender to the receiver of each repair that is under way or has
+    /// just arrived. The line shows only in blank cells and on nodes without the value.
     private mutating func drawRepairPaths() {
-        // Where gossip brings every value, its paths would cover the nodes that still lack it.
-        guard !pane.snapshot.scenario.broadcastProtocol.rule.sendsNothing else { return }
+        // If the protocol spreads values by anti-entropy alone, every delivery is a repair. So many
+        // lines would cover the nodes that still lack the value.
+        let usesOnlyAntiEntropy = pane.snapshot.scenario.broadcastProtocol.rule.sendsNothing
+        guard !usesOnlyAntiEntropy else { return }
+
+        let lineDot = Cell(glyph: glyphs.useful, style: .repair)
         for repairPath in pane.repairPaths {
             let path = LinkPath(
                 from: territory.middle(of: repairPath.source.index),
                 to: territory.middle(of: repairPath.destination.index), resolution: .cell)
             for step in 0...path.lastStep {
-                let cell = path.cell(at: step)
-                let below = canvas[cell]
-                guard below == .blank || below == lackingCell || below.glyph == "·" else {
-                    continue
-                }
-                canvas[cell] = Cell(glyph: glyphs.useful, style: .repair)
+                let point = path.cell(at: step)
+                let old = canvas[point]
+                let mayCover = old == .blank || old == lackingFill || old.glyph == "·"
+                if mayCover { canvas[point] = lineDot }
             }
         }
     }
 
-    /// Marks the origin and, unless there are too many, the nodes that anti-entropy reached.
+    /// Marks the node at which the value started and, unless there are too many, the nodes that a
+    /// repair has reached.
     private mutating func markOriginAndRepairs() {
         guard let arrivalMap = pane.arrivalMap else { return }
         canvas[territory.middle(of: arrivalMap.origin.index)].glyph = glyphs.fullNode
-        guard 8 * arrivalMap.repairedNodes.count < cellCount else { return }
+
+        guard Self.cellsPerRepairSign * arrivalMap.repairedNodes.count < cellCount else { return }
         for node in arrivalMap.repairedNodes {
             canvas[territory.middle(of: node.index)].glyph = glyphs.repair
         }

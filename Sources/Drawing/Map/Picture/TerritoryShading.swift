@@ -6,13 +6,13 @@ import Engine
 /// A holder has the value in focus (the value that the picture follows) or, if no value is in
 /// focus, is up to date. A cell may have one node or many.
 ///
-/// | Holders in the cell                                     | The cell shows                   |
-/// |---------------------------------------------------------|----------------------------------|
-/// | at least half, and all nodes that are not down          | their latest arrival time        |
-/// | at least half                                           | `▀` or `▄`                       |
-/// | fewer but some, in a tree                               | a dot                            |
-/// | fewer, and a message is bringing the value to a node    | `░`                              |
-/// | otherwise                                               | `lackingCell`                    |
+/// | Holders in the cell                            | The cell shows                            |
+/// |------------------------------------------------|-------------------------------------------|
+/// | at least half, and all nodes that are not down | their latest arrival time, or else `█`    |
+/// | at least half                                  | a half block, `▀` or `▄`                  |
+/// | fewer but some, in a tree                      | a dot                                     |
+/// | fewer, and a message is bringing the value     | `░`                                       |
+/// | otherwise                                      | `lackingCell`                             |
 struct TerritoryShading {
     private let glyphs: ClusterGlyphs
     /// True if the picture shows the levels of a tree (`TreeLevels`), and false for a `TileGrid`.
@@ -23,7 +23,9 @@ struct TerritoryShading {
     private let lackingCell: Cell
     private let holders: NodeSet
     private let states: [NodeState]
+    /// The time at which each node got the value in focus; nil if unknown.
     private let arrivalMap: ArrivalMap?
+    /// The way to show these times: as colours or as digits.
     private let scale: ArrivalScale
     /// Entry i is true if a message in flight is about to deliver the value to node i.
     private var isArriving: [Bool]
@@ -39,15 +41,17 @@ struct TerritoryShading {
         arrivalMap = pane.arrivalMap
         scale = pane.scale(in: layout)
 
-        isArriving = Array(repeating: false, count: snapshot.neighbors.count)
+        let nodeCount = snapshot.neighbors.count
+        isArriving = Array(repeating: false, count: nodeCount)
         guard let focus = pane.focus else { return }
         for message in snapshot.messages {
-            guard message.brings(focus.value), message.departure <= snapshot.now else { continue }
+            let hasDeparted = message.departure <= snapshot.now
+            guard message.brings(focus.value), hasDeparted else { continue }
             isArriving[message.destination.index] = !focus.holders.contains(message.destination)
         }
     }
 
-    /// Fills the whole canvas. `nodesByCell` has the nodes in each cell.
+    /// Fills the whole canvas. `nodesByCell` has the nodes in each cell, as ranges of indices.
     func draw(_ nodesByCell: CellMap<[Range<Int>]>, on canvas: inout Canvas) {
         // Neighbouring cells often have the same nodes, and then the previous result is reused.
         var previous: [Range<Int>] = []
@@ -65,14 +69,16 @@ struct TerritoryShading {
     /// Returns the cell for some nodes. `rows` has a range of nodes for each row of the grid, or
     /// each level of the tree, that lies in the cell; the upper ones come first.
     private func cell(for rows: [Range<Int>]) -> Cell {
-        // If levels of a tree share a cell, the lowest decides, because the few nodes of the upper
-        // ones must not hide a value's spread. But a cell is up to date only if all levels are.
-        let deciding = isTree && !isAboutAllValues ? rows.suffix(1) : rows[...]
+        // If levels of a tree share a cell, only the lowest level is counted, so that the few nodes
+        // of the upper levels do not hide how far a value has spread. But if the picture shows
+        // which nodes are up to date, all levels are counted: any of them may have missed a value.
+        let countedRows = isTree && !isAboutAllValues ? rows.suffix(1) : rows[...]
         var nodeCount = 0
         var holderCount = 0
-        var isExpected = false
+        var isValueArriving = false
+        // The uppermost row with a node that is neither a holder nor down.
         var firstLackingRow: Range<Int>?
-        for row in deciding {
+        for row in countedRows {
             nodeCount += row.count
             for index in row {
                 if holders.contains(NodeID(index)) {
@@ -80,24 +86,31 @@ struct TerritoryShading {
                 } else if states[index] != .down {
                     firstLackingRow = firstLackingRow ?? row
                 }
-                if isArriving[index] { isExpected = true }
+                if isArriving[index] { isValueArriving = true }
             }
         }
 
-        guard 2 * holderCount >= nodeCount else {
-            let ground = isTree ? lackingCell.style : .frame
-            // The first hops in a tree reach single nodes, far apart.
+        // Fewer than half of the nodes are holders.
+        if 2 * holderCount < nodeCount {
+            let emptyStyle = isTree ? lackingCell.style : .frame
+            // The first hops in a tree reach single nodes, far apart, and would fill no cell. So a
+            // dot shows that the cell has a holder, even if it is in a level that was not counted.
             if isTree, holderCount > 0 || rows.dropLast().contains(where: hasHolder) {
-                return Cell(glyph: glyphs.useful, style: ground)
+                let dot = glyphs.useful
+                return Cell(glyph: dot, style: emptyStyle)
             }
-            return isExpected ? Cell(glyph: "░", style: ground) : lackingCell
+            return isValueArriving ? Cell(glyph: "░", style: emptyStyle) : lackingCell
         }
+
+        // At least half are holders, but some node still lacks the value. The upper half of the
+        // cell stays empty if such a node is in the top row, and otherwise the lower half.
         if let firstLackingRow {
-            // The upper half is empty if a node of the top row lacks the value.
             let style = isAboutAllValues ? TerritoryPicture.filledCell.style : .bar
             return Cell(glyph: firstLackingRow == rows[0] ? "▄" : "▀", style: style)
         }
-        return arrivalMap?.cell(forLatestOf: deciding, among: holders, scale)
+
+        // All nodes are holders, or down.
+        return arrivalMap?.cell(forLatestOf: countedRows, among: holders, scale)
             ?? TerritoryPicture.filledCell
     }
 

@@ -3,43 +3,60 @@ import Engine
 /// The texts below the names of the nodes on the map, which say what values each node holds. A tile
 /// is the box of a node.
 ///
-/// All texts of one picture have the same form: a set, such as `{0-4 7}`, if those of every node
-/// fit, and otherwise how many values the node lacks, such as `-8`, or `all` if it lacks none.
+/// All texts of one picture have the same form. They are *sets*, such as `{0-4 7}`, if the set of
+/// every node fits. Otherwise they are *counts* of the values that the node lacks, such as `-8`, or
+/// `all` if it lacks none.
 struct TileValues {
     /// Entry i is the text of node i.
     let texts: [String]
-    /// True if the texts count the values that are lacking.
+    /// True if the texts are counts, and false if they are sets.
     let areCounts: Bool
-    /// True if no node lacks a value, and no more values will come.
+    /// True if no live node lacks a value, and the clients have stopped sending values.
     private let isComplete: Bool
 
     /// The highest rate of requests, per second, at which values seldom overtake each other.
     private static let maxOrderlyRate = 5.0
 
-    /// Creates texts of at most `columns`. Without `heldRanges`, only the snapshot's values are
-    /// known.
+    /// Creates texts of at most `columns`. `heldRanges` says which nodes hold which values. If it
+    /// is nil, the sets are built from the snapshot, which has the holders of recent values only.
     init(
         _ snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int, allowsSets: Bool = true
     ) {
-        let workload = snapshot.scenario.workload
-        let isUnderLoad =
-            workload.isStream || (!workload.isPaced && workload.rate > Self.maxOrderlyRate)
-        // If values overtake each other, gaps in the sets come and go. Without room for a gap, the
-        // form would change from frame to frame.
-        let expectsGaps = isUnderLoad || (workload.rate > 0 && snapshot.sendsBatches)
-        let digitCount = "\(snapshot.valueCount)".utf8.count
-        // As in `{0-12 15}`.
-        let hasRoomForGap = columns >= 3 * digitCount + 4
-        let triesSets = allowsSets && (!expectsGaps || hasRoomForGap)
+        // If values overtake each other, gaps in the sets come and go. In a tile that is too narrow
+        // for a set with a gap, the form would then switch between sets and counts from frame to
+        // frame. Such tiles keep to counts.
+        let hasRoomForGap = columns >= Self.columnsOfSetWithGap(valueCount: snapshot.valueCount)
+        let wouldFlicker = Self.expectsGaps(in: snapshot) && !hasRoomForGap
+        let triesSets = allowsSets && !wouldFlicker
         let sets =
             triesSets ? Self.sets(in: snapshot, heldRanges: heldRanges, columns: columns) : nil
 
         areCounts = sets == nil
-        isComplete = snapshot.phase != .operating && snapshot.valueStates.incomplete.isEmpty
         texts = sets ?? Self.lackingCounts(in: snapshot, columns: columns)
+
+        let haveClientsStopped = snapshot.phase != .operating
+        isComplete = haveClientsStopped && snapshot.valueStates.incomplete.isEmpty
     }
 
-    /// Returns the set of each node; nil if some are unknown, or do not fit.
+    /// Returns true if a node is likely to get a newer value before an older one: if values follow
+    /// each other closely, or if clients keep sending values and the nodes batch them.
+    private static func expectsGaps(in snapshot: ClusterSnapshot) -> Bool {
+        // A paced workload sends single values by a schedule, and not at its `rate`. It is a stream
+        // if that schedule has a short, fixed interval.
+        let workload = snapshot.scenario.workload
+        let hasHighRate = !workload.isPaced && workload.rate > maxOrderlyRate
+        return workload.isStream || hasHighRate || (workload.rate > 0 && snapshot.sendsBatches)
+    }
+
+    /// Returns the width of a set with one gap, such as `{10-12 15}`: three numbers, two braces, a
+    /// hyphen and a space.
+    private static func columnsOfSetWithGap(valueCount: Int) -> Int {
+        let digitCount = "\(valueCount)".utf8.count
+        return 3 * digitCount + 4
+    }
+
+    /// Returns the set of each node; nil if the holders of some value are unknown, or if some set
+    /// does not fit.
     private static func sets(in snapshot: ClusterSnapshot, heldRanges: [HeldRange]?, columns: Int)
         -> [String]?
     {
@@ -49,6 +66,7 @@ struct TileValues {
 
         var texts: [String] = []
         for index in snapshot.nodeStates.indices {
+            // A value that a real node is only presumed to hold counts like any other.
             let held = known.values(of: NodeID(index), separatesPresumed: false)
             let text = held.map(\.values).setNotation()
             guard text.utf8.count <= columns else { return nil }
@@ -57,8 +75,8 @@ struct TileValues {
         return texts
     }
 
-    /// Returns how many values each node lacks: `all` for none, `-8`, or if that is too wide,
-    /// `-12k` or `-…`.
+    /// Returns the count of each node, such as `-8`, or `all` if it lacks no value. A count that is
+    /// too wide becomes `-12k`, or else `-…`. Values that every live node holds are not counted.
     private static func lackingCounts(in snapshot: ClusterSnapshot, columns: Int) -> [String] {
         let incomplete = snapshot.valueStates.incomplete
         return snapshot.nodeStates.indices.map { index in
@@ -72,38 +90,44 @@ struct TileValues {
         }
     }
 
-    /// The explanations of the form in use, longest first.
+    /// The legend's entry for the form in use, in a long and a short version.
     var legends: [StyledText] {
-        guard areCounts else {
-            return [" has values 0 to 2", " node's values"].map { .label("{0-2}") + .faint($0) }
+        func versions(_ example: String, long: String, short: String) -> [StyledText] {
+            [long, short].map { .label(example) + .faint($0) }
         }
-        return isComplete
-            ? [" has every value", " values"].map { .label("all") + .faint($0) }
-            : [" lacks 8 values", " lacks 8"].map { .label("-8") + .faint($0) }
+
+        if !areCounts {
+            return versions("{0-2}", long: " has values 0 to 2", short: " node's values")
+        }
+        if isComplete { return versions("all", long: " has every value", short: " values") }
+        return versions("-8", long: " lacks 8 values", short: " lacks 8")
     }
 }
 
 extension ClusterPane {
-    /// The ways in which nodes show their values, from the poorest to the richest.
+    /// The ways in which nodes show their values, from the least detailed to the most.
     package enum ValueForm: Comparable {
         case hidden
         case counts
         case sets
     }
 
-    /// Returns the sets in the tiles of `layout`; nil if they show none.
+    /// Returns the texts for the tiles of `layout`; nil if the tiles show no values.
     func tileValues(in layout: ClusterLayout) -> TileValues? {
-        guard layout.hasRoomForValueSets, snapshot.answers == nil, valueForm != .hidden else {
+        // Only real nodes whose workload broadcasts no values, such as a counter, have `answers`.
+        let isBroadcastWorkload = snapshot.answers == nil
+        guard layout.hasRoomForValueSets, isBroadcastWorkload, valueForm != .hidden else {
             return nil
         }
+
+        let marginColumns = layout.hasTileMargins ? 2 : 0
         return TileValues(
-            snapshot, heldRanges: heldRanges,
-            columns: layout.size.columns - (layout.hasTileMargins ? 2 : 0),
+            snapshot, heldRanges: heldRanges, columns: layout.size.columns - marginColumns,
             allowsSets: valueForm == .sets)
     }
 
-    /// Returns `panes` with the richest form of values that all their pictures have room for, so
-    /// that clusters side by side differ only in what they do.
+    /// Returns `panes`, limited to the most detailed form of values that all of them can show, so
+    /// that clusters side by side look alike. `pictures` has the area of each pane's picture.
     package static func drawnAlike(_ panes: [ClusterPane], in pictures: [Rect]) -> [ClusterPane] {
         let forms = zip(panes, pictures).map { pane, area -> ValueForm in
             guard let values = pane.tileValues(in: pane.restingLayout(in: area)) else {
@@ -111,10 +135,12 @@ extension ClusterPane {
             }
             return values.areCounts ? .counts : .sets
         }
-        guard let poorest = forms.min() else { return panes }
+        guard let sharedForm = forms.min() else { return panes }
 
         var panes = panes
-        for index in forms.indices where forms[index] > poorest { panes[index].valueForm = poorest }
+        for index in forms.indices where forms[index] > sharedForm {
+            panes[index].valueForm = sharedForm
+        }
         return panes
     }
 }
