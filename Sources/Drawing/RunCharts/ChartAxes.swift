@@ -12,11 +12,12 @@ import Text
 struct ChartAxes {
     /// The area of the data; the axes are to the left and below.
     let plot: Rect
-    /// False to save a row by putting the labels directly below the data.
+    /// True to draw the horizontal axis as a line (`▔`) below the plot. False saves a row: the
+    /// labels then stand directly below the data.
     var hasBaseLine = true
 
-    /// Draws the axes. Rows and columns are relative to the plot. A label that would touch the
-    /// previous label is omitted.
+    /// Draws the axes with the labels of each. Rows and columns count from the top left of the
+    /// plot, so row `plot.rows` is that of the base line.
     func draw(
         vertical: [(row: Int, label: String)], horizontal: [(column: Int, label: String)],
         unit: String, on canvas: inout Canvas
@@ -26,7 +27,8 @@ struct ChartAxes {
         if hasBaseLine { canvas.fill(plot.line(plot.rows), with: Cell(glyph: "▔", style: .frame)) }
 
         for (row, label) in vertical {
-            if row < plot.rows {
+            let isBesidePlot = row < plot.rows
+            if isBesidePlot {
                 canvas[axisColumn, plot.row + row] = Cell(glyph: "┤", style: .frame)
             }
             canvas.write(
@@ -39,19 +41,26 @@ struct ChartAxes {
 
     /// Draws the labels of a horizontal axis in `line`, each centred on its column, and `ending`,
     /// such as the unit, at the right end. The columns are relative to `line`, and ascending.
+    /// A label that would touch the previous label is omitted.
     static func drawLabels(
         _ labels: [(column: Int, label: String)], ending: StyledText, on canvas: inout Canvas,
         in line: Rect
     ) {
+        // The labels end one blank column before the ending.
         let labelsEnd = line.endColumn - ending.columns - 1
         canvas.write(ending, column: labelsEnd + 1, row: line.row, width: ending.columns)
 
+        // A label that is centred on the first column may stick out to the left, by one column.
         var firstFreeColumn = line.column - 1
         for (column, label) in labels {
-            // A label moves left to make room for the ending, as long as it stays below its tick.
             let tick = line.column + column
-            let start = min(tick - (label.columns - 1) / 2, labelsEnd - label.columns)
-            guard start >= firstFreeColumn, tick < labelsEnd else { continue }
+            guard tick < labelsEnd else { continue }
+
+            // A label that would run into the ending moves left. It still covers its tick.
+            let centeredStart = tick - (label.columns - 1) / 2
+            let start = min(centeredStart, labelsEnd - label.columns)
+            guard start >= firstFreeColumn else { continue }
+
             canvas.write(label, column: start, row: line.row, style: .label)
             firstFreeColumn = start + label.columns + 1
         }

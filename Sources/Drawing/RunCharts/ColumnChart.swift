@@ -20,14 +20,16 @@ package struct ColumnChart {
     /// Entry i is the character that fills the lowest i eighths of a cell.
     private static let eighths: [Unicode.Scalar] = [" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
 
-    /// Draws the bars from the left of `area`; any height above 0 is visible. With `glyph`, bars
-    /// consist of whole cells.
+    /// Draws the bars from the left of `area`; any height above 0 is visible. If a `glyph` is
+    /// given, it fills each cell that a bar reaches, in place of the block characters.
     package func draw(
         on canvas: inout Canvas, in area: Rect, style: Style, glyph: Unicode.Scalar? = nil
     ) {
         guard area.rows > 0 else { return }
         for (bar, height) in heights.enumerated() where height > 0 {
-            let barEighths = max(1, min(height, peak) * area.rows * 8 / max(1, peak))
+            // The height of the bar in eighths of a cell. A height above `peak` is cut off.
+            let areaEighths = area.rows * 8
+            let barEighths = max(1, min(height, peak) * areaEighths / max(1, peak))
             let barArea = area.droppingColumns(bar * barColumns).leftmost(barColumns - gap)
 
             // Rows count from the bottom here.

@@ -13,9 +13,11 @@ import Text
 ///      0      200      400 ms
 /// ```
 package struct CoverageChart {
+    /// The events in which the nodes learned the value.
     let arrivals: ValueArrivals
     let snapshot: ClusterSnapshot
-    /// The value's arrivals in the run as it was before the user changed it; nil if there are none.
+    /// The value's arrivals in the *earlier run*: the run as it was before the user rewound and
+    /// changed it. Nil if there are none.
     let comparison: ValueArrivals?
 
     package init(arrivals: ValueArrivals, snapshot: ClusterSnapshot, comparison: ValueArrivals?) {
@@ -29,32 +31,40 @@ package struct CoverageChart {
 
     /// The columns left of the plot, for the vertical axis and its label.
     private static let margin = 5
+    /// The rows below the plot, for the horizontal axis and its labels.
+    private static let axisRows = 2
+    /// The room that each label of the time axis is given.
+    private static let columnsPerTick = 8
+    /// The share of all live nodes. Shares are in thousandths.
+    private static let fullShare = 1_000
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let plot = area.droppingColumns(Self.margin).highest(area.rows - 2)
+        let plot = area.droppingColumns(Self.margin).highest(area.rows - Self.axisRows)
         let end = axisEnd
+        // Entry i is the time of column i, from zero in the first column to `end` in the last.
         let times = (0..<Int64(plot.columns)).map { column in
             TimeSpan.microseconds(end.microseconds * column / Int64(max(1, plot.columns - 1)))
         }
 
         // The bars stop at the present. The rest of the axis is in the future.
         let pastTimes = times.filter { $0 <= age }
-        ColumnChart(heights: shares(of: arrivals, after: pastTimes), peak: 1_000)
+        ColumnChart(heights: shares(of: arrivals, at: pastTimes), peak: Self.fullShare)
             .draw(on: &canvas, in: plot, style: .bar)
 
         // The earlier run is a line behind the bars.
-        let earlier = comparison.map { shares(of: $0, after: times) } ?? []
-        for (column, share) in zip(plot.columnRange, earlier) {
-            let row = plot.endRow - 1 - min(plot.rows - 1, share * plot.rows / 1_000)
+        let earlierShares = comparison.map { shares(of: $0, at: times) } ?? []
+        for (column, share) in zip(plot.columnRange, earlierShares) {
+            let rowsFromBottom = min(plot.rows - 1, share * plot.rows / Self.fullShare)
+            let row = plot.endRow - 1 - rowsFromBottom
             if canvas[column, row] == .blank { canvas[column, row] = .comparison }
         }
 
         let axis = AxisScale(.linear, range: 0...end.inMilliseconds)
-        let ticks = axis.ticks(atMost: max(2, plot.columns / 8)).map { tick in
-            (Int(axis.position(of: tick) * Double(plot.columns - 1)), tick.grouped)
+        let ticks = axis.ticks(atMost: max(2, plot.columns / Self.columnsPerTick)).map { tick in
+            (column: Int(axis.position(of: tick) * Double(plot.columns - 1)), label: tick.grouped)
         }
         ChartAxes(plot: plot).draw(
-            vertical: [(0, "100%")], horizontal: ticks, unit: "ms", on: &canvas)
+            vertical: [(row: 0, label: "100%")], horizontal: ticks, unit: "ms", on: &canvas)
     }
 
     /// The time since the value was accepted.
@@ -63,17 +73,19 @@ package struct CoverageChart {
     /// The end of the time axis: a tenth more than the time that the value took to spread, in the
     /// slower of the two runs.
     private var axisEnd: TimeSpan {
-        let span = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
-        // If no other node has learned the value yet, its age counts.
-        let longest = max(span == .zero ? age : span, .milliseconds(1))
+        let spreadTime = max(arrivals.duration ?? .zero, comparison?.duration ?? .zero)
+        // If the value has not spread yet in either run, that time is zero. The axis then covers
+        // the time up to the present instead.
+        let longest = max(spreadTime == .zero ? age : spreadTime, .milliseconds(1))
         return .microseconds(longest.microseconds * 11 / 10)
     }
 
-    /// Returns the share of live nodes, in thousandths, that knew the value after each of `times`,
-    /// which are ascending. O(nodes + times).
-    private func shares(of arrivals: ValueArrivals, after times: [TimeSpan]) -> [Int] {
+    /// Returns the share of live nodes, in thousandths, that knew the value at each of `times`.
+    /// The times count from the value's acceptance, and are ascending. O(arrivals + nodes + times).
+    private func shares(of arrivals: ValueArrivals, at times: [TimeSpan]) -> [Int] {
         let liveCount = max(1, snapshot.liveCount)
-        // Entry i is true if node i is down or has been counted already.
+        // Entry i is true if node i is down or has been counted already. A node that has lost the
+        // value in a crash can learn it a second time.
         var isSkipped = snapshot.nodeStates.map { $0 == .down }
         var knownCount = 0
         var rest = arrivals.arrivals[...]
@@ -83,7 +95,7 @@ package struct CoverageChart {
                 if !isSkipped[arrival.node.index] { knownCount += 1 }
                 isSkipped[arrival.node.index] = true
             }
-            return 1_000 * knownCount / liveCount
+            return Self.fullShare * knownCount / liveCount
         }
     }
 }

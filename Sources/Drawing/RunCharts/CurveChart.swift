@@ -5,10 +5,12 @@ import Text
 /// The spread of a value over time in up to four clusters that race each other: the share of the
 /// nodes that it has reached, or the number of nodes that still lack it.
 ///
-/// Each curve is a thin line with marks of its own shape. The marks take turns from column to
-/// column, so that no curve hides another. The plot has two parts: the *goal* row, for 100 %
-/// reached (at the top) or 0 missing (at the bottom), and the *body*, in which the lines run. Only
-/// a complete curve gets a mark in the goal row, with its name and its finishing time.
+/// Each curve is a thin line with marks of its own shape. The curves put their marks in different
+/// columns, so that each can be seen even where the lines coincide.
+///
+/// The plot has two parts: the *goal* row, for 100 % reached (at the top) or 0 missing (at the
+/// bottom), and the *body*, in which the lines run. Only a complete curve gets a mark in the goal
+/// row, with its name and its finishing time.
 ///
 /// ```
 /// 100%┤       pull 12 ○    ● push 16
@@ -47,7 +49,8 @@ package struct CurveChart {
     package enum Measure: Hashable, Sendable {
         /// The share of the nodes that have the value, on a linear axis.
         case reached
-        /// The number of nodes that lack it, on a logarithmic axis, which shows the last rounds.
+        /// The number of nodes that lack it, on a logarithmic axis. Even the last few nodes
+        /// show on such an axis.
         case missing
 
         package var other: Measure { self == .reached ? .missing : .reached }
@@ -58,29 +61,46 @@ package struct CurveChart {
 
     private let curves: [Curve]
     private let measure: Measure
+    /// The unit of time, such as "rounds".
     private let unit: String
-    /// The end of the horizontal axis.
-    private let end: Double
+    /// The time at the end of the horizontal axis.
+    private let endTime: Double
     /// Entry i is the symbol and the style of curve i.
     private let marks: [Cell]
     private let glyphs: GlyphSet
 
-    /// Creates a chart whose horizontal axis reaches at least to `least.end`.
+    /// The number of curves for which there are symbols and styles.
+    private static let maxCurveCount = 4
+    /// The least time that the horizontal axis covers.
+    private static let minEndTime = 4.0
+    /// The room that each label of the horizontal axis is given.
+    private static let columnsPerTick = 8
+    /// The columns left of the plot that `100%` and the vertical axis need.
+    private static let minMargin = 5
+    /// The rows below the plot, for the horizontal axis and its labels.
+    private static let axisRows = 2
+    /// The size below which a plot is not drawn.
+    private static let smallestPlot = (columns: 8, rows: 2)
+    /// The least height of a body that has a label at 50 %.
+    private static let minRowsForHalfLabel = 5
+
+    /// Creates a chart whose horizontal axis is in `least.unit`, and reaches at least `least.end`.
     package init(
         curves: [Curve], measure: Measure, reaching least: (end: Double, unit: String),
         glyphs: GlyphSet
     ) {
-        self.curves = Array(curves.prefix(4))
+        self.curves = Array(curves.prefix(Self.maxCurveCount))
         self.measure = measure
         unit = least.unit
         self.glyphs = glyphs
 
-        let last = curves.compactMap { $0.points.last?.x }.reduce(1, max)
-        // The axis grows in steps, so that it does not move in every frame.
-        var end = max(4, least.end)
-        while end < last { end = (end * 1.5).rounded(.up) }
-        self.end = end
+        // The axis grows by half at a time, so that it does not move in every frame.
+        let latestTime = curves.compactMap { $0.points.last?.x }.reduce(1, max)
+        var endTime = max(Self.minEndTime, least.end)
+        while endTime < latestTime { endTime = (endTime * 1.5).rounded(.up) }
+        self.endTime = endTime
 
+        // The styles only serve to tell the curves apart. Their usual meanings do not apply.
         let symbols: [Unicode.Scalar] =
             glyphs == .ascii ? ["#", "o", "+", "x"] : ["●", "○", "+", "x"]
         let styles: [Style] = [.bar, .lagging, .metric, .repair]
@@ -99,9 +119,16 @@ package struct CurveChart {
     private var nodeCount: Int { curves.map(\.nodeCount).reduce(2, max) }
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let margin = measure == .reached ? 5 : max(5, nodeCount.grouped.columns + 1)
-        let plot = area.droppingColumns(margin).highest(area.rows - 2)
-        guard plot.columns >= 8, plot.rows >= 2 else { return }
+        // The widest label of the vertical axis is `100%`, or else the number of nodes.
+        let margin =
+            switch measure {
+            case .reached: Self.minMargin
+            case .missing: max(Self.minMargin, nodeCount.grouped.columns + 1)
+            }
+        let plot = area.droppingColumns(margin).highest(area.rows - Self.axisRows)
+        guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows else {
+            return
+        }
         let body = measure == .reached ? plot.droppingRows(1) : plot.highest(plot.rows - 1)
         let goal = plot.line(measure == .reached ? 0 : plot.rows - 1)
 
@@ -115,7 +142,8 @@ package struct CurveChart {
 
         let bodyLabels = labels(of: body).map { (row: $0.row - plot.row, label: $0.text) }
         let goalLabel = (row: goal.row - plot.row, label: measure == .reached ? "100%" : "0")
-        let ticks = AxisScale(.linear, range: 0...end).ticks(atMost: max(2, plot.columns / 8))
+        let maxTickCount = max(2, plot.columns / Self.columnsPerTick)
+        let ticks = AxisScale(.linear, range: 0...endTime).ticks(atMost: maxTickCount)
         let wholeTicks = ticks.filter { $0 == $0.rounded() }
         ChartAxes(plot: plot).draw(
             vertical: bodyLabels + [goalLabel],
@@ -125,7 +153,8 @@ package struct CurveChart {
 
     // MARK: Positions
 
-    /// A corner of a line, with its height in the chart's body, 0...1.
+    /// A corner of a line: its time, and its height from 0 at the bottom of the body to 1 at the
+    /// top.
     private typealias Corner = (x: Double, height: Double)
 
     private func corners(of curve: Curve) -> [Corner] {
@@ -140,12 +169,14 @@ package struct CurveChart {
         log10(max(1, count)) / log10(Double(nodeCount))
     }
 
-    /// Returns the height of a line at `x`, interpolated between its corners; nil after its end.
+    /// Returns the height of a line at the time `x`, interpolated between its corners; nil after
+    /// its end.
     private static func height(of line: [Corner], at x: Double) -> Double? {
-        guard let last = line.last, x <= last.x + 1e-9 else { return nil }
+        let roundingError = 1e-9
+        guard let last = line.last, x <= last.x + roundingError else { return nil }
 
-        // Find the first corner after `x` by binary search: a million nodes may give as many
-        // corners.
+        // Find the index of the first corner after `x`, which ends up in `low`. The search is
+        // binary, because the line of a million nodes may have a million corners.
         var low = 0
         var high = line.count
         while low < high {
@@ -160,22 +191,25 @@ package struct CurveChart {
         return left.height + (right.height - left.height) * (x - left.x) / (right.x - left.x)
     }
 
-    /// Returns the time at a column, counted from the left of `plot`.
-    private func x(of offset: Double, in plot: Rect) -> Double {
-        max(0, offset) * end / Double(plot.columns - 1)
+    /// Returns the time at `offset` columns from the left of `plot`.
+    private func time(atOffset offset: Double, in plot: Rect) -> Double {
+        max(0, offset) * endTime / Double(plot.columns - 1)
     }
 
     /// Returns the column of a time, counted from the left of `plot`.
     private func offset(of x: Double, in plot: Rect) -> Int {
-        Int((x / end * Double(plot.columns - 1)).rounded())
+        Int((x / endTime * Double(plot.columns - 1)).rounded())
     }
 
-    /// Returns the row of braille dots at `height`, counted from the top of `body`. A cell has
-    /// four.
+    /// Returns the row of braille dots at `height`, counted from the top of `body`. Each row of
+    /// cells has four rows of dots.
     private func dotRow(of height: Double, in body: Rect) -> Int {
-        Int(((1 - min(1, max(0, height))) * Double(4 * body.rows - 1)).rounded())
+        let depth = 1 - min(1, max(0, height))
+        let lastDotRow = 4 * body.rows - 1
+        return Int((depth * Double(lastDotRow)).rounded())
     }
 
+    /// Returns the row of the canvas at `height`.
     private func row(of height: Double, in body: Rect) -> Int {
         body.row + dotRow(of: height, in: body) / 4
     }
@@ -183,7 +217,8 @@ package struct CurveChart {
     /// Returns the labels of the vertical axis, without that of the goal.
     private func labels(of body: Rect) -> [(row: Int, text: String)] {
         guard measure == .missing else {
-            let half = body.rows >= 5 ? [(row(of: 0.5, in: body), "50%")] : []
+            let hasRoomForHalf = body.rows >= Self.minRowsForHalfLabel
+            let half = hasRoomForHalf ? [(row(of: 0.5, in: body), "50%")] : []
             return half + [(body.endRow - 1, "0%")]
         }
 
@@ -208,15 +243,19 @@ package struct CurveChart {
         var previousRow: Int?
         for dotColumn in 0..<2 * body.columns {
             // The two columns of dots are a quarter of a cell left and right of its middle.
-            let x = x(of: Double(dotColumn) / 2 - 0.25, in: body)
+            let x = time(atOffset: Double(dotColumn) / 2 - 0.25, in: body)
             guard let height = Self.height(of: line, at: x) else { return }
 
-            // A steep line continues from the row next to the previous dot.
+            // One dot per column would leave holes in a steep line. So the column gets a run of
+            // dots, which starts one step from the previous dot and ends at the line's height.
             let endRow = dotRow(of: height, in: body)
-            let startRow = previousRow.map { $0 + (endRow - $0).signum() } ?? endRow
+            var startRow = endRow
+            if let previousRow { startRow = previousRow + (endRow - previousRow).signum() }
+
             for dotRow in min(startRow, endRow)...max(startRow, endRow) {
                 let column = body.column + dotColumn / 2
                 let row = body.row + dotRow / 4
+                // The dot joins those that are in the cell already.
                 let oldDots =
                     canvas[column, row] == .blank ? 0 : canvas[column, row].glyph.value & 0xFF
                 let newDot = Self.brailleBits[dotColumn % 2][dotRow % 4]
@@ -230,7 +269,8 @@ package struct CurveChart {
     /// Draws marks along each line at regular distances. The marks of each line start in a
     /// different column.
     private func drawMarks(along lines: [[Corner]], on canvas: inout Canvas, in body: Rect) {
-        // The spacing is a multiple of the number of curves, so that they take turns evenly.
+        // The columns from one mark of a curve to its next. They are a multiple of the number of
+        // curves, so that the curves take turns evenly: `● ○ ● ○` for two.
         let spacing =
             switch curves.count {
             case 1: 3
@@ -240,7 +280,7 @@ package struct CurveChart {
         for (index, line) in lines.enumerated() {
             let firstOffset = index * spacing / curves.count
             for offset in stride(from: firstOffset, to: body.columns, by: spacing) {
-                let x = x(of: Double(offset), in: body)
+                let x = time(atOffset: Double(offset), in: body)
                 guard let height = Self.height(of: line, at: x) else { continue }
                 canvas[body.column + offset, row(of: height, in: body)] = marks[index]
             }
@@ -262,7 +302,8 @@ package struct CurveChart {
         for (index, curve) in curves.enumerated() {
             guard let last = curve.points.last, last.share >= 1 else { continue }
 
-            // If another mark has taken its column, a mark moves to the nearest free column.
+            // If another mark has taken its column, a mark moves to the nearest free column. With
+            // four curves at most, it need not move by more than three.
             let wanted = goal.column + offset(of: last.x, in: goal)
             let column = [0, 1, -1, 2, -2, 3, -3].map { wanted + $0 }.first {
                 goal.columnRange.contains($0) && canvas[$0, goal.row] == .blank
@@ -277,9 +318,11 @@ package struct CurveChart {
         }
     }
 
-    /// Writes the curve's name and time, or else only the time, left of its mark or else right.
+    /// Writes the curve's name and finishing time beside its mark, or only the time if both do not
+    /// fit or there is just one curve. The text goes left of the mark if possible, and else right.
     private func drawLabel(of finish: Finish, on canvas: inout Canvas, in goal: Rect) {
-        /// Returns true if `text` stays in the row, two cells away from all but its own mark.
+        /// Returns true if `text` stays in the row, and has two free cells on each side. The
+        /// curve's own mark may be in one of these cells.
         func fits(_ text: String, at start: Int) -> Bool {
             let end = start + text.columns
             guard start >= goal.column, end <= goal.endColumn else { return false }

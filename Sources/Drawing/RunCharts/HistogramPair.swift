@@ -1,7 +1,8 @@
 package import Engine
 import Text
 
-/// The two histograms of a comparison on one axis: the baseline in grey, above the changed side.
+/// Two histograms of latencies on one axis, which show the effect of a change, such as a cut in the
+/// network. The *baseline* side, without the change, is in grey above the *changed* side.
 ///
 /// ```
 ///  before the cut       max 400 ms
@@ -12,18 +13,20 @@ import Text
 /// ```
 ///
 /// A bar is a share of its own histogram, so a side with many values does not dwarf one with few.
-/// Samples that a fault has held up get a separate bar at the right end, so that they do not
-/// stretch the axis.
+/// Samples that are *held up*, as by a fault, get a separate bar at the right end, so that they do
+/// not stretch the axis.
 package struct HistogramPair {
     /// The samples of one side of the comparison.
     package struct Histogram {
         let heading: StyledText
         let latencies: LatencyHistogram
-        /// The samples that are late, held up or missing.
+        /// The number of samples that are held up: late or still missing. They are not in
+        /// `latencies`.
         let heldUpCount: Int
-        /// The number of samples once all values have arrived.
+        /// The number of samples of which the bars are shares: those so far or, if more are
+        /// expected, the expected number.
         let total: Int
-        /// The reason why there are no bars; empty if it needs none.
+        /// A text that stands in place of the bars, and says why there are none; empty for no text.
         package var placeholder = ""
 
         package init(
@@ -43,19 +46,23 @@ package struct HistogramPair {
     package static let smallest = (columns: 20, rows: 5)
 
     private let histograms: Pair<Histogram>
-    /// The chart of the changed side alone, which supplies the axis.
-    private var changed: LatencyChart
+    /// A chart of both sides that is never drawn. It only supplies the horizontal axis.
+    private let axisSource: LatencyChart
+    /// The number of samples that one broadcast value adds to a histogram.
+    private let samplesPerValue: Int
     /// The label of the column for samples that are held up.
     package var heldUpLabel = ""
-    /// True to mark the challenges' limits on the changed side.
+    /// True to mark the latency limits of the challenges on the changed side (see `LimitLines`).
     package var hasLimits = false
 
     package init(_ histograms: Pair<Histogram>, scale: LatencyScale, growth: LatencyChart.Growth) {
         self.histograms = histograms
-        changed = LatencyChart(
+        var chart = LatencyChart(
             latencies: histograms.changed.latencies, scale: scale,
             comparison: histograms.baseline.latencies)
-        changed.growth = growth
+        chart.growth = growth
+        axisSource = chart
+        samplesPerValue = growth.samplesPerValue
     }
 
     /// The horizontal and the vertical scale of both histograms.
@@ -67,19 +74,26 @@ package struct HistogramPair {
 
     /// The width of the bar for the samples that are held up.
     private static let heldUpColumns = 3
+    /// The least height of a *tall* histogram, with its heading. A tall histogram spends one row on
+    /// a base line, and one on the text above its bars.
+    private static let minTallRows = 7
+    /// The least width at which a bar gives up a column for a gap to the next bar.
+    private static let minColumnsForGap = 3
 
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let axis = changed.axis(columns: area.columns - Self.heldUpColumns)
+        let axis = axisSource.axis(columns: area.columns - Self.heldUpColumns)
         let peaks = histograms.map { histogram in
-            histogram.share(
-                of: max(axis.bars(of: histogram.latencies).max() ?? 0, histogram.heldUpCount))
+            let highestBar = axis.bars(of: histogram.latencies).max() ?? 0
+            return histogram.share(of: max(highestBar, histogram.heldUpCount))
         }
         let scales = Scales(axis: axis, peak: max(1, peaks.baseline, peaks.changed))
 
         // The last row is for the labels of the axis; the histograms share the others.
+        // A spare row goes between the two.
         let rows = (area.rows - 1) / 2
+        let aboveLabels = area.lowest(rows + 1).highest(rows)
         draw(.baseline, on: &canvas, in: area.highest(rows), scales)
-        draw(.changed, on: &canvas, in: area.lowest(rows + 1).highest(rows), scales)
+        draw(.changed, on: &canvas, in: aboveLabels, scales)
         drawLabels(of: axis, on: &canvas, in: area.lowest(1))
     }
 
@@ -90,20 +104,15 @@ package struct HistogramPair {
         let histogram = histograms[side]
         canvas.writeLine(histogram.heading, in: area)
 
-        // A tall histogram has a base line, and a row for the numbers above its bars.
-        let isTall = area.rows >= 7
+        let isTall = area.rows >= Self.minTallRows
         let plot = area.droppingRows(1).inset(columns: 0, rows: isTall ? 1 : 0)
         if isTall { canvas.fill(area.lowest(1), with: Cell(glyph: "▔", style: .frame)) }
 
         canvas.write(histogram.placeholder, wrappedIn: plot, style: .label)
 
-        // Bars show their counts only if the histogram is of a single value, so that they count
-        // nodes. Other counts would not match the heights, which are shares.
-        let step = scales.axis.barColumns
-        let isOfSingleValue = histogram.total == changed.growth?.samplesPerValue
-        let hasCounts =
-            isTall && !hasLimits && isOfSingleValue
-            && "\(histogram.total)".count < min(step, Self.heldUpColumns + 1)
+        // The counts above the bars need the free row, which the limits would use too.
+        let barColumns = scales.axis.barColumns
+        let hasCounts = isTall && !hasLimits && suitsCounts(histogram, barColumns: barColumns)
 
         func drawBar(_ count: Int, in place: Rect, style: Style) {
             guard count > 0 else { return }
@@ -112,19 +121,19 @@ package struct HistogramPair {
             )
             .draw(on: &canvas, in: place, style: style)
 
-            guard hasCounts,
-                let top = place.rowRange.first(where: { canvas[place.column, $0] != .blank })
-            else { return }
-            canvas.write(.label("\(count)"), centeredIn: place.line(top - place.row - 1))
+            guard hasCounts else { return }
+            let topOfBar = place.rowRange.first { canvas[place.column, $0] != .blank }
+            guard let topOfBar else { return }
+            canvas.write(.label("\(count)"), centeredIn: place.line(topOfBar - place.row - 1))
         }
 
+        let gap = barColumns >= Self.minColumnsForGap ? 1 : 0
         for (bar, count) in scales.axis.bars(of: histogram.latencies).enumerated() {
-            let place = plot.droppingColumns(bar * step).leftmost(step > 2 ? step - 1 : step)
+            let place = plot.droppingColumns(bar * barColumns).leftmost(barColumns - gap)
             drawBar(count, in: place, style: side == .baseline ? .faint : .bar)
         }
-        drawBar(
-            histogram.heldUpCount, in: plot.droppingColumns(plot.columns - Self.heldUpColumns),
-            style: .lagging)
+        let heldUpPlace = plot.droppingColumns(plot.columns - Self.heldUpColumns)
+        drawBar(histogram.heldUpCount, in: heldUpPlace, style: .lagging)
 
         // The labels of the limits need the free row above the bars.
         if hasLimits, isTall, side == .changed, histogram.placeholder.isEmpty {
@@ -133,9 +142,23 @@ package struct HistogramPair {
         }
     }
 
+    /// Returns true if the bars of `histogram` can be labelled with their numbers of samples.
+    ///
+    /// The heights of the bars are shares, so in general a higher count need not have a higher bar
+    /// than a count on the other side. Counts are therefore shown only in the histogram of a single
+    /// broadcast value, where they are numbers of nodes.
+    private func suitsCounts(_ histogram: Histogram, barColumns: Int) -> Bool {
+        let isOfSingleValue = histogram.total == samplesPerValue
+        guard isOfSingleValue else { return false }
+
+        // No count exceeds the total. It must fit above any bar, and not touch the next count.
+        let digitCount = "\(histogram.total)".count
+        return digitCount < barColumns && digitCount <= Self.heldUpColumns
+    }
+
     private func drawLabels(of axis: any LatencyAxis, on canvas: inout Canvas, in line: Rect) {
-        let isHeldUp = histograms.both.contains { $0.heldUpCount > 0 }
-        let heldUp = StyledText(isHeldUp ? heldUpLabel : "", .lagging)
+        let hasHeldUpSamples = histograms.both.contains { $0.heldUpCount > 0 }
+        let heldUp = StyledText(hasHeldUpSamples ? heldUpLabel : "", .lagging)
         ChartAxes.drawLabels(
             axis.tickLabels, ending: .joining([.label(axis.unit), heldUp]),
             on: &canvas, in: line)

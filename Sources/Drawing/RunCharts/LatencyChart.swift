@@ -1,7 +1,8 @@
 package import Engine
 import Text
 
-/// A histogram of latencies, with the challenge's limits as vertical lines.
+/// A histogram of latencies. Vertical lines can mark the limits that the broadcast challenges, such
+/// as "3d", set for the median and the maximum.
 ///
 /// ```
 ///  values           ┊3d median limit
@@ -23,7 +24,7 @@ package struct LatencyChart {
     /// False if the comparison has its own chart and only determines the shared axes.
     let drawsComparison: Bool
 
-    /// The final size of a histogram that is still growing; nil to fit the axes to the latencies.
+    /// The expected size of a live histogram; nil to fit the axes to the latencies.
     package var growth: Growth?
     /// The name of the samples, which is the heading of the vertical axis.
     package var noun = "values"
@@ -34,7 +35,8 @@ package struct LatencyChart {
         package var expectedLatency: TimeSpan
         /// The number of samples that a value adds on its way through the cluster.
         let samplesPerValue: Int
-        /// The time of which all latencies are about multiples; zero if there is none.
+        /// The time that a message takes over one link, if all latencies are about multiples of
+        /// it; otherwise zero.
         package var hop = TimeSpan.zero
 
         package init(expectedLatency: TimeSpan, samplesPerValue: Int) {
@@ -42,19 +44,25 @@ package struct LatencyChart {
             self.samplesPerValue = max(1, samplesPerValue)
         }
 
-        /// Returns the end of an axis that covers `maximum`: the expected latency times 1, 1.5, 2,
-        /// 3 or 4. A sixtieth of the axis is tolerance, which the last bar covers.
+        /// Returns the end of an axis that covers `maximum`. So that the axis seldom changes, it
+        /// grows in steps: the expected latency times 1, 1.5, 2, 3 or 4.
         func end(covering maximum: TimeSpan) -> TimeSpan {
-            // So far beyond the estimate, as after a partition, only the data say what fits.
+            // Beyond the last step, as after a partition, the axis simply ends at the maximum.
             guard maximum <= expectedLatency * 4 else { return maximum }
 
-            var end = expectedLatency.microseconds
-            var isPowerOfTwo = true
-            while end + end / 60 < maximum.microseconds {
-                end = isPowerOfTwo ? end * 3 / 2 : end * 4 / 3
-                isPowerOfTwo.toggle()
+            let once = expectedLatency.microseconds
+            let oneAndAHalfTimes = once * 3 / 2
+            let twice = oneAndAHalfTimes * 4 / 3
+            let threeTimes = twice * 3 / 2
+            let fourTimes = threeTimes * 4 / 3
+
+            for end in [once, oneAndAHalfTimes, twice, threeTimes] {
+                // A latency just past the end is no reason to grow, because the last bar also
+                // counts the latencies beyond the axis.
+                let tolerance = end / 60
+                if maximum.microseconds <= end + tolerance { return .microseconds(end) }
             }
-            return .microseconds(end)
+            return .microseconds(fourTimes)
         }
 
         /// Returns the number of samples once the values that are spreading have arrived: `count`
@@ -81,6 +89,18 @@ package struct LatencyChart {
     /// The smallest size of a live chart, which omits its heading and its base line if necessary.
     package static let smallestLive = (columns: 20, rows: 3)
 
+    /// The least height at which a live chart has its heading and its base line.
+    private static let minFullRows = 8
+    /// The least height at which a compact chart spends a row on the labels of the limits.
+    private static let minRowsForLimits = 5
+    /// The least width at which a compact chart has a vertical axis. A narrower chart gives those
+    /// columns to the bars, since gaps between the bars matter more than the axis.
+    private static let minColumnsForVerticalAxis = 34
+    /// The width of a count that `abbreviated` has shortened.
+    private static let abbreviatedColumns = 3
+    /// The least room for the counts beside the vertical axis.
+    private static let minCountColumns = 2
+
     /// The division of the chart's area.
     private struct Layout {
         /// True for a low live chart, which has no base line and no `noun`.
@@ -99,15 +119,18 @@ package struct LatencyChart {
         let bars = axis.bars(of: latencies)
         let comparisonBars = comparisonBars(on: axis)
 
-        // The vertical axis of a live chart covers at least a third of the samples of one value.
-        let leastPeak = ((growth?.samplesPerValue ?? 0) + 2) / 3
-        let peak = max(bars.max() ?? 0, Int((comparisonBars.max() ?? 0).rounded(.up)), leastPeak)
+        // The peak is the count at the top of the vertical axis. In a live chart, it is at least a
+        // third of the samples of one value, so that the first few samples do not fill the height.
+        let leastPeak = growth.map { ($0.samplesPerValue + 2) / 3 } ?? 0
+        let comparisonPeak = Int((comparisonBars.max() ?? 0).rounded(.up))
+        let peak = max(bars.max() ?? 0, comparisonPeak, leastPeak)
 
         if layout.hasVerticalAxis {
             let peakLabel = isLive ? Self.abbreviated(peak) : peak.grouped
+            var countLabels = [(row: 0, label: peakLabel)]
+            if !layout.isCompact { countLabels.append((row: plot.rows, label: "0")) }
             ChartAxes(plot: plot, hasBaseLine: !layout.isCompact).draw(
-                vertical: [(0, peakLabel)] + (layout.isCompact ? [] : [(plot.rows, "0")]),
-                horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
+                vertical: countLabels, horizontal: axis.tickLabels, unit: axis.unit, on: &canvas)
         } else {
             ChartAxes.drawLabels(
                 axis.tickLabels, ending: .label(axis.unit), on: &canvas, in: area.lowest(1))
@@ -118,9 +141,8 @@ package struct LatencyChart {
             StepOutline(heights: comparisonBars, peak: peak, barColumns: axis.barColumns)
                 .draw(on: &canvas, in: plot)
         }
-        let leastColumnsForGap = comparison == nil ? 3 : 2
-        let hasGaps = isLive && axis.barColumns >= leastColumnsForGap
-        ColumnChart(heights: bars, peak: peak, barColumns: axis.barColumns, gap: hasGaps ? 1 : 0)
+        let gap = hasGaps(barColumns: axis.barColumns) ? 1 : 0
+        ColumnChart(heights: bars, peak: peak, barColumns: axis.barColumns, gap: gap)
             .draw(on: &canvas, in: plot, style: .bar)
 
         guard layout.hasTopRow else { return }
@@ -131,20 +153,27 @@ package struct LatencyChart {
 
     private var isLive: Bool { growth != nil }
 
+    /// Returns true if each bar leaves its last column free. Only live charts have such gaps.
+    private func hasGaps(barColumns: Int) -> Bool {
+        guard isLive else { return false }
+
+        // A bar keeps at least two columns. But the outline of a comparison shows in the gaps, so
+        // with a comparison, one column is enough.
+        let hasComparison = comparison != nil
+        let leastSolidColumns = hasComparison ? 1 : 2
+        return barColumns > leastSolidColumns
+    }
+
     private func layout(in area: Rect) -> Layout {
-        let isCompact = isLive && area.rows < 8
-        let hasTopRow = !isCompact || (hasLimits && area.rows >= 5)
+        let isCompact = isLive && area.rows < Self.minFullRows
+        let hasTopRow = !isCompact || (hasLimits && area.rows >= Self.minRowsForLimits)
         let rowsAbove = hasTopRow ? 1 : 0
+        // Below the plot are the labels and, unless the chart is compact, the base line.
         let rowsBelow = isCompact ? 1 : 2
 
-        // The width of the highest count depends on the axis, whose width depends on that of the
-        // count. So the count is estimated with a provisional axis.
-        let provisionalAxis = axis(columns: max(1, area.columns - 3))
-        let countColumns =
-            isLive ? 3 : max(2, (provisionalAxis.bars(of: latencies).max() ?? 0).grouped.columns)
-        // In a small chart, gaps between the bars matter more than a vertical axis.
-        let hasVerticalAxis = !isCompact || area.columns >= 34
-        let margin = hasVerticalAxis ? countColumns + 1 : 0
+        // Left of the plot are the counts, and one column for the line of the vertical axis.
+        let hasVerticalAxis = !isCompact || area.columns >= Self.minColumnsForVerticalAxis
+        let margin = hasVerticalAxis ? countColumns(in: area) + 1 : 0
 
         let plot = Rect(
             column: area.column + margin, row: area.row + rowsAbove,
@@ -154,7 +183,20 @@ package struct LatencyChart {
         )
     }
 
-    /// Returns a count in three cells: `840`, `12k`, `.4M`.
+    /// Returns the room for the counts beside the vertical axis.
+    private func countColumns(in area: Rect) -> Int {
+        if isLive { return Self.abbreviatedColumns }
+
+        // The highest count depends on the number of bars, which depends on the room that the
+        // counts leave. To break this circle, the count is estimated with the narrowest margin.
+        let narrowestMargin = Self.minCountColumns + 1
+        let provisionalAxis = axis(columns: max(1, area.columns - narrowestMargin))
+        let highestCount = provisionalAxis.bars(of: latencies).max() ?? 0
+        return max(Self.minCountColumns, highestCount.grouped.columns)
+    }
+
+    /// Returns a count in three cells: `840`, `12k`, `.4M`. Each limit below is where rounding
+    /// would need a fourth cell.
     private static func abbreviated(_ count: Int) -> String {
         switch count {
         case ..<1_000: "\(count)"
@@ -177,12 +219,12 @@ package struct LatencyChart {
             from: minimum, upTo: maximum, columns: columns, hop: growth?.hop ?? .zero)
     }
 
-    /// Returns the bar heights of the comparison, scaled to the same total; empty if there is no
-    /// comparison.
+    /// Returns the bar heights of the comparison, scaled so that it has as many samples as this
+    /// histogram has or, if it is live, will have. Empty if there is nothing to compare with.
     private func comparisonBars(on axis: some LatencyAxis) -> [Double] {
         guard let comparison, comparison.count > 0 else { return [] }
         let total = growth?.total(after: latencies.count) ?? latencies.count
-        let scale = Double(total) / Double(comparison.count)
-        return axis.bars(of: comparison).map { scale * Double($0) }
+        let factor = Double(total) / Double(comparison.count)
+        return axis.bars(of: comparison).map { factor * Double($0) }
     }
 }

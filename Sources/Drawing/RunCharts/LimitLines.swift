@@ -9,7 +9,9 @@ import Text
 ///  ▂▂██▄▄┊
 /// ```
 ///
-/// Each of the two challenges, 3d and 3e (`ChallengeLimits`), limits the median and the maximum.
+/// The challenges are two broadcast exercises, named "3d" and "3e" (see `ChallengeLimits`). Each
+/// limits the median and the maximum latency.
+///
 /// The lines are drawn after the bars, and the labels go into the cells that are still blank. A
 /// line for whose label there is no room is left out, because nobody could tell what it means. The
 /// axis may end before some limits; the first of these is named at the right end, with `▶`.
@@ -21,9 +23,9 @@ struct LimitLines {
     let plot: Rect
 
     private struct Limit {
-        /// The labels, longest first. Without the word "limit", a label would read as a
-        /// measurement.
-        var names: [String]
+        /// The versions of the label, longest first. Each has the word "limit", because "median"
+        /// alone would read as the measured median.
+        let names: [String]
         let milliseconds: Int
         let style: Style
     }
@@ -33,18 +35,21 @@ struct LimitLines {
 
     /// The limits, ascending.
     private var limits: [Limit] {
-        ChallengeLimits.all.flatMap { challenge in
-            [
-                ("median", challenge.median, latencies.quantile(0.5)),
-                ("max", challenge.maximum, latencies.maximum),
-            ].map { name, limit, measured in
-                // Two lines must not have the same short name.
-                let short = challenge == .challenge3d ? ["\(name) limit"] : []
+        ChallengeLimits.all.flatMap { challenge -> [Limit] in
+            func limit(_ name: String, _ bound: TimeSpan, measured: TimeSpan?) -> Limit {
+                // Only the labels of 3d may drop the challenge's name. If those of 3e did so too,
+                // two lines could both read "median limit".
+                var names = ["\(challenge.shortName) \(name) limit"]
+                if challenge == .challenge3d { names.append("\(name) limit") }
                 return Limit(
-                    names: ["\(challenge.shortName) \(name) limit"] + short,
-                    milliseconds: Int(limit.inMilliseconds),
-                    style: Self.style(of: limit, measured: measured))
+                    names: names, milliseconds: Int(bound.inMilliseconds),
+                    style: Self.style(of: bound, measured: measured))
             }
+
+            return [
+                limit("median", challenge.median, measured: latencies.quantile(0.5)),
+                limit("max", challenge.maximum, measured: latencies.maximum),
+            ]
         }
     }
 
@@ -54,7 +59,7 @@ struct LimitLines {
     }
 
     /// The row above the bars.
-    private var top: Rect {
+    private var topRow: Rect {
         Rect(column: plot.column, row: plot.row - 1, columns: plot.columns, rows: 1)
     }
 
@@ -67,70 +72,89 @@ struct LimitLines {
         }
 
         for (index, column) in columns.enumerated() {
-            // Areas that end before the next line are tried first, which leaves room for the label
-            // of that line. Of these, the plot comes first: the top row is kept for a limit under
-            // the tallest bars, or beyond the axis.
-            let end = index + 1 < columns.count ? columns[index + 1] - 1 : plot.endColumn
-            let beforeNextLine = [plot, top].map { $0.leftmost(max(column + 1, end) - plot.column) }
-            let areas = beforeNextLine + [top, plot]
+            // A label should end before the next line, which leaves room for that line's label. It
+            // should also stay in the plot: the top row is the only place for the label of a limit
+            // under the tallest bars, or beyond the axis. Failing that, any free place will do.
+            let isLastLine = index == columns.count - 1
+            let end = isLastLine ? plot.endColumn : columns[index + 1] - 1
+            let width = max(column + 1, end) - plot.column
+            let areas = [plot.leftmost(width), topRow.leftmost(width), topRow, plot]
             drawLine(limits[index], at: column, labelledInAnyOf: areas, on: &canvas)
         }
 
-        if let beyond = limits.dropFirst(columns.count).first { drawAtEnd(beyond, on: &canvas) }
+        if let firstBeyondAxis = limits.dropFirst(columns.count).first {
+            drawAtEnd(firstBeyondAxis, on: &canvas)
+        }
     }
 
-    /// Draws a line with its name in the first area that has room, or else with only its
-    /// number: `limit 400`.
+    /// Draws a line with its name in the first of `areas` that has room. If none has, the areas are
+    /// tried again with only the limit's number: `limit 400`.
     private func drawLine(
         _ limit: Limit, at column: Int, labelledInAnyOf areas: [Rect], on canvas: inout Canvas
     ) {
-        var unnamed = limit
-        unnamed.names = ["limit \(limit.milliseconds.grouped)"]
-
-        for form in [limit, unnamed] {
+        let numberOnly = ["limit \(limit.milliseconds.grouped)"]
+        for names in [limit.names, numberOnly] {
             for area in areas {
-                if drawLine(form, at: column, labelledIn: area, on: &canvas) { return }
-            }
-        }
-    }
-
-    /// Draws a line from the highest place for its label down to the axis. Returns false if no
-    /// label fits into `area`.
-    private func drawLine(
-        _ limit: Limit, at column: Int, labelledIn area: Rect, on canvas: inout Canvas
-    )
-        -> Bool
-    {
-        // The line must start below the labels of other lines.
-        let crossedRow =
-            plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) } ?? .min
-
-        for name in limit.names {
-            // A label includes the top of its line. It is right of the line if possible, else left.
-            var labels = [("\(name)┊", column - name.columns)]
-            if column + name.columns < area.endColumn { labels.insert(("┊\(name)", column), at: 0) }
-
-            for row in area.rowRange where row > crossedRow {
-                guard let (text, start) = labels.first(where: { fits($0, at: $1, row, on: canvas) })
-                else { continue }
-
-                canvas.write(text, column: start, row: row, style: limit.style)
-                for below in row + 1..<plot.endRow where canvas[column, below] == .blank {
-                    canvas[column, below] = Cell(glyph: "┊", style: limit.style)
+                guard let label = label(from: names, at: column, in: area, on: canvas) else {
+                    continue
                 }
-                return true
+
+                // The line runs from the label down to the axis, behind the bars.
+                canvas.write(label.text, column: label.start, row: label.row, style: limit.style)
+                for row in label.row + 1..<plot.endRow where canvas[column, row] == .blank {
+                    canvas[column, row] = Cell(glyph: "┊", style: limit.style)
+                }
+                return
             }
         }
-        return false
     }
 
-    /// Names a limit above all lines, so that it cannot be taken for the label of one of them.
+    /// A limit's name together with the top of its line, such as `┊max limit`, and its place.
+    private struct Label {
+        let text: String
+        /// The first column of the text.
+        let start: Int
+        let row: Int
+    }
+
+    /// Returns the label of a line in `column`: the first of `names` that fits into `area`, in the
+    /// highest row that has room. Nil if no name fits.
+    private func label(from names: [String], at column: Int, in area: Rect, on canvas: Canvas)
+        -> Label?
+    {
+        // The label of another limit may cross this column; its cells are known by their style. The
+        // line must start below such a label, or it would run through it.
+        let lowestCrossedRow = plot.rowRange.last { Self.styles.contains(canvas[column, $0].style) }
+        let firstFreeRow = lowestCrossedRow.map { $0 + 1 } ?? area.row
+
+        for name in names {
+            let hasRoomOnRight = column + name.columns < area.endColumn
+            let rightText = "┊\(name)"
+            let leftText = "\(name)┊"
+            let leftStart = column - name.columns
+
+            // In each row, the name is tried right of the line, and then left of it.
+            for row in area.rowRange where row >= firstFreeRow {
+                if hasRoomOnRight, fits(rightText, at: column, row, on: canvas) {
+                    return Label(text: rightText, start: column, row: row)
+                }
+                if fits(leftText, at: leftStart, row, on: canvas) {
+                    return Label(text: leftText, start: leftStart, row: row)
+                }
+            }
+        }
+        return nil
+    }
+
+    /// Names a limit that is beyond the axis. The text is at the right end of the top row, above
+    /// the plot, so that it is not taken for the label of a line in the plot.
     private func drawAtEnd(_ limit: Limit, on canvas: inout Canvas) {
         let name = limit.names[0]
         for text in ["\(name) \(limit.milliseconds.grouped) ▶", "\(name) ▶"] {
             let start = plot.endColumn - text.columns
-            guard fits(" " + text, at: start - 1, top.row, on: canvas) else { continue }
-            canvas.write(text, column: start, row: top.row, style: limit.style)
+            // The added space widens the gap to a label on the left from one column to two.
+            guard fits(" " + text, at: start - 1, topRow.row, on: canvas) else { continue }
+            canvas.write(text, column: start, row: topRow.row, style: limit.style)
             return
         }
     }

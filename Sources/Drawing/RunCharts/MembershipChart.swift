@@ -6,30 +6,42 @@ import Text
 ///
 /// ```
 ///     n0      n4
-///  n0 ■ ■ ■ ✗ ✗
-///  n1 ■ ■ ? ✗ ✗
+///  n0 ■ ■ ■ ✗ ✗ ■ ■ ■
+///  n1 ■ ■ ? ✗ ✗ ■ ■ ■
 /// ```
 ///
-/// If it does not fit, a row or a column stands for a group of nodes. Alive is then a small dot and
-/// dead a full block, so that a half block (▀, ▄) can show without colour which of two observers
-/// has declared the subject dead.
+/// If the matrix does not fit, a row or a column stands for a group of nodes. Alive is then a small
+/// dot (·), and dead a full block (█). If only some pairs of an observer and a subject in a cell
+/// have the status dead, the cell is shaded (▒). A cell of two observers and one subject is more
+/// exact: a half block (▀, ▄) shows which of the two has declared the subject dead.
 package struct MembershipChart {
     private let matrix: MembershipMatrix
-    /// The nodes of each row, and of each column.
+    /// Entry i has the observers of row i.
     private let observers: [[NodeID]]
+    /// Entry i has the subjects of column i.
     private let subjects: [[NodeID]]
     private let names: NodeNames
     private let signs: ClusterGlyphs
     private let area: Rect
     /// The width of the names of the rows, with the gap after them.
     private let nameColumns: Int
-    /// The rows for the names of the columns: 1, or 0 if half blocks need every row.
+    /// The number of rows above the matrix, for the names of the subjects: 1 or 0.
     private let headerRows: Int
-    /// The numbers of observers in a row, and of nodes in a column.
-    private let cellSize: (rows: Int, columns: Int)
+    /// The size of the largest group of observers, and of subjects.
+    private let observersPerCell: Int
+    private let subjectsPerCell: Int
 
-    /// Creates the chart with the nodes in the order of `sides`, the sides of a partition or a
-    /// split brain. If possible, no cell stands for nodes of different sides.
+    /// The width to which the names of the rows are shortened.
+    private static let maxNameColumns = 10
+    /// The least height at which the chart may drop its header for the sake of half blocks.
+    private static let minRowsWithoutHeader = 5
+    /// The least height of a *spacious* chart, which has a blank row between its observers.
+    private static let minSpaciousRows = 20
+    /// The distance from one subject to the next in a spacious chart.
+    private static let spaciousColumnStep = 4
+
+    /// Creates the chart with the nodes in the order of `sides`. These are the parts of a divided
+    /// cluster: the sides of a partition, or groups that have declared each other dead.
     package init(
         _ matrix: MembershipMatrix, sides: [[NodeID]], names: NodeNames, glyphs: GlyphSet,
         in area: Rect
@@ -38,29 +50,38 @@ package struct MembershipChart {
         self.names = names
         self.area = area
         signs = ClusterGlyphs(glyphs)
-        nameColumns = min(10, sides.joined().reduce(0) { max($0, names[$1].columns) }) + 1
+        let longestName = sides.joined().reduce(0) { max($0, names[$1].columns) }
+        nameColumns = min(Self.maxNameColumns, longestName) + 1
 
+        // If two observers per row fill the area exactly, a header would force larger groups, which
+        // half blocks cannot show. The header is then left out.
         let pairsNeedEveryRow = (matrix.rows.count + 1) / 2 == area.rows
-        headerRows = area.rows > 4 && pairsNeedEveryRow ? 0 : 1
+        headerRows = pairsNeedEveryRow && area.rows >= Self.minRowsWithoutHeader ? 0 : 1
+
         observers = Self.groups(of: sides, atMost: max(1, area.rows - headerRows))
         subjects = Self.groups(of: sides, atMost: max(1, area.columns - nameColumns))
-        cellSize = (observers.map(\.count).max() ?? 1, subjects.map(\.count).max() ?? 1)
+        observersPerCell = observers.map(\.count).max() ?? 1
+        subjectsPerCell = subjects.map(\.count).max() ?? 1
     }
 
     /// True if each cell stands for one observer and one subject.
-    private var isExact: Bool { cellSize == (1, 1) }
+    private var isExact: Bool { observersPerCell == 1 && subjectsPerCell == 1 }
 
     /// True if a cell stands for up to two observers, one in each half, and one subject.
-    private var usesHalfBlocks: Bool { cellSize == (2, 1) }
+    private var usesHalfBlocks: Bool { observersPerCell == 2 && subjectsPerCell == 1 }
 
     /// The number of rows that the chart uses, with its header.
     package var rowCount: Int { headerRows + (observers.count - 1) * rowStep + 1 }
 
-    /// The rows from one observer to the next: 2 if a large pane has room for a large matrix.
-    private var rowStep: Int {
-        let isWide = 4 * subjects.count <= area.columns - nameColumns
-        return isWide && area.rows >= max(20, 2 * observers.count) ? 2 : 1
+    /// True if the area is so large that the chart can spread out in both directions.
+    private var isSpacious: Bool {
+        let isWide = Self.spaciousColumnStep * subjects.count <= area.columns - nameColumns
+        let isTall = area.rows >= max(Self.minSpaciousRows, 2 * observers.count)
+        return isWide && isTall
     }
+
+    /// The distance in rows from one observer to the next.
+    private var rowStep: Int { isSpacious ? 2 : 1 }
 
     /// The meaning of the symbols.
     package var legend: [StyledText] {
@@ -88,7 +109,8 @@ package struct MembershipChart {
                 let column = plot.column + index * step
                 let cell = cell(of: lists, about: subjectSet)
                 canvas[column, row] = cell
-                // Blocks join, whereas other symbols keep a gap.
+                // If one column is free between the subjects, a block fills that column too, so
+                // that adjacent blocks form one area. Other symbols leave it blank.
                 if step == 2 && ["█", "▀", "▄", "▒"].contains(cell.glyph) {
                     canvas[column + 1, row] = cell
                 }
@@ -98,11 +120,13 @@ package struct MembershipChart {
 
     /// Returns the distance in columns from one subject to the next.
     private func columnStep(in plot: Rect) -> Int {
-        if rowStep == 2 { return 4 }
+        if isSpacious { return Self.spaciousColumnStep }
         return 2 * subjects.count <= plot.columns ? 2 : 1
     }
 
-    /// Names every fourth or fifth column, and the others if their names are shorter than `step`.
+    /// Writes the header. Every fifth subject is named, or every fourth if the columns divide into
+    /// fours. The others are named too if their names are shorter than `step`. A name is left out
+    /// if it would touch the previous name or pass the right edge.
     private func drawSubjectNames(above plot: Rect, step: Int, on canvas: inout Canvas) {
         let interval = subjects.count.isMultiple(of: 4) ? 4 : 5
         var firstFreeOffset = 0
@@ -118,15 +142,19 @@ package struct MembershipChart {
         }
     }
 
-    /// Divides the sides into at most `limit` groups that are as small as possible.
+    /// Divides the nodes of `sides`, in order, into at most `limit` small groups.
     private static func groups(of sides: [[NodeID]], atMost limit: Int) -> [[NodeID]] {
         let all = Array(sides.joined())
+        // The least size at which the nodes fit into `limit` groups.
         var size = max(1, (all.count + limit - 1) / limit)
 
-        // Groups of two may mix sides, because half blocks show both nodes exactly. Larger groups
-        // stay within their sides, unless there are too many sides.
-        let keepsSidesApart = size > 2 && 2 * sides.count <= limit + 1
+        // Groups of two may mix sides, because half blocks can show two observers exactly. Larger
+        // groups stay within their sides, if there are about two groups for each side or more.
+        let hasRoomForEachSide = 2 * sides.count <= limit + 1
+        let keepsSidesApart = size > 2 && hasRoomForEachSide
         let parts = keepsSidesApart ? sides : [all]
+
+        // The last group of each part may be incomplete, so the groups may have to be larger.
         func groupCount(ofSize size: Int) -> Int {
             parts.reduce(0) { $0 + ($1.count + size - 1) / size }
         }
@@ -140,7 +168,9 @@ package struct MembershipChart {
     /// The cell in which only some pairs of an observer and a subject have the status dead.
     private static let someDead = Cell(glyph: "▒", style: .missing)
 
+    /// Returns the cell that stands for `status`.
     private func cell(for status: MemberStatus) -> Cell {
+        // `pick` chooses the character for a terminal with braille, with blocks, or with ASCII.
         let glyph: Unicode.Scalar =
             switch status {
             case .alive: isExact ? signs.pick("■", "■", "+") : signs.pick("·", "·", ".")
@@ -165,13 +195,15 @@ package struct MembershipChart {
             }
         }
 
-        guard pairCount > 0 else { return Cell(glyph: "─", style: .faint) }
-        guard deadCount > 0 else { return cell(for: hasSuspect ? .suspect : .alive) }
+        let areAllObserversDown = pairCount == 0
+        if areAllObserversDown { return Cell(glyph: "─", style: .faint) }
+        if deadCount == 0 { return cell(for: hasSuspect ? .suspect : .alive) }
         if deadCount == pairCount { return cell(for: .dead) }
         guard usesHalfBlocks else { return Self.someDead }
 
-        let upperObserver = lists[0]
-        let isUpper = upperObserver.map { !$0.dead.intersection(nodes).isEmpty } ?? false
-        return Cell(glyph: isUpper ? "▀" : "▄", style: .missing)
+        // Exactly one of the two observers has declared the subject dead.
+        let upperList = lists[0]
+        let isDeadForUpper = upperList.map { !$0.dead.intersection(nodes).isEmpty } ?? false
+        return Cell(glyph: isDeadForUpper ? "▀" : "▄", style: .missing)
     }
 }

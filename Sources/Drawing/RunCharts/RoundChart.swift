@@ -5,13 +5,17 @@ import Text
 /// The picture of a `ProtocolChart`: a quantity that a protocol samples in each round, against
 /// time, with a horizontal line at the quantity's target.
 ///
-/// A column shows one sample, in one of three ways: a bar from its lowest to its highest value; its
-/// mean, with that range as a stipple behind it; or, if it has `parts`, a stacked bar.
+/// A column shows one sample, which has a range from its lowest to its highest value, in one of
+/// three ways:
+///
+/// - If the sample has `parts`, as a stacked bar.
+/// - If it has a `mean`, as a half block at the mean, with the range as a stipple (`░`) behind it.
+/// - Otherwise as a bar over the range. Here, the nodes' estimates close in on their target:
 ///
 /// ```
 /// 25.0┤██▄
-///     │█████▄▄▄▄────────
-///  1.0┤█▀▀
+/// 13.0┤█████▄▄▄▄────────
+/// 1.00┤█▀▀
 /// ```
 package struct RoundChart {
     private let chart: ProtocolChart
@@ -21,6 +25,14 @@ package struct RoundChart {
     private static let lowestExponent = -5.0
     /// The columns left of the plot, for the vertical axis and its labels.
     private static let labelColumns = 7
+    /// The rows below the plot, for the time axis and its labels.
+    private static let timeAxisRows = 2
+    /// The least height at which the chart has a time axis.
+    private static let minRowsForTimeAxis = 6
+    /// The size below which a plot is not drawn.
+    private static let smallestPlot = (columns: 4, rows: 2)
+    /// The distance between the labels of the time axis.
+    private static let columnsPerTick = 8
 
     package init(_ chart: ProtocolChart) { self.chart = chart }
 
@@ -35,11 +47,22 @@ package struct RoundChart {
 
         /// Returns the half row of `value`, counted from the bottom.
         func halfRow(of value: Double) -> Int {
-            let share =
-                axis == .linear
-                ? (value - low) / max(high - low, .leastNormalMagnitude)
-                : 1 - log10(max(value, 1e-9)) / RoundChart.lowestExponent
-            return min(2 * rows - 1, max(0, Int(share * Double(2 * rows))))
+            let halfRowCount = 2 * rows
+            let halfRow = Int(height(of: value) * Double(halfRowCount))
+            return min(halfRowCount - 1, max(0, halfRow))
+        }
+
+        /// Returns the height of `value`, which is 0 at the bottom of the axis and 1 at its top.
+        private func height(of value: Double) -> Double {
+            switch axis {
+            case .linear:
+                // `max` avoids a division by zero if all values are equal.
+                return (value - low) / max(high - low, .leastNormalMagnitude)
+            case .logarithmicShare:
+                // Zero has no logarithm, so it counts as a share far below the bottom of the axis.
+                let exponent = log10(max(value, 1e-9))
+                return 1 - exponent / RoundChart.lowestExponent
+            }
         }
 
         /// Returns the row of `value`, counted from the top.
@@ -48,31 +71,34 @@ package struct RoundChart {
 
     /// Draws the chart with its axes, or nothing if the area is too small or no sample has a value.
     package func draw(on canvas: inout Canvas, in area: Rect) {
-        let hasTimeAxis = area.rows >= 6
-        let plot = area.droppingColumns(Self.labelColumns).highest(
-            area.rows - (hasTimeAxis ? 2 : 0))
-        guard plot.columns >= 4, plot.rows >= 2, samples.contains(where: { $0.range != nil }) else {
-            return
-        }
+        let hasTimeAxis = area.rows >= Self.minRowsForTimeAxis
+        let plotRows = area.rows - (hasTimeAxis ? Self.timeAxisRows : 0)
+        let plot = area.droppingColumns(Self.labelColumns).highest(plotRows)
+        guard plot.columns >= Self.smallestPlot.columns, plot.rows >= Self.smallestPlot.rows,
+            samples.contains(where: { $0.range != nil })
+        else { return }
 
-        // A column shows every `stride`-th sample. The stride doubles when the chart is full, so
-        // that the picture stands still in between.
-        var stride = 1
-        while samples.count > stride * plot.columns { stride *= 2 }
+        // If there are more samples than columns, only every second sample is shown, or every
+        // fourth, and so on. So the picture does not shift with each new sample.
+        var sampleStep = 1
+        while samples.count > sampleStep * plot.columns { sampleStep *= 2 }
+
         let low = samples.reduce(chart.target) { min($0, $1.range?.lowerBound ?? $0) }
         let high = samples.reduce(chart.target) { max($0, $1.range?.upperBound ?? $0) }
         let scale = VerticalScale(axis: chart.axis, low: low, high: high, rows: plot.rows)
 
+        // The line of the target comes first, so that the samples cover it.
         canvas.fill(plot.line(scale.row(of: chart.target)), with: Cell(glyph: "─", style: .label))
-        for offset in 0..<plot.columns where offset * stride < samples.count {
+        for offset in 0..<plot.columns where offset * sampleStep < samples.count {
             let strip = Rect(
                 column: plot.column + offset, row: plot.row, columns: 1, rows: plot.rows)
-            draw(samples[offset * stride], scale, in: strip, on: &canvas)
+            draw(samples[offset * sampleStep], scale, in: strip, on: &canvas)
         }
 
+        // The labels come last, because `drawTimeAxis` draws the line of the vertical axis again.
         let axisColumn = plot.column - 1
         for row in plot.rowRange { canvas[axisColumn, row] = Cell(glyph: "│", style: .frame) }
-        if hasTimeAxis { drawTimeAxis(below: plot, stride: stride, on: &canvas) }
+        if hasTimeAxis { drawTimeAxis(below: plot, sampleStep: sampleStep, on: &canvas) }
         for (value, text) in verticalLabels(of: scale) {
             let row = plot.row + scale.row(of: value)
             canvas.write(
@@ -94,6 +120,7 @@ package struct RoundChart {
             return drawStack(parts, of: scale.high, in: strip, on: &canvas)
         }
 
+        // The half rows that are drawn solid: the whole range, or only the mean if there is one.
         var solidHalves = scale.halfRow(of: range.lowerBound)...scale.halfRow(of: range.upperBound)
         if let mean = sample.mean {
             for row in scale.row(of: range.upperBound)...scale.row(of: range.lowerBound) {
@@ -102,7 +129,7 @@ package struct RoundChart {
             solidHalves = scale.halfRow(of: mean)...scale.halfRow(of: mean)
         }
 
-        // A level is a row, counted from the bottom.
+        // A level is a row, counted from the bottom. Level n has the half rows 2n and 2n + 1.
         let style: Style = sample.isOnTarget ? .pass : .bar
         for level in solidHalves.lowerBound / 2...solidHalves.upperBound / 2 {
             let hasLowerHalf = solidHalves.contains(2 * level)
@@ -119,17 +146,20 @@ package struct RoundChart {
         _ parts: [ProtocolChart.Part], of total: Double, in strip: Rect, on canvas: inout Canvas
     ) {
         var filledRows = 0
-        var sum = 0
+        var countSoFar = 0
         for part in parts {
-            sum += part.count
-            let proportionalEnd = Int((Double(sum * strip.rows) / total).rounded())
-            // A rare mark, such as a leader's, still gets a cell: the top cell, if all are filled.
-            let end = min(strip.rows, max(filledRows + 1, proportionalEnd))
-            for level in min(filledRows, end - 1)..<end {
+            countSoFar += part.count
+            let proportionalEnd = Int((Double(countSoFar * strip.rows) / total).rounded())
+
+            // Each part gets at least one cell, so that a rare mark, such as a leader's, shows. If
+            // the strip is full already, the part overwrites the top cell.
+            let endLevel = min(strip.rows, max(filledRows + 1, proportionalEnd))
+            let startLevel = min(filledRows, endLevel - 1)
+            for level in startLevel..<endLevel {
                 canvas[strip.column, strip.endRow - 1 - level] = Cell(
                     glyph: part.symbol, style: MarkingOverlay.style(ofShade: part.shade))
             }
-            filledRows = end
+            filledRows = endLevel
         }
     }
 
@@ -141,6 +171,8 @@ package struct RoundChart {
         if chart.axis == .linear {
             return [scale.low, scale.high, chart.target].map { ($0, Self.label(of: $0)) }
         }
+
+        // The target is a share; its label is in percent, rounded to three decimals.
         let percent = (chart.target * 100_000).rounded() / 1_000
         return [(1, "100 %"), (chart.target, "\(percent.plain) %")]
     }
@@ -150,20 +182,31 @@ package struct RoundChart {
         [3, 2].lazy.map(value.significant).first { $0.count < labelColumns } ?? value.significant(1)
     }
 
-    /// Draws the time axis, with a label in seconds at every eighth column that has a sample.
-    private func drawTimeAxis(below plot: Rect, stride: Int, on canvas: inout Canvas) {
-        let columns = Swift.stride(from: 0, to: plot.columns, by: 8)
-            .filter { $0 * stride < samples.count }
-        let times = columns.map { samples[$0 * stride].instant.sinceStart.inSeconds }
+    /// Draws the time axis, with labels in seconds as far as there are samples.
+    private func drawTimeAxis(below plot: Rect, sampleStep: Int, on canvas: inout Canvas) {
+        let columns = stride(from: 0, to: plot.columns, by: Self.columnsPerTick)
+            .filter { $0 * sampleStep < samples.count }
+        let times = columns.map { samples[$0 * sampleStep].instant.sinceStart.inSeconds }
 
-        // Labels get the fewest decimals with which none is off by much more than a column. The
-        // index of a power of ten is its number of decimals.
-        let tolerance = times.count > 1 ? (times[1] - times[0]) / 7 : 0.5
-        let decimals = [1.0, 10, 100].firstIndex { power in
-            times.allSatisfy { abs(($0 * power).rounded() / power - $0) <= tolerance }
-        }
-
-        let ticks = zip(columns, times).map { (column: $0, label: $1.fixed(decimals ?? 3)) }
+        let decimalCount = Self.decimalCount(forTicksAt: times)
+        let ticks = zip(columns, times).map { (column: $0, label: $1.fixed(decimalCount)) }
         ChartAxes(plot: plot).draw(vertical: [], horizontal: ticks, unit: "s", on: &canvas)
+    }
+
+    /// Returns the fewest decimals, 3 at most, with which no label of `times` is off by much more
+    /// than the time of one column. A single label gets no decimals.
+    private static func decimalCount(forTicksAt times: [Double]) -> Int {
+        guard times.count > 1 else { return 0 }
+
+        let timeBetweenTicks = times[1] - times[0]
+        let tolerance = timeBetweenTicks / Double(columnsPerTick - 1)
+        for (decimalCount, factor) in [(0, 1.0), (1, 10.0), (2, 100.0)] {
+            let isCloseEnough = times.allSatisfy { time in
+                let rounded = (time * factor).rounded() / factor
+                return abs(rounded - time) <= tolerance
+            }
+            if isCloseEnough { return decimalCount }
+        }
+        return 3
     }
 }

@@ -1,9 +1,9 @@
 import Engine
 import Text
 
-/// The names of a cluster's nodes for a narrow chart. Long names lose the words that they all start
-/// or end with, so no two nodes get the same name: `gossip-eu-1.example.org` becomes `eu-1`.
-/// `ValueSetChart` labels its rows and columns with them.
+/// The names of a cluster's nodes for a narrow chart. If they are long, they lose the words that
+/// they all start or end with: `gossip-eu-1.example.org` becomes `eu-1`. Since every name loses the
+/// same text, different names stay different. `ValueSetChart` labels its nodes with them.
 struct ShortNames: Sendable {
     /// Entry i is the name of node i.
     let names: [String]
@@ -16,11 +16,12 @@ struct ShortNames: Sendable {
     /// The width up to which names stay whole.
     private static let maxWholeColumns = 12
 
-    /// The parts of a snapshot that identify its names in the cache.
+    /// The parts of a snapshot from which the names are made.
     private struct Key: Equatable {
         let names: NodeNames
+        /// The topology, whose graph file may give the nodes labels.
         let overlay: Overlay
-        let count: Int
+        let nodeCount: Int
     }
 
     private static let cache = Cache<Key, ShortNames>()
@@ -28,41 +29,48 @@ struct ShortNames: Sendable {
     /// The largest cluster whose nodes are named in a chart.
     static let maxNodeCount = 2_000
 
-    /// Returns the short forms of the nodes' labels; nil if there are no nodes, or more than
+    /// Returns the short names of the snapshot's nodes; nil if there are no nodes, or more than
     /// `maxNodeCount`.
     static func of(_ snapshot: ClusterSnapshot) -> ShortNames? {
-        let count = snapshot.nodeStates.count
-        guard (1...maxNodeCount).contains(count) else { return nil }
+        let nodeCount = snapshot.nodeStates.count
+        guard (1...maxNodeCount).contains(nodeCount) else { return nil }
 
-        let key = Key(names: snapshot.names, overlay: snapshot.overlay, count: count)
+        let key = Key(names: snapshot.names, overlay: snapshot.overlay, nodeCount: nodeCount)
         return cache.value(for: key) {
-            ShortNames(
-                (0..<count).map(NodeID.init).map { node in
-                    // Among other names, a number needs no `node` before it.
-                    let name = snapshot.names[node]
-                    let label = snapshot.label(of: node)
-                    return label == "node \(name)" ? name : label
-                })
+            ShortNames((0..<nodeCount).map { wholeName(of: NodeID($0), in: snapshot) })
         }
     }
 
-    /// Shortens all the names if any of them is longer than `maxWholeColumns`.
+    /// Returns the name of `node` before it is shortened.
+    private static func wholeName(of node: NodeID, in snapshot: ClusterSnapshot) -> String {
+        // `label(of:)` is meant for sentences, so it turns the bare number `14` into `node 14`. In
+        // a list of names, the number alone is clear.
+        let name = snapshot.names[node]
+        let label = snapshot.label(of: node)
+        return label == "node \(name)" ? name : label
+    }
+
+    /// Shortens all the names if there are several, and any is longer than `maxWholeColumns`.
     init(_ whole: [String]) {
         let needsShortening =
             whole.count > 1 && whole.contains { $0.columns > Self.maxWholeColumns }
         names = needsShortening ? Self.removingSharedWords(from: whole) : whole
         columns = names.reduce(0) { max($0, $1.columns) }
-        areConsecutive = Self.countUp(names)
+        areConsecutive = Self.haveConsecutiveNumbers(names)
     }
 
     /// Returns the names without the words that they all start or end with.
     private static func removingSharedWords(from names: [String]) -> [String] {
-        let wordEnds = sharedWordEnds(of: names.map { Array($0) })
-        // A number keeps the word before it: `eu-1`, and not `1`.
-        let wouldStartWithNumber = names.contains {
-            $0.dropFirst(wordEnds.last ?? 0).first?.isNumber ?? false
+        // Remove the shared words at the start. But if that would leave a name that starts with a
+        // number, the last of these words stays: `eu-1`, and not `1`.
+        var wordEnds = sharedWordEnds(of: names.map { Array($0) })
+        if let lastWordEnd = wordEnds.last {
+            let wouldStartWithNumber = names.contains {
+                $0.dropFirst(lastWordEnd).first?.isNumber ?? false
+            }
+            if wouldStartWithNumber { wordEnds.removeLast() }
         }
-        let prefixLength = wordEnds.dropLast(wouldStartWithNumber ? 1 : 0).last ?? 0
+        let prefixLength = wordEnds.last ?? 0
         let rests = names.map { $0.dropFirst(prefixLength) }
 
         // The shared words at the end are those at the start of the reversed names.
@@ -71,7 +79,7 @@ struct ShortNames: Sendable {
     }
 
     /// Returns true if all names are the same stem and a number, which grows by one each time.
-    private static func countUp(_ names: [String]) -> Bool {
+    private static func haveConsecutiveNumbers(_ names: [String]) -> Bool {
         let stem = names.first?.prefix { !$0.isNumber } ?? ""
         let numbers = names.compactMap { name -> Int? in
             guard name.hasPrefix(stem), let number = UInt32(name.dropFirst(stem.count)) else {
@@ -87,9 +95,11 @@ struct ShortNames: Sendable {
     /// for `gossip-eu-1` and `gossip-eu-2`. Every name is longer than these offsets.
     private static func sharedWordEnds(of names: [[Character]]) -> [Int] {
         let first = names[0]
-        let shared = first.indices.prefix { index in
+        // The offsets of the characters that all names start with, short of any name's last one.
+        let sharedOffsets = first.indices.prefix { index in
             names.allSatisfy { index + 1 < $0.count && $0[index] == first[index] }
         }
-        return shared.filter { !first[$0].isLetter && !first[$0].isNumber }.map { $0 + 1 }
+        let separatorOffsets = sharedOffsets.filter { !first[$0].isLetter && !first[$0].isNumber }
+        return separatorOffsets.map { $0 + 1 }
     }
 }
