@@ -7,40 +7,44 @@ import Engine
 /// └───────────── scale ─────────────┘  └──────────── entries ───────────┘
 /// ```
 ///
-/// Every part comes as a list of alternatives, longest or best first. The functions here combine
-/// the lists in order of preference, and `line(of:after:within:)` picks what fits. "Essential"
-/// entries explain numbers in the picture, such as the `[3]` of a batch, and outrank the others.
-/// `nodeMarkLegend` explains the symbols with which a protocol marks nodes; it may be empty.
+/// The scale explains the nodes' colours, which stand for the times at which a value arrived. The
+/// entries are of two ranks:
+///
+/// - Number entries explain numbers in the picture, such as the `[3]` of a batch of three values.
+/// - Symbol entries explain signs such as `▶`. They are the first to be left out in a narrow pane.
+///
+/// The scale and the entries each come as a list of alternatives, of which at most one is shown.
+/// The functions here put the alternatives in order of preference, and `line(of:after:within:)`
+/// picks the first that fits.
 extension ClusterPane {
     /// The width of the space between two parts of the legend.
     private static let gapColumns = 2
     /// The number of scales, at the end of their list, that lack a heading such as `reached after`.
     private static let bareScaleCount = 2
 
-    /// Returns a brief legend for a picture in `area`, at most `columns` wide: the scale of arrival
-    /// times and the essential entries, but not the main symbols.
+    /// Returns a brief legend for a picture in `area`, at most `columns` wide: the scale, the
+    /// number entries, and the symbols with which the protocol marks nodes, such as `* hub`.
     package func legend(ofPictureIn area: Rect, within columns: Int) -> StyledText {
         let layout = restingLayout(in: area)
-        if let marks { return marks.legend(of: layout, within: columns) }
+        if let markingOverlay { return markingOverlay.legend(of: layout, within: columns) }
         guard arrivalMap != nil else { return .empty }
 
-        let essentials = essentialEntries(in: layout)
-        let withNodeMarks = essentials.map { StyledText.joining([nodeMarkLegend, $0]) }
-        let onlyNodeMarks = StyledText.joining([nodeMarkLegend, .empty])
-        let choices = withNodeMarks + essentials + [onlyNodeMarks]
+        let numbers = numberEntries(in: layout)
+        let withMarking = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
+        let choices = withMarking + numbers + [symbolMarkingLegend]
         return line(of: choices, after: scales(in: layout), within: columns)
     }
 
-    /// Returns the full legend for a picture in `area`, with the main symbols if there is room.
+    /// Returns the full legend for a picture in `area`, with symbol entries if there is room.
     package func legendWithSymbols(ofPictureIn area: Rect, within columns: Int) -> StyledText {
         legend(of: restingLayout(in: area), within: columns)
     }
 
-    /// Returns the scale with the main symbols, or with a note if some links between groups are
-    /// hidden. The `membership` and `marks` overlays have legends of their own.
+    /// Returns the scale with its entries, or with a note if some links between groups are hidden.
+    /// A failure detector (`membership`) or a protocol that colours the nodes has its own legend.
     func legend(of layout: ClusterLayout, within columns: Int) -> StyledText {
         if let membership { return membership.legend(of: layout, in: self, within: columns) }
-        if let marks { return marks.legend(of: layout, within: columns) }
+        if let markingOverlay { return markingOverlay.legend(of: layout, within: columns) }
 
         let scales = scales(in: layout)
         let scale = scales.first { $0.columns <= columns } ?? .empty
@@ -50,7 +54,7 @@ extension ClusterPane {
             return lines.first { $0.columns <= columns } ?? scale
         }
 
-        let line = lineWithSymbols(in: layout, after: scales, within: columns)
+        let line = lineWithEntries(in: layout, after: scales, within: columns)
         return line.columns > 0 ? line : scale
     }
 
@@ -64,45 +68,75 @@ extension ClusterPane {
     // MARK: Fitting the line
 
     /// Returns one of `scales` with as many entries as fit; empty if nothing has room.
-    private func lineWithSymbols(
+    private func lineWithEntries(
         in layout: ClusterLayout, after scales: [StyledText], within columns: Int
     ) -> StyledText {
-        let essentials = essentialEntries(in: layout)
-        let isRepairExplained = essentials.first?.spans.contains { $0.style == .repair } ?? false
-        let symbols = symbolEntries(in: layout, explainsRepair: !isRepairExplained)
+        // The best number entry may already include the sign of a repair, which has its own style.
+        let numbers = numberEntries(in: layout)
+        let numbersExplainRepair = numbers.first?.spans.contains { $0.style == .repair } ?? false
+        let symbols = symbolEntries(in: layout, includingRepair: !numbersExplainRepair)
 
-        let headedScales = scales.dropLast(Self.bareScaleCount)
-        let roomBesideHeading = columns - Self.gapColumns - (headedScales.last?.columns ?? 0)
-        func leavingRoomForHeading(_ choices: [StyledText]) -> [StyledText] {
-            choices.filter { $0.columns <= roomBesideHeading }
+        if numbers.isEmpty {
+            return lineWithoutNumbers(symbols: symbols, in: layout, after: scales, within: columns)
         }
+        return line(numbers: numbers, symbols: symbols, after: scales, within: columns)
+    }
 
-        guard let longestEssential = essentials.first else {
-            // A value set such as `{0-4}` nearly explains itself, so its entry never displaces all
-            // the symbols.
-            let setEntries = tileValues(in: layout)?.legends ?? []
-            let withSets = (symbols.isEmpty ? [.empty] : symbols).flatMap { symbol in
-                setEntries.map { StyledText.joining([$0, symbol]) }
-            }
-            // The heading of the scale matters more than the symbols, except for the repair that
-            // has crossed a cut.
-            let allowedScales = crossing == nil ? headedScales : scales.dropLast()
-            let choices = leavingRoomForHeading(withSets) + symbols
-            return line(of: choices, after: Array(allowedScales), within: columns)
+    /// Returns the legend for a picture that needs no number entries.
+    private func lineWithoutNumbers(
+        symbols: [StyledText], in layout: ClusterLayout, after scales: [StyledText],
+        within columns: Int
+    ) -> StyledText {
+        // Nodes may show their values as a set such as `{0-4}`. That nearly explains itself, so the
+        // entry for sets is only added to the symbols, and never replaces them.
+        let setEntries = tileValues(in: layout)?.legends ?? []
+        let withSets = (symbols.isEmpty ? [.empty] : symbols).flatMap { symbol in
+            setEntries.map { StyledText.joining([$0, symbol]) }
         }
+        let choices = leavingRoomForHeading(withSets, of: scales, within: columns) + symbols
 
-        let starts = snapshot.sendsBatches ? [longestEssential] : essentials
-        let withSymbols = starts.flatMap { start in symbols.map { StyledText.joining([start, $0]) }
+        // The scale normally keeps its heading, even if symbols must go. Once the value has crossed
+        // a healed cut, the symbols may also use the first scale without a heading.
+        let hasCrossedCut = crossing != nil
+        let allowedScales = scales.dropLast(hasCrossedCut ? 1 : Self.bareScaleCount)
+        return line(of: choices, after: Array(allowedScales), within: columns)
+    }
+
+    /// Returns the legend for a picture with numbers. The entries are the first of these that fit:
+    ///
+    /// 1. numbers and symbols, beside a scale with a heading;
+    /// 2. the protocol's marks and the numbers, in any wording but the last, beside such a scale;
+    /// 3. the protocol's marks and the numbers, beside any scale;
+    /// 4. the numbers alone.
+    private func line(
+        numbers: [StyledText], symbols: [StyledText], after scales: [StyledText],
+        within columns: Int
+    ) -> StyledText {
+        // The explanation of batches is never shortened to make room for symbols.
+        let numbersBesideSymbols = snapshot.sendsBatches ? [numbers[0]] : numbers
+        let withSymbols = numbersBesideSymbols.flatMap { number in
+            symbols.map { StyledText.joining([number, $0]) }
         }
-        let withNodeMarks = essentials.map { StyledText.joining([nodeMarkLegend, $0]) }
-        let preferred = leavingRoomForHeading(withSymbols + withNodeMarks.dropLast())
-        let choices = preferred + withNodeMarks + essentials
+        let withMarking = numbers.map { StyledText.joining([symbolMarkingLegend, $0]) }
+        let besideHeading = leavingRoomForHeading(
+            withSymbols + withMarking.dropLast(), of: scales, within: columns)
+        let choices = besideHeading + withMarking + numbers
 
-        // An unexplained number on the map is worse than colours without a scale.
-        let columnsForBoth =
-            (essentials.last?.columns ?? 0) + Self.gapColumns + (scales.last?.columns ?? 0)
-        let dropsScale = columnsForBoth > columns && essentials.contains { $0.columns <= columns }
+        // An unexplained number on the map is worse than colours without a scale. So the scale goes
+        // if the numbers fit only without it.
+        let leastColumnsForBoth =
+            (numbers.last?.columns ?? 0) + Self.gapColumns + (scales.last?.columns ?? 0)
+        let dropsScale = leastColumnsForBoth > columns && numbers.contains { $0.columns <= columns }
         return line(of: choices, after: dropsScale ? [] : scales, within: columns)
+    }
+
+    /// Returns the `entries` that fit beside the shortest of the `scales` that has a heading.
+    private func leavingRoomForHeading(
+        _ entries: [StyledText], of scales: [StyledText], within columns: Int
+    ) -> [StyledText] {
+        let scaleColumns = scales.dropLast(Self.bareScaleCount).last?.columns ?? 0
+        let room = columns - Self.gapColumns - scaleColumns
+        return entries.filter { $0.columns <= room }
     }
 
     /// Picks the first of `entries` that leaves room for the shortest of `scales`, and returns it
@@ -124,71 +158,85 @@ extension ClusterPane {
     private func scales(in layout: ClusterLayout) -> [StyledText] {
         guard let arrivalMap else { return [] }
         let form = scale(in: layout)
-        // After a cut, the nodes that it has held up matter more than their exact times.
+
+        // Once a repair has brought the value across a cut, the scale only calls the nodes behind
+        // the cut `late`, and omits their times.
         if form == .colors, crossing != nil, arrivalMap.isRepaired {
             return arrivalMap.legendsAfterCut
         }
+        // The time is the node's colour, or a digit in place of its dot.
         if form == .colors || layout.size == .dot { return arrivalMap.legends(form) }
 
-        // Otherwise the time is a mark beside each node, if the layout has room for that.
+        // Otherwise the time is a mark such as `+4` beside each node, if there is room for that.
         let lacksRoomForMarks = layout.showsNumbers || (layout.isGrouped && !layout.hasTileMargins)
         return lacksRoomForMarks ? [] : arrivalMap.markLegends(form)
     }
 
-    /// Returns the entries for the numbers in the picture, longest first: counts of values in the
-    /// nodes, and sizes of batches. Empty if there are no such numbers.
-    private func essentialEntries(in layout: ClusterLayout) -> [StyledText] {
+    /// Returns the entries for the numbers in the picture, best first; empty if it has none. These
+    /// are the sizes of batches, and the counts of missing values that nodes show, such as `-8`.
+    private func numberEntries(in layout: ClusterLayout) -> [StyledText] {
         var counts: [StyledText] = []
         if let values = tileValues(in: layout), values.areCounts { counts = values.legends }
 
-        // Without latency, no batch is ever in flight.
-        let isInstant = snapshot.scenario.network.meanLatencies.upperBound == .zero
-        let hidesBatches = layout.isTerritory || (hasFastLinks && isInstant)
+        // No batch is drawn in a territory, which has no links, or if batches take no time.
+        let hasNoLatency = snapshot.scenario.network.meanLatencies.upperBound == .zero
+        let hidesBatches = layout.isTerritory || (hasFastLinks && hasNoLatency)
         let batches = hidesBatches ? [] : batchEntries(in: layout)
-        guard let shortBatch = batches.last else { return counts }
+        guard let longBatch = batches.first, let shortBatch = batches.last else { return counts }
 
+        // The wording for counts is shortened first, and then that for batches.
         let longCount = counts.first ?? .empty
         let shortCount = counts.last ?? .empty
         let entries: [StyledText] =
-            [.joining([longCount, batches[0]])] + batches.map { .joining([shortCount, $0]) }
+            [.joining([longCount, longBatch])] + batches.map { .joining([shortCount, $0]) }
         guard snapshot.scenario.broadcastProtocol.antiEntropy != nil else { return entries }
 
-        // The marks of anti-entropy matter more than the longer words for batches.
+        // With anti-entropy, the wordings above the shortest width are also offered with its sign
+        // appended. These combinations are preferred to all wordings without the sign.
         let shortestColumns = shortCount.columns + shortBatch.columns + Self.gapColumns
-        let withGossip = entries.filter { $0.columns > shortestColumns }
+        let withAntiEntropy = entries.filter { $0.columns > shortestColumns }
             .flatMap { entry in antiEntropyEntries.map { StyledText.joining([entry, $0]) } }
-        return withGossip.sorted { $0.columns > $1.columns } + entries
+        return withAntiEntropy.sorted { $0.columns > $1.columns } + entries
     }
 
-    /// Returns the entries for symbols, best first. From left to right, and in order of priority,
-    /// they explain the mesh, the marked nodes, the repair, and the `mainEntries`.
-    private func symbolEntries(in layout: ClusterLayout, explainsRepair: Bool) -> [StyledText] {
+    /// Returns the entries for symbols, best first. Each has a start, for the nodes, and an ending,
+    /// for the messages. The ending is shortened first.
+    ///
+    /// ```
+    /// ══ mesh of n3  s silent  ◆ repair  ▶ new ▷ redundant
+    /// └ mesh, marked nodes ─┘  └── repair, mainEntries ──┘
+    /// ```
+    private func symbolEntries(in layout: ClusterLayout, includingRepair: Bool) -> [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let main = mainEntries(in: layout)
-        let mesh = meshSymbols(in: layout)
-        let nodeMarks = nodeMarkLegend
+        let mesh = meshEntries(in: layout)
+        let markedNodes = symbolMarkingLegend
 
+        // A repair that is built into the protocol has a name, and gets an entry once it has
+        // brought the value to some node.
         var repair: StyledText?
-        if explainsRepair, let arrivalMap, !arrivalMap.repairedNodes.isEmpty,
+        if includingRepair, let arrivalMap, !arrivalMap.repairedNodes.isEmpty,
             let name = arrivalMap.repairName
         {
-            let hasGossipCrossedCut =
-                crossing?.isByAntiEntropy == true
-                && snapshot.scenario.broadcastProtocol.antiEntropy != nil
-            if hasGossipCrossedCut { return antiEntropyEntries }
+            // If anti-entropy has brought the value across a cut, its sign is the only entry.
+            let hasAntiEntropy = snapshot.scenario.broadcastProtocol.antiEntropy != nil
+            if hasAntiEntropy, let crossing, crossing.isByAntiEntropy { return antiEntropyEntries }
             repair = StyledText.sign(signs.repair, .repair) + .faint(" \(name)")
         }
-        guard !mesh.isEmpty || nodeMarks.columns > 0 || repair != nil else { return main }
+        let hasOnlyMainEntries = mesh.isEmpty && markedNodes.columns == 0 && repair == nil
+        if hasOnlyMainEntries { return main }
 
+        // A protocol with a mesh also sends control messages, which are explained if there is room.
         let control = StyledText.sign(signs.control, .label) + .faint(" control")
-        let hasControl = snapshot.hasMesh && !layout.isTerritory
-        var endings = main.map { hasControl ? .joining([$0, control]) : $0 } + main
+        let showsControl = snapshot.hasMesh && !layout.isTerritory
+        var endings = main.map { showsControl ? .joining([$0, control]) : $0 } + main
         if let repair { endings = (endings + [.empty]).map { .joining([repair, $0]) } }
 
-        let starts = (mesh.isEmpty ? [.empty] : mesh).map { StyledText.joining([$0, nodeMarks]) }
-        let complete = starts.prefix(2).flatMap { start in
+        // Only the two longest starts get an ending. After those come the starts alone.
+        let starts = (mesh.isEmpty ? [.empty] : mesh).map { StyledText.joining([$0, markedNodes]) }
+        let withEndings = starts.prefix(2).flatMap { start in
             endings.map { StyledText.joining([start, $0]) }
         }
-        return complete + starts + [nodeMarks]
+        return withEndings + starts + [markedNodes]
     }
 }

@@ -3,20 +3,31 @@ import Engine
 /// The entries from which `ClusterPane+Legend.swift` composes the legend. An entry is a sample of a
 /// symbol with its meaning, such as `▷ redundant`.
 ///
-/// Each list here holds alternative wordings, longest first, of which the legend shows at most one.
+/// Each list here holds alternative wordings, best first, of which the legend shows at most one.
+/// The `focus` is the value that the picture is about.
 extension ClusterPane {
+    /// The small arrowhead in samples such as `3▸`.
+    private var rightArrow: Unicode.Scalar { ClusterGlyphs(glyphs).arrows[0] }
+
     // MARK: Messages and nodes
 
     /// Returns the entries for the most common symbols of the picture, by the first case that
     /// applies; empty if none need an explanation.
     func mainEntries(in layout: ClusterLayout) -> [StyledText] {
-        if layout.isTerritory && !layout.isGrouped { return territoryEntries(in: layout) }
-        if hasFastLinks, crossing == nil, snapshot.phase != .finished { return trailEntries }
-        guard focus != nil, !snapshot.sendsBatches, crossing == nil else { return [] }
-        return messageEntries
+        if layout.isUngroupedTerritory { return territoryEntries(in: layout) }
+
+        // Once the value has crossed a healed cut, the legend is about that repair instead.
+        let hasCrossedCut = crossing != nil
+        if hasCrossedCut { return [] }
+
+        if hasFastLinks, snapshot.phase != .finished { return trailEntries }
+        // Batches have their own entries.
+        let showsSingleMessages = focus != nil && !snapshot.sendsBatches
+        return showsSingleMessages ? messageEntries : []
     }
 
-    /// The entries for single messages while a value is in focus.
+    /// The entries for single messages while a value is in focus. A message with that value is an
+    /// arrowhead: solid if the value is `new` to its receiver, and hollow if it is a `copy`.
     private var messageEntries: [StyledText] {
         let signs = ClusterGlyphs(glyphs)
         let new = StyledText.sign(signs.head(.right), .focus)
@@ -28,21 +39,25 @@ extension ClusterPane {
             return [.joining([cut, new + .faint(" new"), redundant]), cut]
         }
 
-        if snapshot.scenario.workload.isUnderLoad, snapshot.phase == .operating, !snapshot.hasMesh {
-            // Under load, most marks on the map are the messages of other values.
-            let useful = StyledText.sign(signs.useful, .label)
-            let idle = StyledText.sign(signs.hollow, .redundant)
+        let valuesOverlap = snapshot.scenario.workload.isUnderLoad && snapshot.phase == .operating
+        if valuesOverlap, !snapshot.hasMesh {
+            // Most messages then carry other values than the one in focus. They are dots, which are
+            // solid or hollow like the arrowheads.
+            let otherNew = StyledText.sign(signs.useful, .label)
+            let otherCopy = StyledText.sign(signs.hollow, .redundant)
             return [
                 .joining([
-                    new + useful + .faint(" useful message"), copy + idle + .faint(" redundant"),
+                    new + otherNew + .faint(" useful message"),
+                    copy + otherCopy + .faint(" redundant"),
                 ]),
-                .joining([useful + .faint(" message"), idle + .faint(" redundant")]),
-                useful + idle + .faint(" messages"),
+                .joining([otherNew + .faint(" message"), otherCopy + .faint(" redundant")]),
+                otherNew + otherCopy + .faint(" messages"),
             ]
         }
 
-        if followed != nil {
-            let link = StyledText("─\(signs.arrows[0])", .tree)
+        let showsValuePath = followed != nil
+        if showsValuePath {
+            let link = StyledText("─\(rightArrow)", .tree)
             let path = link + .faint(" value's path")
             let long = link + .faint(" the value's path")
             return [.joining([long, redundant]), .joining([path, redundant]), path]
@@ -55,17 +70,18 @@ extension ClusterPane {
     /// Returns the entries for the cells of a territory, in which nodes are patches of colour.
     private func territoryEntries(in layout: ClusterLayout) -> [StyledText] {
         let lacking = TerritoryPicture.lackingCell(of: self, in: layout)
-        let sample = StyledText.sign(lacking.glyph, lacking.style)
+        let lackingSample = StyledText.sign(lacking.glyph, lacking.style)
         if isAboutAllValues {
             let filled = TerritoryPicture.filledCell
             let current = StyledText.sign(filled.glyph, filled.style) + .faint(" up to date")
-            let missed = sample + .faint(" has missed values")
+            let missed = lackingSample + .faint(" has missed values")
             let mixed = StyledText.sign("▄", filled.style) + .faint(" mixed")
             return [[current, missed, mixed], [current, missed], [current]].map { .joining($0) }
         }
 
-        let node = sample + .faint(" node")
-        guard arrivalMap != nil else { return [node] }
+        let node = lackingSample + .faint(" node")
+        let showsArrivalTimes = arrivalMap != nil
+        guard showsArrivalTimes else { return [node] }
 
         let origin = StyledText.sign(ClusterGlyphs(glyphs).fullNode, .plain) + .faint(" origin")
         let next = StyledText.sign("░", lacking.style) + .faint(" next")
@@ -76,11 +92,15 @@ extension ClusterPane {
     /// The entries for trails, the marks of messages that were too quick to be seen in flight.
     private var trailEntries: [StyledText] {
         let signs = ClusterGlyphs(glyphs)
-        let spreading = snapshot.scenario.broadcastProtocol
+        let broadcast = snapshot.scenario.broadcastProtocol
+        // Trails along links look different from the "extra" trails between unlinked nodes.
         let trail = StyledText(
             snapshot.showsLinks ? signs.trailSample : signs.extraTrailSample, .useful)
         let long = trail + .faint(" just arrived")
-        guard spreading.antiEntropy != nil, !spreading.rule.sendsNothing else {
+
+        // Anti-entropy ("gossip") needs an entry of its own only beside other messages.
+        let hasTwoKindsOfTrails = broadcast.antiEntropy != nil && !broadcast.rule.sendsNothing
+        guard hasTwoKindsOfTrails else {
             return [trail + .faint(" message that just arrived"), long]
         }
         let gossip = StyledText(signs.extraTrailSample, gossipTrailStyle) + .faint(" gossip")
@@ -109,9 +129,10 @@ extension ClusterPane {
             return loadedBatchEntries(in: layout).map { .joining([$0, dot + .faint(" empty")]) }
         }
 
-        // While clients send, the entry also stays in the pause between two values.
-        let hasClients = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
-        let isQuiet = !hasClients && !hasValuesInFlight && snapshot.valueStates.incomplete.isEmpty
+        // While clients send, the entry stays even if no batch is in flight at this moment.
+        let areClientsSending = snapshot.scenario.workload.rate > 0 && snapshot.phase == .operating
+        let isQuiet =
+            !areClientsSending && !hasValuesInFlight && snapshot.valueStates.incomplete.isEmpty
         return isQuiet ? [] : loadedBatchEntries(in: layout)
     }
 
@@ -119,15 +140,17 @@ extension ClusterPane {
     private func loadedBatchEntries(in layout: ClusterLayout) -> [StyledText] {
         let samples = batchSamples(in: layout)
         let sample = StyledText.label(samples.joined(separator: " "))
-        // A second sample is a square, which stands for a batch of any size.
+        // A second sample is `■`, which shows no size, so the words then name none either.
         let long = sample + .faint(samples.count == 1 ? " batch of 3" : " batch")
         let short = sample + .faint(" batch")
         guard let value = focus?.value else { return [long, short] }
 
         let inFocus = StyledText(ClusterGlyphs.batch(of: 3), .batch)
         let queue = StyledText.label("(3)") + .faint(" queued")
-        if snapshot.scenario.workload.isPaced, !snapshot.scenario.workload.isStream {
-            // With one value at a time there are hardly any other batches, but queues can be seen.
+        let workload = snapshot.scenario.workload
+        let hasOneValueAtATime = workload.isPaced && !workload.isStream
+        if hasOneValueAtATime {
+            // Nearly all batches then carry the value in focus, so only their style is explained.
             return [
                 .joining([inFocus + .faint(" batch of 3"), queue]),
                 .joining([inFocus + .faint(" batch"), queue]), short,
@@ -140,27 +163,37 @@ extension ClusterPane {
         return entries.map { .joining([$0, queue]) } + [long, short]
     }
 
-    /// Returns true if the links are quiet enough for the picture to show queues. The limit is
-    /// generous, so that the legend does not flicker with each of a hub's rounds.
+    /// Returns true if the legend should explain queues, such as `(3)` beside a node.
+    ///
+    /// The picture draws queues only while at most `maxProminentMessages` batches are in flight.
+    /// The legend allows twice as many, so that its entry does not come and go with each burst.
     private func mayShowQueues(in layout: ClusterLayout) -> Bool {
         let loadedCount = snapshot.messages.count { !$0.content.isEmptyBatch }
         return !layout.showsNumbers && loadedCount <= 2 * ClusterPicture.maxProminentMessages
     }
 
-    /// Returns the forms that a batch of three values has in `layout`: `[3]`, `3▸` or `■`.
+    /// Returns the forms that a batch of three values is expected to have in `layout`.
+    ///
+    /// The picture draws `[3]` where a link has room for it, or else `3▸`, or else `■`. This
+    /// function does not measure the links, but judges by the topology and the size of the nodes.
     private func batchSamples(in layout: ClusterLayout) -> [String] {
-        let signs = ClusterGlyphs(glyphs)
         let bracketed = ClusterGlyphs.batch(of: 3)
-        let overlay = snapshot.drawnOverlay.base
-        if overlay.hasLinksOutsideTree, layout.size.columns == 3 { return [bracketed] }
-        guard layout.size.rows == 1, snapshot.showsLinks, !layout.isGrouped else {
-            return [bracketed]
-        }
+        let bare = "3\(rightArrow)"
+        let square = "\(ClusterGlyphs(glyphs).batch)"
+        let topology = snapshot.drawnOverlay.base
 
-        // Only short links with a batch for each direction have no room for brackets.
-        let bare = "3\(signs.arrows[0])"
-        if overlay.isUndirected { return overlay == .star ? [bare] : [bare, "\(signs.batch)"] }
-        return layout.size.columns < 3 ? [bracketed, "\(signs.batch)"] : [bracketed]
+        let isHeap = topology.hasLinksOutsideTree
+        let hasUnpaddedShortNames = layout.size.columns == 3  // As in `n10`.
+        if isHeap && hasUnpaddedShortNames { return [bracketed] }
+
+        // Nodes that are only one row high suggest a crowded picture, in which links are short.
+        let hasShortLinks = layout.size.rows == 1 && snapshot.showsLinks && !layout.isGrouped
+        guard hasShortLinks else { return [bracketed] }
+
+        // A two-way link may have to hold a batch for each direction, and has no room for brackets.
+        if topology.isUndirected { return topology == .star ? [bare] : [bare, square] }
+
+        let isTooNarrowForNames = layout.size.columns <= ClusterLayout.NodeSize.number.columns
+        return isTooNarrowForNames ? [bracketed, square] : [bracketed]
     }
-
 }

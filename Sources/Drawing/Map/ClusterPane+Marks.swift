@@ -1,89 +1,130 @@
 import Engine
 import Text
 
-/// The pane's use of the marks that a protocol puts on its nodes, which it reports as a `Marking`.
+/// The marks with which a protocol shows the state of its nodes on the map.
 ///
-/// Marks with colours take the place of the arrival times, and are drawn by a `MarkingOverlay`.
-/// Marks without colours are only a symbol at each node, which `drawSymbols` draws. The pane shows
-/// at most one of the two kinds.
+/// A protocol reports a `Marking`: groups of nodes, each with a symbol and a shade of colour. A
+/// marking is about one value, or about the whole cluster. It is of one of two kinds:
+///
+/// - A symbol marking only adds a character to each marked node, such as the `*` of a hub. The
+///   nodes keep their usual colours, which show when the value in focus arrived.
+/// - A colour marking paints the nodes in its own colours, such as push-sum's blue and orange for
+///   estimates that are too low and too high. A `MarkingOverlay` draws it over the picture.
+///
+/// The pane shows at most one marking. If the protocol reports both kinds, the symbols win.
 extension ClusterPane {
-    /// The marks for the value in focus or for the whole cluster; nil if the protocol has none, or
-    /// if it has a `symbolMarking`.
-    private var marking: Marking? {
-        guard symbolMarking == nil else { return nil }
-        return snapshot.protocolState.marking(about: focus?.value)
-    }
+    // MARK: Symbol markings
 
-    /// The marks without colours, such as those of a protocol file; nil if there are none.
+    /// The marking of the whole cluster if it has only symbols; otherwise nil.
     private var symbolMarking: Marking? {
-        let marking = snapshot.protocolState.marking(about: nil)
-        return marking?.hasColors == false ? marking : nil
+        guard let marking = snapshot.protocolState.marking(about: nil), !marking.hasColors else {
+            return nil
+        }
+        return marking
     }
 
-    /// The meanings of the marks without colours. Those of a protocol file have none.
-    var nodeMarkLegend: StyledText {
-        let groups = snapshot.runsProtocolFile ? [] : symbolMarking?.groups ?? []
-        return .joining(
-            groups.map { .sign($0.mark.symbol, .metric) + .faint(" \($0.mark.meaning)") })
+    /// The legend's entries for the symbol marking, such as `* hub`; empty without such a marking.
+    var symbolMarkingLegend: StyledText {
+        // A protocol file, which the user has written, does not say what its symbols mean.
+        guard !snapshot.runsProtocolFile, let symbolMarking else { return .empty }
+
+        let entries: [StyledText] = symbolMarking.groups.map { group in
+            .sign(group.mark.symbol, .metric) + .faint(" \(group.mark.meaning)")
+        }
+        return .joining(entries)
     }
 
-    /// Draws the marks without colours, beside which the arrival times stay visible.
-    func drawSymbols(on canvas: inout Canvas, layout: ClusterLayout) {
-        for group in symbolMarking?.groups ?? [] {
+    /// Draws the symbol of each marked node at the node's top left corner.
+    func drawSymbolMarking(on canvas: inout Canvas, layout: ClusterLayout) {
+        guard let symbolMarking else { return }
+
+        for group in symbolMarking.groups {
             for node in group.nodes {
-                let area = layout.area(of: node.index)
-                let column = symbolColumn(in: area, on: canvas)
-                // On a filled node, the symbol keeps the node's colour.
-                let below = canvas[column, area.row].style
-                let isFilled = below == .holder || below == .tile || Style.heard.contains(below)
-                canvas.write(
-                    String(group.mark.symbol), column: column, row: area.row,
-                    style: isFilled ? below : .metric)
+                let box = layout.area(of: node.index)
+                let column = symbolColumn(for: box, on: canvas)
+
+                // On a node's background, the symbol takes that style, so as not to leave a hole
+                // in the node. Elsewhere, it has the same style as in the legend.
+                let cellStyle = canvas[column, box.row].style
+                let style = Self.isNodeBackground(cellStyle) ? cellStyle : .metric
+                canvas.write(String(group.mark.symbol), column: column, row: box.row, style: style)
             }
         }
     }
 
-    /// Returns the column for the symbol of the node in `area`: its first, or the one before.
-    private func symbolColumn(in area: Rect, on canvas: Canvas) -> Int {
-        guard area.column > 0 else { return area.column }
-        // A node that shows only its number has no cell to spare.
-        if area.columns == 2 { return area.column - 1 }
-
-        // A letter that touched the name would read as a part of it.
-        let wouldTouchName =
-            snapshot.hasMesh && area.columns > 2 && area.rows == 1
-            && canvas[area.column, area.row].glyph == " "
-            && canvas[area.column + 1, area.row].glyph != " "
-        return wouldTouchName ? area.column - 1 : area.column
+    /// Returns true for the backgrounds of a node that has the value in focus (`holder`), that
+    /// lacks it (`tile`), or that shows the time of its arrival (`heard`).
+    private static func isNodeBackground(_ style: Style) -> Bool {
+        style == .holder || style == .tile || Style.heard.contains(style)
     }
 
-    /// The protocol's marks for the value in focus or for the whole cluster; nil if it has none.
-    var marks: MarkingOverlay? {
-        guard let marking else { return nil }
-        if marking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
-        return MarkingOverlay(marking, scale: scale)
+    /// Returns the column for the symbol of the node that is drawn in `box`: usually the first
+    /// column of the box, but the column to its left if the symbol would spoil the node's name.
+    private func symbolColumn(for box: Rect, on canvas: Canvas) -> Int {
+        let isAtLeftEdge = box.column == 0
+        if isAtLeftEdge { return box.column }
+
+        // The narrowest node with any text shows `12` for `n12`, and needs both of its cells.
+        let showsOnlyNumber = box.columns == ClusterLayout.NodeSize.number.columns
+        if showsOnlyNumber { return box.column - 1 }
+
+        // GossipSub, the protocol with a mesh, marks silent nodes with the letter `s`. In the one
+        // blank cell before a name, that letter would read as a part of the name: `sn12`.
+        let symbolIsLetter = snapshot.hasMesh
+        guard symbolIsLetter, box.rows == 1, box.columns > 2 else { return box.column }
+        let hasOneBlankBeforeName =
+            canvas[box.column, box.row].glyph == " " && canvas[box.column + 1, box.row].glyph != " "
+        return hasOneBlankBeforeName ? box.column - 1 : box.column
     }
 
-    /// The pane for the picture below the marks, which replace the arrival times.
-    var belowMarks: ClusterPane {
-        guard let marking, !marking.groups.isEmpty else { return self }
+    // MARK: Colour markings
+
+    /// The marking about the value in focus, or else that about the whole cluster; nil if there is
+    /// neither, or if the pane shows a symbol marking.
+    private var colorMarking: Marking? {
+        guard symbolMarking == nil else { return nil }
+        return snapshot.protocolState.marking(about: focus?.value)
+    }
+
+    /// The overlay that draws the colour marking and its legend; nil to keep the usual picture.
+    var markingOverlay: MarkingOverlay? {
+        guard let colorMarking else { return nil }
+        // A marking without groups colours no node, so a run with values goes on showing those.
+        if colorMarking.groups.isEmpty && snapshot.protocolState.hasValues { return nil }
+        return MarkingOverlay(colorMarking, scale: scale)
+    }
+
+    /// The pane from which to draw the picture under the `markingOverlay`: this pane, without the
+    /// information that the marking's colours replace.
+    var paneUnderMarking: ClusterPane {
+        guard let colorMarking, !colorMarking.groups.isEmpty else { return self }
+
         var pane = self
+        // The nodes' colours no longer stand for arrival times.
         pane.arrivalMap = nil
-        if marking.value == nil { pane.arrivals = nil }
+        // A marking about the whole cluster also hides how the value in focus reached each node.
+        let isAboutWholeCluster = colorMarking.value == nil
+        if isAboutWholeCluster { pane.arrivals = nil }
         return pane
     }
 
-    /// Returns the protocol's sentence below the picture in at most `columns`; nil if it has none.
-    /// With `givesResult`, it states the protocol's result, because no other pane does.
+    // MARK: Caption
+
+    /// Returns the protocol's own sentence for the row below the picture; nil if it has none, and
+    /// empty if no version of the sentence fits into `columns`.
+    ///
+    /// The sentence is the caption of the colour marking, unless `givesResult` replaces it with the
+    /// protocol's main result. Pass true if no other pane on the screen shows that result.
     package func protocolCaption(within columns: Int, givesResult: Bool = true) -> StyledText? {
+        let marking = colorMarking
         var versions = marking?.caption?.versions ?? []
         var tone = marking?.caption?.tone ?? .neutral
-        // A headline about another value than the one in focus is not shown.
-        if givesResult, let headline = snapshot.protocolState.headline, !headline.captions.isEmpty,
-            headline.value == nil || headline.value == focus?.value
-        {
-            versions = headline.captions
-            if headline.value != marking?.value { tone = .neutral }
+
+        if givesResult, let result = resultForCaption {
+            versions = result.captions
+            // The marking's tone of success or warning applies only to the marking's own subject.
+            let hasSameSubject = result.value == marking?.value
+            if !hasSameSubject { tone = .neutral }
         }
         guard !versions.isEmpty else { return nil }
 
@@ -93,6 +134,16 @@ extension ClusterPane {
             case .success: .pass
             case .warning: .warning
             }
-        return StyledText(versions.first { $0.columns <= columns } ?? "", style)
+        let longestThatFits = versions.first { $0.columns <= columns } ?? ""
+        return StyledText(longestThatFits, style)
+    }
+
+    /// The protocol's main result, if it is worded as a caption and is about what the map shows.
+    private var resultForCaption: ProtocolState.Headline? {
+        guard let result = snapshot.protocolState.headline, !result.captions.isEmpty else {
+            return nil
+        }
+        let isAboutWholeCluster = result.value == nil
+        return isAboutWholeCluster || result.value == focus?.value ? result : nil
     }
 }

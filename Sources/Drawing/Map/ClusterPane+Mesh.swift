@@ -4,8 +4,12 @@ import Text
 /// The parts of the map for a protocol with a mesh, such as GossipSub. A node's mesh is the subset
 /// of its neighbours to which it pushes values.
 ///
-/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`) only the selected
-/// node has any: lines to its mesh, and stubs, the first cells of a line, at its other neighbours.
+/// The links of a dense topology would be a tangle. In that case (`showsOneMesh`, at the end of
+/// this file), only the selected node's links are drawn. Its mesh gets whole lines, and each of its
+/// other neighbours gets a "stub", the first cells of a line.
+///
+/// The same goes for a protocol file, a protocol written by the user, whose nodes choose many
+/// links. The `Mesh` then holds the chosen links, but the screen does not call them a mesh.
 extension ClusterPane {
     /// The links of one node.
     struct Mesh {
@@ -16,8 +20,9 @@ extension ClusterPane {
         let others: [NodeID]
     }
 
-    /// The largest cluster in which the messages between other nodes leave a mesh visible.
-    private static let maxNodesWithCopies = 200
+    /// The largest cluster in which a picture of one mesh also shows messages between other nodes.
+    /// In a larger cluster, those messages would hide the mesh.
+    private static let maxNodesWithOtherMessages = 200
 
     /// The mesh of the selected node; nil if there is none.
     var mesh: Mesh? {
@@ -38,18 +43,22 @@ extension ClusterPane {
         return lists
     }
 
-    /// Returns those of `messages`, which are in order of arrival, that a picture of one mesh has
-    /// room for: all of the selected node and, in a small cluster, the first new copy for each
-    /// other node.
+    /// Returns the `messages`, which must be in order of arrival, that a picture of one mesh shows:
+    ///
+    /// - those from and to the selected node, and the selected message;
+    /// - in a small cluster, also the first non-redundant message to each node.
+    ///
+    /// Without a mesh to show, it returns all messages that carry values.
     func messagesBesideMesh(_ messages: [InFlightMessage]) -> [InFlightMessage] {
         guard let node = mesh?.node else { return messages.filter { $0.content.valueCount > 0 } }
-        let isSmall = snapshot.neighbors.count <= Self.maxNodesWithCopies
-        var servedNodes = NodeSet()
+
+        let isSmall = snapshot.neighbors.count <= Self.maxNodesWithOtherMessages
+        var receivers = NodeSet()
         return messages.filter { message in
-            let isFirstNewCopy =
-                isSmall && message.role != .redundant && !servedNodes.contains(message.destination)
-            if isFirstNewCopy { servedNodes.insert(message.destination) }
-            return isFirstNewCopy || message.source == node || message.destination == node
+            let isFirstUseful =
+                isSmall && message.role != .redundant && !receivers.contains(message.destination)
+            if isFirstUseful { receivers.insert(message.destination) }
+            return isFirstUseful || message.source == node || message.destination == node
                 || message.number == selectedMessage
         }
     }
@@ -59,50 +68,58 @@ extension ClusterPane {
         guard snapshot.showsOneMesh, let mesh else { return [] }
         let name = snapshot.names[mesh.node]
         let count = mesh.peers.count
+        // `size` is a phrase such as `25 nodes, 300 links`, and `nodesPhrase` only `25 nodes`.
         // The links that a protocol file has chosen are not called a mesh.
         guard snapshot.hasMesh else {
-            return ["\(size); those of \(name) are drawn", "\(nodes); the links of \(name)"]
+            return ["\(size); those of \(name) are drawn", "\(nodesPhrase); the links of \(name)"]
                 .map { "cluster ── \($0)" }
         }
-        let share = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
+        let ofTotal = mesh.others.isEmpty ? "" : " of its \((count + mesh.others.count).grouped)"
         return [
-            "\(size); the mesh of \(name) has \(count)\(share) peers",
-            "\(nodes); the mesh of \(name) has \(count)\(share) peers",
-            "\(nodes); mesh of \(name)",
+            "\(size); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "\(nodesPhrase); the mesh of \(name) has \(count)\(ofTotal) peers",
+            "\(nodesPhrase); mesh of \(name)",
         ].map { "cluster ── \($0)" }
     }
 
-    /// Returns the explanations of the mesh, longest first; empty if none is drawn.
-    func meshSymbols(in layout: ClusterLayout) -> [StyledText] {
+    /// Returns the wordings of the legend's entry for the mesh, longest first; empty if no mesh is
+    /// drawn.
+    func meshEntries(in layout: ClusterLayout) -> [StyledText] {
         guard let mesh, snapshot.hasMesh, !layout.isGrouped else { return [] }
         let name = snapshot.names[mesh.node]
 
-        // Slanted lines consist of dots.
+        // The samples look like the picture. A single mesh has slanted lines, which consist of
+        // braille dots if the terminal has those.
         let isDotted = glyphs == .braille && snapshot.showsOneMesh
         var meshSample = StyledText(isDotted ? "⠶⠶" : "══", .title)
         var otherSample = StyledText(isDotted ? "⠒" : "─", .link)
-        var selection = StyledText.empty
+        var selectedNodeEntry = StyledText.empty
         if layout.hasSingleCells {
             // These are the letters of `drawMeshLetters`.
             meshSample = .sign("m", .title)
             otherSample = .sign("p", .label)
-            selection = .sign("+", .selected) + .faint(" \(name)")
+            selectedNodeEntry = .sign("+", .selected) + .faint(" \(name)")
         }
 
         let brief = meshSample + .faint(" mesh")
-        let long = selection.columns > 0 ? brief : meshSample + .faint(" mesh of \(name)")
-        guard !mesh.others.isEmpty else { return [.joining([selection, long]), brief] }
+        let isNodeAlreadyNamed = selectedNodeEntry.columns > 0
+        let long = isNodeAlreadyNamed ? brief : meshSample + .faint(" mesh of \(name)")
+        guard !mesh.others.isEmpty else { return [.joining([selectedNodeEntry, long]), brief] }
         return [
-            .joining([selection, long, otherSample + .faint(" other peer")]),
+            .joining([selectedNodeEntry, long, otherSample + .faint(" other peer")]),
             .joining([brief, otherSample + .faint(" peer")]), brief,
         ]
     }
 
-    /// Marks the selected node and its peers in a picture whose nodes are single cells.
+    /// Shows the mesh in a picture whose nodes are single cells: the selected node becomes `+`, its
+    /// mesh `m`, and its other peers `p`.
     func drawMeshLetters(on canvas: inout Canvas, layout: ClusterLayout) {
         guard let mesh, snapshot.hasMesh, layout.hasSingleCells else { return }
-        // In a nearly complete graph, the other peers would hide the value.
-        let others = 4 * mesh.others.count < layout.positions.count ? mesh.others : []
+
+        // A letter replaces the cell that shows whether the node has the value. So the `p`s are
+        // left out if they would cover a quarter of the cluster or more.
+        let areOthersFew = 4 * mesh.others.count < layout.positions.count
+        let others = areOthersFew ? mesh.others : []
         let groups: [([NodeID], Cell)] = [
             (others, Cell(glyph: "p", style: .label)),
             (mesh.peers, Cell(glyph: "m", style: .title)),
@@ -117,21 +134,26 @@ extension ClusterPane {
 }
 
 extension ClusterPicture {
+    /// The length of a stub in cells.
+    private static let stubLength = 2
+
     /// Draws the start of a line from each peer outside the mesh towards the selected node.
     mutating func drawStubs() {
         guard snapshot.showsOneMesh, !layout.isGrouped, layout.size != .dot, let mesh = pane.mesh
         else { return }
         for peer in mesh.others {
             let steps = plan.direct(from: peer.index, to: mesh.node.index)?.steps ?? []
-            for step in steps.prefix(2) where canvas[step.cell] == .blank && !isCovered(step.cell) {
-                canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link)
+            for step in steps.prefix(Self.stubLength) {
+                let isFree = canvas[step.cell] == .blank && !isCovered(step.cell)
+                if isFree { canvas[step.cell] = Cell(glyph: step.stroke.glyph, style: .link) }
             }
         }
     }
 }
 
 extension ClusterLayout {
-    /// True if nodes are too small for names, and for a line to be seen to end at one.
+    /// True if nodes are drawn as dots, outside any group. A dot has no name, and a line cannot
+    /// show clearly at which dot it ends.
     package var hasSingleCells: Bool { size == .dot && !isGrouped }
 }
 
@@ -139,16 +161,19 @@ extension ClusterSnapshot {
     /// True if each node pushes values to a mesh among its neighbours.
     package var hasMesh: Bool { scenario.broadcastProtocol.traits.sending.hasMesh }
 
-    /// True if the map draws the mesh of one node in place of a dense topology, or the links of one
-    /// node among those that a protocol file has chosen. O(nodes).
+    /// True if the links are too dense to draw them all, so that the map has only those of the
+    /// selected node. O(nodes).
     ///
-    /// That is the case above five links per node in GossipSub, or six in a protocol file that sets
-    /// `links`. Six links per node among 25 nodes are already unreadable.
+    /// That is the case above a mean of five links per node in GossipSub, or six in a protocol file
+    /// that chooses its links.
     package var showsOneMesh: Bool {
         guard hasMesh || hasChosenLinks else { return false }
-        let maxMeanDegree = hasMesh ? 5 : 6
+        // A huge complete graph is dense, although its links are not listed in `neighbors`.
         if hasMesh && hasImplicitLinks { return true }
-        return neighbors.reduce(0) { $0 + $1.count } > maxMeanDegree * neighbors.count
+
+        let maxMeanDegree = hasMesh ? 5 : 6
+        let degreeSum = neighbors.reduce(0) { $0 + $1.count }
+        return degreeSum > maxMeanDegree * neighbors.count
     }
 
     /// Returns the other nodes to which `node` has links, except for those in `mesh`.

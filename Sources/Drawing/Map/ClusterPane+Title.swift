@@ -3,33 +3,44 @@ import Text
 
 /// The title in the pane's frame, which gives the size of the cluster and its faults.
 ///
-/// A title is a list of phrases. Most properties here hold the phrases on one subject, as an array
-/// that is empty if there is nothing to say.
+/// ```
+/// cluster ── 25 nodes, 40 links, 2 parts of 13 and 12, 1 down, loss 0.3 n0>n1
+///            └───── size ─────┘  └─── partition ────┘  outage  impairment
+/// ```
+///
+/// Most properties here hold the phrases on one of these subjects, as an array that is empty if
+/// there is nothing to say.
 extension ClusterPane {
-    /// The full title: `cluster ── 25 nodes, 40 links, 2 parts of 13 and 12, 1 down, loss 0.3
-    /// n0>n1`.
+    /// The largest number of parts of a partition whose sizes are listed.
+    private static let maxListedParts = 4
+
+    /// The full title.
     package var title: String { title(within: .max) }
 
-    /// Returns the title in at most `columns`. Faults matter more than the size of the cluster.
+    /// Returns the best title that fits into `columns`, or else the last and briefest form.
     package func title(within columns: Int) -> String {
-        let fullFaults = impairments.map(\.full)
-        let briefFaults = impairments.map(\.brief)
-        let briefSize = deadLinkCount.map { $0.grouped("dead link") } ?? nodes
+        let fullImpairments = impairments.map(\.full)
+        let briefImpairments = impairments.map(\.brief)
+        // Links to nodes that are down are a fault, and so matter more than the number of nodes.
+        let briefSize = deadLinkCount.map { $0.grouped("dead link") } ?? nodesPhrase
 
-        // Each form shortens one more subject than the form above it.
-        var forms: [[[String]]] = [
-            [[size], partition, outages, fullFaults],
-            [[size], partition, outages, briefFaults],
-            [[size], briefPartition, outages, briefFaults],
-            [[briefSize], briefPartition, outages, briefFaults],
-        ]
-        if !briefFaults.isEmpty {
-            forms.append([[briefSize], briefPartition, outages, ["\(briefFaults.count) more"]])
+        func title(_ size: String, _ partition: [String], _ impairments: [String]) -> String {
+            let phrases = [[size], partition, outages, impairments].joined()
+            return "cluster ── " + phrases.joined(separator: ", ")
         }
-        let plainTitles = forms.map { "cluster ── " + $0.joined().joined(separator: ", ") }
+        // Each form shortens one more subject than the form above it.
+        var plainTitles = [
+            title(size, partition, fullImpairments),
+            title(size, partition, briefImpairments),
+            title(size, briefPartition, briefImpairments),
+            title(briefSize, briefPartition, briefImpairments),
+        ]
+        if !briefImpairments.isEmpty {
+            plainTitles.append(title(briefSize, briefPartition, ["\(briefImpairments.count) more"]))
+        }
 
         // A title that explains an unusual picture is preferred, if it fits.
-        let isIntact = partition.isEmpty && outages.isEmpty && briefFaults.isEmpty
+        let isIntact = partition.isEmpty && outages.isEmpty && briefImpairments.isEmpty
         let explainingTitles = isIntact ? unusedTopologyTitles + meshTitles : bypassTitles
         let titles = explainingTitles + plainTitles
         return titles.first { $0.columns <= columns } ?? titles[titles.count - 1]
@@ -41,7 +52,8 @@ extension ClusterPane {
         return ([size] + partition + outages + [flight]).joined(separator: ", ")
     }
 
-    /// The titles, longest first, for cut links that gossip goes around; otherwise empty.
+    /// The titles, longest first, for a cut that does not stop values, because anti-entropy
+    /// ("gossip") also connects nodes that have no link. Empty for any other cluster.
     private var bypassTitles: [String] {
         guard snapshot.gossipBypassesCut else { return [] }
         let faults = outages + impairments.map(\.brief)
@@ -51,13 +63,16 @@ extension ClusterPane {
         }
     }
 
-    /// The titles, longest first, for a cluster whose chosen topology has no effect on its random
-    /// gossip; empty for any other cluster.
+    /// The titles, longest first, for a user who has chosen a topology although the nodes gossip
+    /// with random peers, and so ignore it. They name the command that makes the topology count.
+    /// Empty for any other cluster.
     private var unusedTopologyTitles: [String] {
-        let spreading = snapshot.scenario.broadcastProtocol
-        guard spreading.routing == .random, spreading.canGossipWithNeighbors,
-            snapshot.overlay != .grid, snapshot.overlay != .total
-        else { return [] }
+        let broadcast = snapshot.scenario.broadcastProtocol
+        guard broadcast.routing == .random, broadcast.canGossipWithNeighbors else { return [] }
+
+        // The grid is the default. In the complete graph, `total`, all peers are neighbours anyway.
+        let needsHint = snapshot.overlay != .grid && snapshot.overlay != .total
+        guard needsHint else { return [] }
         return [
             "cluster ── the topology has no effect without :gossip-peers neighbors",
             "cluster ── no links without :gossip-peers neighbors",
@@ -67,21 +82,27 @@ extension ClusterPane {
 
     /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
     package var size: String {
-        if snapshot.ignoresLinks { return nodes }
+        if snapshot.ignoresLinks { return nodesPhrase }
+
+        // The nodes of a protocol that the user has written may choose their own links.
         if snapshot.hasChosenLinks {
             let dead = deadLinkCount.map { " (\($0.grouped) dead)" } ?? ""
-            return "\(nodes), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
+            return
+                "\(nodesPhrase), \(snapshot.neighbors.joined().count.grouped("peer link"))\(dead)"
         }
 
+        // An arc is one direction of a link. A huge complete graph does not list its arcs.
         let count = snapshot.neighbors.count
         let arcs =
             snapshot.hasImplicitLinks
             ? count * (count - 1) : snapshot.neighbors.reduce(0) { $0 + $1.count }
 
-        // In some workloads, nodes need not communicate.
-        if arcs == 0 && snapshot.answers != nil {
+        // Real nodes can run other workloads than broadcast, for which a snapshot has `answers`.
+        // Those nodes may talk only to services, or to nobody. Name the services, not `0 links`.
+        let isBroadcastWorkload = snapshot.answers == nil
+        if arcs == 0 && !isBroadcastWorkload {
             let services = snapshot.services.map { snapshot.names[$0.service] }
-            return ([nodes] + services).joined(separator: " and ")
+            return ([nodesPhrase] + services).joined(separator: " and ")
         }
 
         let links: String
@@ -92,32 +113,33 @@ extension ClusterPane {
             let selfLoopCount = TopologyGraph(neighbors: snapshot.neighbors).selfLoopCount
             links = (arcs - selfLoopCount).grouped("one-way link")
         }
-        return "\(nodes), \(links)\(hasObservedLinks ? " in use" : "")"
+        return "\(nodesPhrase), \(links)\(hasObservedLinks ? " in use" : "")"
     }
 
-    /// The number of chosen links to nodes that are down; nil unless there could be any.
+    /// The number of chosen links to nodes that are down; nil if the nodes do not choose their
+    /// links, or if no node is down.
     private var deadLinkCount: Int? {
         guard snapshot.hasChosenLinks, snapshot.nodeStates.contains(.down) else { return nil }
         return snapshot.neighbors.joined().count(where: snapshot.isStalePeer)
     }
 
     /// The number of nodes as a phrase: `25 nodes`.
-    var nodes: String { snapshot.neighbors.count.grouped("node") }
+    var nodesPhrase: String { snapshot.neighbors.count.grouped("node") }
 
-    /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`. More than four parts are
-    /// only counted.
+    /// The phrase about cut links: `2 parts of 13 and 12`, or `cut n0|n3`.
     private var partition: [String] {
-        let hasSeveralParts = snapshot.sides.contains(1)
-        guard hasSeveralParts else { return onlyCutLink.map { [$0] } ?? briefPartition }
+        guard snapshot.hasSeveralSides else { return onlyCutLink.map { [$0] } ?? briefPartition }
 
-        let sizes = Dictionary(grouping: snapshot.sides) { $0 }.values.map(\.count).sorted(by: >)
-            .map(\.grouped)
-        guard sizes.count <= 4 else { return briefPartition }
+        // Entry i of `sides` is the number of the part that node i is in.
+        let parts = Dictionary(grouping: snapshot.sides) { $0 }.values
+        guard parts.count <= Self.maxListedParts else { return briefPartition }
+        let sizes = parts.map(\.count).sorted(by: >).map(\.grouped)
         let allButLast = sizes.dropLast().joined(separator: ", ")
         return ["\(sizes.count) parts of \(allButLast) and \(sizes[sizes.count - 1])"]
     }
 
-    /// The cut as users write it if it blocks a single link: `cut n0|n3`. Otherwise nil.
+    /// The cut as users write it if it blocks a single link: `cut n0|n3`, or `cut n0>n3` for one
+    /// direction. Otherwise nil.
     private var onlyCutLink: String? {
         let pairs = snapshot.blockedLinks.pairs
         let ends = Array(pairs.reduce(NodeSet()) { $0.union($1.sources).union($1.destinations) })
@@ -133,6 +155,7 @@ extension ClusterPane {
 
     /// The number of parts, or a note that some links are cut; empty if the network is whole.
     private var briefPartition: [String] {
+        // The parts are numbered from 0.
         let count = (snapshot.sides.max() ?? 0) + 1
         if count > 1 { return ["\(count) parts"] }
         return snapshot.blockedLinks.isEmpty ? [] : ["some links cut"]

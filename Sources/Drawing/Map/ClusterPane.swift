@@ -21,7 +21,10 @@ import Text
 ///
 /// If the nodes do not fit, the layout is a "territory", in which each node is a patch of colour
 /// without links, and `TerritoryPicture` replaces steps 2 and 3. Nodes that a latency map puts into
-/// groups, such as data centres, always get a `ClusterPicture`.
+/// frames, one for each group such as a data centre, get a `ClusterPicture` even then.
+///
+/// Most pictures are about one broadcast value, the `focus`. `arrivals`, `arrivalMap` and
+/// `crossing` give details about that value, and `followed` adds the tree of a value's path.
 package struct ClusterPane {
     @Indirect package var snapshot: ClusterSnapshot
     package var glyphs: GlyphSet
@@ -34,31 +37,31 @@ package struct ClusterPane {
     /// The value "in focus", whose holders and messages are in colour; nil if the picture is about
     /// all values.
     package var focus: ValueSpread?
-    /// The value whose path is drawn; nil for none.
+    /// The tree of links over which the user's followed value has spread; nil to draw none.
     package var followed: FollowedValue?
-    /// The arrivals of the value in focus; nil if unknown.
+    /// The log of the value in focus: which node got it when, and from whom; nil if unknown.
     package var arrivals: ValueArrivals?
-    /// The time at which each node got the value in focus; nil if unknown.
+    /// The times of those arrivals as a colour for each node; nil if unknown.
     package var arrivalMap: ArrivalMap?
     /// The holders of all values; nil to show only the newest values in the nodes.
     package var heldRanges: [HeldRange]?
-    /// The richest form in which the nodes may show their values.
+    /// The most detail in which nodes may show their values, if they have the room.
     package var valueForm = ValueForm.sets
-    /// The form in which the picture shows the times of arrival.
+    /// The way in which the picture shows the times of arrival: as colours, digits, or both.
     package var scale = ArrivalScale.colors
     /// Messages that the network has just lost.
     package var losses: [Message] = []
     /// The arrival with which the value in focus got across a healed cut; nil for none.
     package var crossing: ValueArrivals.Arrival?
-    /// Commands that drop the next message over a link, which is marked near its receiver.
+    /// Pending commands to drop the next message over a link. Each gets a mark near the receiver.
     package var drops: [MessageCommand] = []
     /// The statuses that the failure detector gives the nodes; nil to show a value instead.
     package var membership: MembershipOverlay?
-    /// Real nodes that made mistakes.
+    /// The real nodes, which are external programs under test, that have made mistakes.
     package var misbehaving = NodeSet()
     /// True if the links are those that real nodes use, and not those of their topology.
     package var hasObservedLinks = false
-    /// The messages that were too quick to be seen in flight, most important first.
+    /// The paths of messages that were too quick to be seen in flight, most important first.
     package var trails: [MessageTrail] = []
     /// True if the links are so fast, at the present speed, that most messages are trails.
     package var hasFastLinks = false
@@ -74,6 +77,16 @@ package struct ClusterPane {
     /// False to leave out the number of messages in flight below the picture.
     package var countsMessages = true
 
+    /// The smallest heights of the pane at which rows are set aside for the text below the picture.
+    private static let minRowsWithCaption = 6
+    private static let minRowsWithLegend = 11
+    /// The smallest widths at which the legend leaves room for the long form of the message count.
+    private static let minColumnsForLongCount = 72
+    private static let minColumnsForLongCountWithBatches = 90
+    /// The columns that are reserved for `312 in flight` and for `312 messages in flight`.
+    private static let briefCountColumns = 16
+    private static let longCountColumns = 26
+
     package init(
         snapshot: ClusterSnapshot, glyphs: GlyphSet, selectedNode: NodeID? = nil,
         focus: ValueSpread? = nil
@@ -84,11 +97,11 @@ package struct ClusterPane {
         self.focus = focus
     }
 
-    /// True if there are values, but none is in focus, as at a high speed.
+    /// True if there are values, but none is in focus, for example during fast playback.
     var isAboutAllValues: Bool { focus == nil && snapshot.valueCount > 0 }
 
-    /// The nodes that have the value in focus. Without a focus, these are the live nodes that are
-    /// up to date: they lack only values that are still spreading.
+    /// The nodes that are drawn filled: those that have the value in focus. If the picture is about
+    /// all values, they are the live nodes that lack no value except those still spreading.
     var filledNodes: NodeSet {
         guard isAboutAllValues else { return focus?.holders ?? NodeSet() }
 
@@ -103,14 +116,16 @@ package struct ClusterPane {
         let picture = caption == nil ? area : Self.pictureArea(in: area)
         guard let layout = drawPicture(on: &canvas, in: picture), let caption else { return }
 
-        let below = area.droppingRows(picture.rows).inset(columns: 1)
-        if below.rows > 1 {
-            drawLegendAndCount(of: layout, on: &canvas, in: below)
-            canvas.writeLine(caption, in: below.lowest(1))
+        let textArea = area.droppingRows(picture.rows).inset(columns: 1)
+        let hasLegendRow = textArea.rows > 1
+        if hasLegendRow {
+            drawLegendAndCount(of: layout, on: &canvas, in: textArea)
+            canvas.writeLine(caption, in: textArea.lowest(1))
         } else {
+            // The number of messages shares the caption's row, if it fits.
             let count = countsMessages ? inFlight(isBrief: true) : .empty
             let both = StyledText.joining([caption, count], by: "   ")
-            canvas.writeLine(both.columns <= below.columns ? both : caption, in: below)
+            canvas.writeLine(both.columns <= textArea.columns ? both : caption, in: textArea)
         }
     }
 
@@ -119,15 +134,20 @@ package struct ClusterPane {
     private func drawLegendAndCount(
         of layout: ClusterLayout, on canvas: inout Canvas, in area: Rect
     ) {
-        let isBrief = area.columns < (snapshot.sendsBatches ? 90 : 72)
-        // The meaning of a failure detector's symbols matters more than the count.
-        let hasCount = countsMessages && (!isBrief || membership == nil)
+        let minColumns =
+            snapshot.sendsBatches
+            ? Self.minColumnsForLongCountWithBatches : Self.minColumnsForLongCount
+        let isNarrow = area.columns < minColumns
+        // In a narrow pane, the legend of a failure detector's symbols gets the whole row.
+        let showsFailureDetector = membership != nil
+        let hasCount = countsMessages && !(isNarrow && showsFailureDetector)
+
         // The room for the count is fixed, so that the legend does not change with the count.
-        let countColumns = isBrief ? 16 : 26
+        let countColumns = isNarrow ? Self.briefCountColumns : Self.longCountColumns
         let legendColumns = area.columns - (hasCount ? countColumns : 0)
         canvas.writeLine(legend(of: layout, within: legendColumns), in: area)
 
-        let count = inFlight(isBrief: isBrief)
+        let count = inFlight(isBrief: isNarrow)
         if hasCount, count.columns <= area.columns {
             canvas.writeLine(count, in: area.droppingColumns(area.columns - count.columns))
         }
@@ -140,20 +160,21 @@ package struct ClusterPane {
         let rows = area.rows
         guard columns > 0 && rows > 0 else { return nil }
 
-        // `belowMarks` is this pane, without the arrival times if a protocol's marks replace them.
         let layout = layout(columns: columns, rows: rows)
         var drawn =
-            layout.isTerritory && !layout.isGrouped
-            ? TerritoryPicture(belowMarks, layout: layout, columns: columns, rows: rows).canvas
-            : ClusterPicture(belowMarks, layout: layout, columns: columns, rows: rows).canvas
+            layout.isUngroupedTerritory
+            ? TerritoryPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows)
+                .canvas
+            : ClusterPicture(paneUnderMarking, layout: layout, columns: columns, rows: rows).canvas
 
-        // These overlays go on top of either kind of picture.
+        // These go on top of either kind of picture. A "marking" is the protocol's own way to show
+        // the state of its nodes, with colours or symbols.
         membership?.draw(on: &drawn, layout: layout, of: self)
-        marks?.draw(on: &drawn, layout: layout, of: self)
-        drawSymbols(on: &drawn, layout: layout)
+        markingOverlay?.draw(on: &drawn, layout: layout, of: self)
+        drawSymbolMarking(on: &drawn, layout: layout)
         drawMeshLetters(on: &drawn, layout: layout)
         draft?.draw(on: &drawn, layout: layout, glyphs: ClusterGlyphs(glyphs))
-        if let place = layout.hopBar, let hops = belowMarks.arrivalMap?.hops {
+        if let place = layout.hopBar, let hops = paneUnderMarking.arrivalMap?.hops {
             HopBar(hops, nodeCount: layout.positions.count, scale: scale(in: layout))
                 .draw(on: &drawn, in: place)
         }
@@ -172,24 +193,27 @@ package struct ClusterPane {
 
     // MARK: Finding things in the picture
 
+    /// The entry of `ClusterPicture.messageAt` for a cell without a message.
+    private static let noMessage: Int32 = -1
+
     /// Returns the message that is drawn at a cell of the screen or right beside it; nil if there
     /// is none. `area` is the one that `draw(on:in:)` gets.
     package func message(atColumn column: Int, row: Int, in area: Rect) -> InFlightMessage? {
         let picture = caption == nil ? area : Self.pictureArea(in: area)
         guard picture.contains(Point(column: column, row: row)) else { return nil }
         let layout = layout(columns: picture.columns, rows: picture.rows)
-        guard !layout.isTerritory || layout.isGrouped else { return nil }
+        guard !layout.isUngroupedTerritory else { return nil }
 
         // A picture records the cells of its messages while it is drawn, so draw it again.
         let drawn = ClusterPicture(
             self, layout: layout, columns: picture.columns, rows: picture.rows)
         let cell = Point(column: column - picture.column, row: row - picture.row)
-        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageAt[cell] < 0
+        let isOnNodeOrLabel = drawn.isCovered(cell) && drawn.messageAt[cell] == Self.noMessage
         return isOnNodeOrLabel ? nil : drawn.message(near: cell)
     }
 
-    /// Returns the cells of the line that is drawn for an arc in a picture of the size of `area`,
-    /// counted from its corner; nil if the arc has no line.
+    /// Returns the cells of the line from one node to another in a picture of the size of `area`,
+    /// counted from the picture's top left corner; nil if no such line is drawn.
     package func line(from source: NodeID, to destination: NodeID, inPicture area: Rect) -> [Point]?
     {
         let layout = layout(columns: area.columns, rows: area.rows)
@@ -217,25 +241,31 @@ package struct ClusterPane {
         return layout.interpolated(transition, columns: columns, rows: rows)
     }
 
-    /// Returns the lines between the nodes of `layout`. Groups draw their own.
+    /// Returns the lines between the nodes of `layout`. If the nodes are in groups, the plan has
+    /// only the groups' frames and no lines, because `GroupLayout` routes the lines between groups.
     func linkPlan(for layout: ClusterLayout, columns: Int, rows: Int) -> LinkPlan {
-        let nodes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
+        let boxes = layout.groups?.groups.map(\.frame) ?? layout.positions.indices.map(layout.area)
+        let hasLines = snapshot.showsLinks && !layout.isGrouped
+        let rowsAboveHopBar = layout.hopBar?.row ?? rows
         var input = LinkPlan.Input(
-            boxes: nodes + layout.services,
-            neighbors: layout.isGrouped || !snapshot.showsLinks ? [] : drawnNeighbors,
-            bounds: Rect(columns: columns, rows: layout.hopBar?.row ?? rows), glyphs: glyphs,
+            boxes: boxes + layout.services, neighbors: hasLines ? drawnNeighbors : [],
+            bounds: Rect(columns: columns, rows: rowsAboveHopBar), glyphs: glyphs,
             names: snapshot.names)
         input.isMoving = transition.map { $0.share < 1 } ?? false
-        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
 
-        // The shape of the topology helps to route its links, unless they can change in any frame.
+        // The lines can change in any frame if the nodes choose their own links, or if only those
+        // of the selected node are drawn. They are then routed without regard to the topology.
+        input.isVolatile = snapshot.hasVolatileLinks || snapshot.showsOneMesh
         guard !input.isVolatile else { return LinkPlan.plan(for: input) }
+
+        // Tell the router about the shapes for which it has special routes.
         let overlay = snapshot.drawnOverlay
         if case .tree(let arity) = overlay.base.outline {
             input.arity = arity
             // Removing a node renumbers the later nodes, but they keep their places in the tree.
-            if overlay.fixedNodeCount == nodes.count, !layout.isGrouped {
-                input.ranks = nodes.indices.map { overlay.editNumber(of: NodeID($0)) }
+            // `ranks` gives those places, which are the nodes' numbers before any removal.
+            if overlay.fixedNodeCount == boxes.count, !layout.isGrouped {
+                input.ranks = boxes.indices.map { overlay.editNumber(of: NodeID($0)) }
             }
         }
         input.isHeap = overlay.base.hasLinksOutsideTree
@@ -249,8 +279,8 @@ package struct ClusterPane {
     package static func pictureArea(in area: Rect) -> Rect {
         let textRows =
             switch area.rows {
-            case 11...: 2
-            case 6...: 1
+            case minRowsWithLegend...: 2
+            case minRowsWithCaption...: 1
             default: 0
             }
         return area.highest(area.rows - textRows)
@@ -258,26 +288,34 @@ package struct ClusterPane {
 
     // MARK: Content for both kinds of picture
 
-    /// Returns the form in which `layout` shows arrival times. A territory shows no names, so its
-    /// colours can be stippled, and need no digits.
+    /// Returns the way in which `layout` shows arrival times.
+    ///
+    /// A terminal with few colours can shade a colour only by stippling it, which looks patchy
+    /// around a name, so it gets `digitsOnColors`. A territory has no names, and can use shades.
     func scale(in layout: ClusterLayout) -> ArrivalScale {
         scale == .digitsOnColors && layout.isTerritory ? .colors : scale
     }
 
+    /// The time for which a repair stays drawn after it has arrived, in latencies of the slowest
+    /// link. Without it, a repair would be easy to miss.
+    private static let repairLingerHops: Int64 = 4
+
     /// The anti-entropy messages to draw: those that are bringing the value in focus to a node that
-    /// lacks it, and those that did so in the last few hops' time, so that they can be noticed.
+    /// lacks it, and those that have recently done so.
     var repairPaths: [(source: NodeID, destination: NodeID)] {
-        let spreading = snapshot.scenario.broadcastProtocol
-        // A protocol's own, more limited repair follows the links, like any other message.
-        let repairScope = spreading.repair?.scope ?? .allValues
-        guard let focus, repairScope == .allValues else { return [] }
+        guard let focus else { return [] }
+        // Some protocols have a built-in repair for only some values, such as the recent ones. Its
+        // messages follow the links, and are drawn like any others.
+        if let repair = snapshot.scenario.broadcastProtocol.repair, repair.scope != .allValues {
+            return []
+        }
 
         let hopTime = snapshot.scenario.network.meanLatencies.upperBound
         let coming = snapshot.messages.filter {
             $0.role == .repair && $0.brings(focus.value) && !focus.holders.contains($0.destination)
         }
         let recent = (arrivals?.arrivals ?? []).filter {
-            $0.isByAntiEntropy && $0.at + hopTime * 4 > snapshot.now
+            $0.isByAntiEntropy && $0.at + hopTime * Self.repairLingerHops > snapshot.now
         }
         return coming.map { ($0.source, $0.destination) }
             + recent.compactMap { arrival in arrival.source.map { ($0, arrival.node) } }

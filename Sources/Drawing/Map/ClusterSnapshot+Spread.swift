@@ -3,22 +3,26 @@ package import Engine
 /// Facts that the map and its captions derive from a snapshot: how far values can spread, and which
 /// links they take.
 ///
-/// `sides` numbers the parts of a partition from 0, so `sides.contains(1)` means that there are at
-/// least two parts. A "protocol file" is a protocol that the user has written.
+/// Entry i of `sides` is the part of a partition that node i is in, counted from 0. An `Overlay` is
+/// a topology. A "protocol file" is a protocol that the user has written.
 extension ClusterSnapshot {
     /// The number of nodes that are not down.
     package var liveCount: Int { nodeStates.count { $0 != .down } }
 
-    /// Returns how far `value` has spread; nil unless it is a recent value or the `olderValue`.
+    /// Returns how far `value` has spread; nil if the snapshot does not track it. It tracks the
+    /// recent values, and one `olderValue` that the user follows.
     package func spread(of value: ValueID?) -> ValueSpread? {
         if let olderValue, olderValue.value == value { return olderValue }
         return recentValues.last { $0.value == value }
     }
 
+    /// True if faults divide the nodes into at least two sides. Messages may still pass between the
+    /// sides in one direction.
+    var hasSeveralSides: Bool { sides.contains(1) }
+
     /// True if the cluster has sides between which no message passes, in either direction.
     package var isPartitioned: Bool {
-        guard sides.contains(1) else { return false }
-        // An open link between sides has a blocked way back, which only a one-way cut causes.
+        guard hasSeveralSides else { return false }
         return !faults.contains(where: leavesWayBackOpen)
     }
 
@@ -27,7 +31,8 @@ extension ClusterSnapshot {
     private func leavesWayBackOpen(_ fault: Fault) -> Bool {
         guard case .cut(let links) = fault, !links.isMutual else { return false }
 
-        // All pairs of a large cut would take too long for a frame, so this takes a sample.
+        // Checking all pairs of a large cut would take too long for a frame, so only the first
+        // nodes at each end of the cut are checked.
         let sampleSize = 200
         let sources = links.sources.nodes(nodeCount: sides.count).prefix(sampleSize)
         let receivers = links.destinations.nodes(nodeCount: sides.count).prefix(sampleSize)
@@ -42,39 +47,50 @@ extension ClusterSnapshot {
     /// True if links are cut, but anti-entropy still connects all nodes, since it ignores the
     /// topology.
     package var gossipBypassesCut: Bool {
-        let spreading = scenario.broadcastProtocol
-        return !blockedLinks.isEmpty && !sides.contains(1) && spreading.antiEntropy != nil
-            && !spreading.gossipsWithNeighbors
+        let broadcast = scenario.broadcastProtocol
+        return !blockedLinks.isEmpty && !hasSeveralSides && broadcast.antiEntropy != nil
+            && !broadcast.gossipsWithNeighbors
     }
 
-    /// The direction in which messages still pass between the two sides of a one-way cut; nil for
-    /// any other cut.
+    /// The numbers of the sides from and to which messages still pass in a one-way cut; nil if
+    /// both directions are blocked, or if there are not exactly two sides.
     package var openDirection: (from: Int, to: Int)? {
-        guard !blockedLinks.isEmpty, let other = sides.firstIndex(of: 1).map(NodeID.init),
-            !sides.contains(2)
-        else { return nil }
-        // Node 0 stands for side 0, and `other` for side 1.
-        if !blockedLinks.contains(from: NodeID(0), to: other) { return (0, 1) }
-        return blockedLinks.contains(from: other, to: NodeID(0)) ? nil : (1, 0)
+        guard !blockedLinks.isEmpty, let firstOnSide1 = sides.firstIndex(of: 1) else { return nil }
+        let hasThirdSide = sides.contains(2)
+        if hasThirdSide { return nil }
+
+        // Node 0 stands for side 0, and the first node of side 1 for that side.
+        let onSide0 = NodeID(0)
+        let onSide1 = NodeID(firstOnSide1)
+        if !blockedLinks.contains(from: onSide0, to: onSide1) { return (from: 0, to: 1) }
+        if !blockedLinks.contains(from: onSide1, to: onSide0) { return (from: 1, to: 0) }
+        return nil
     }
 
     /// Returns the live nodes that have a value or can still get it despite the current cuts.
     package func reachableNodes(of spread: ValueSpread) -> NodeSet {
-        let liveNodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
-        // A message that was under way at the cut may still arrive.
+        // A message that was under way at the cut may still arrive, so its receiver counts as a
+        // holder.
         let receivers = valueStates.incomplete.last { $0.value == spread.value }?.receivers
         let holders = spread.holders.union(receivers ?? NodeSet())
 
-        // Random peer selection reaches every node on the same side of a partition.
-        let spreading = scenario.broadcastProtocol
-        let repairsOffLinks = spreading.repairsLosses && !spreading.gossipsWithNeighbors
-        let leavesLinks = ignoresLinks || repairsOffLinks
-        if leavesLinks || hasImplicitLinks || blockedLinks.isEmpty {
-            var reached = Set(holders.map { sides[$0.index] })
-            if let open = openDirection, reached.contains(open.from) { reached.insert(open.to) }
-            return NodeSet(liveNodes.filter { reached.contains(sides[$0.index]) })
-        }
+        // The links must be searched only if some are blocked, and the value is confined to them.
+        let broadcast = scenario.broadcastProtocol
+        let repairsWithAnyPeer = broadcast.repairsLosses && !broadcast.gossipsWithNeighbors
+        let canSendToAnyNode = ignoresLinks || repairsWithAnyPeer || hasImplicitLinks
+        if canSendToAnyNode || blockedLinks.isEmpty { return liveNodesOnSides(reachedBy: holders) }
         return nodesReachable(from: holders)
+    }
+
+    /// Returns the live nodes on the sides of `holders`, and beyond a one-way cut that lets their
+    /// messages pass.
+    private func liveNodesOnSides(reachedBy holders: NodeSet) -> NodeSet {
+        var reachedSides = Set(holders.map { sides[$0.index] })
+        if let open = openDirection, reachedSides.contains(open.from) {
+            reachedSides.insert(open.to)
+        }
+        let liveNodes = neighbors.indices.filter { nodeStates[$0] != .down }.map(NodeID.init)
+        return NodeSet(liveNodes.filter { reachedSides.contains(sides[$0.index]) })
     }
 
     /// Returns `start` and the live nodes that it reaches over links that are not blocked.
@@ -107,7 +123,8 @@ extension ClusterSnapshot {
     /// True if `neighbors` holds the peers that the nodes of a protocol file have chosen.
     package var hasChosenLinks: Bool { runsProtocolFile && protocolState.links != nil }
 
-    /// Returns true if `node` is down, while other nodes may have chosen it as a peer.
+    /// Returns true if nodes choose their own peers, and `node` is down, so that links to it are
+    /// dead.
     func isStalePeer(_ node: NodeID) -> Bool { hasChosenLinks && nodeStates[node.index] == .down }
 
     /// True if values do not follow the topology's links, but go to random nodes, to all nodes, or
@@ -115,27 +132,36 @@ extension ClusterSnapshot {
     package var ignoresLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .given:
-            runsProtocolFile && ignoresTopology && !hasChosenLinks && observedOverlay == nil
-        case .own(let own): overlay != own
-        case .random: true
+            // The protocol is offered the topology, but a protocol file need not use it. If the
+            // file has links of its own, chosen or observed, the map follows those.
+            guard runsProtocolFile, ignoresTopology else { return false }
+            let hasOwnLinks = hasChosenLinks || observedOverlay != nil
+            return !hasOwnLinks
+        case .own(let protocolsTopology):
+            return overlay != protocolsTopology
+        case .random:
+            return true
         }
     }
 
     /// True if a change of the topology would have no effect on simulated nodes.
     package var isTopologyUnused: Bool { !scenario.broadcastProtocol.usesTopology }
 
-    /// True if the links of a protocol file have no form that is recognized, and so may change at
-    /// any time.
+    /// True if the nodes of a protocol file choose their links, and these do not form any known
+    /// topology. The map then expects them to change at any time.
     package var hasVolatileLinks: Bool { hasChosenLinks && observedOverlay == nil }
 
+    /// True if the protocol has named a node, such as its hub, around which to draw a star.
+    private var isDrawnAroundHub: Bool { protocolState.center != nil }
+
     /// The topology whose layout the map has.
-    package var drawnOverlay: Overlay { protocolState.center == nil ? overlay : .star }
+    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
 
     /// The adjacency lists of the links on the map.
     var drawnLinks: [[NodeID]] { protocolState.links ?? neighbors }
 
     /// True if the map has links: those of the topology, or the protocol's own star.
-    package var showsLinks: Bool { !ignoresLinks || protocolState.center != nil }
+    package var showsLinks: Bool { !ignoresLinks || isDrawnAroundHub }
 }
 
 extension ValueArrivals {
@@ -145,11 +171,17 @@ extension ValueArrivals {
     /// Returns the latest arrival at each node; nil if it has none, or has lost the value because
     /// it is down.
     package func held(by nodeStates: [NodeState]) -> [(arrival: Arrival, hop: Int)?] {
-        zip(latest(nodeCount: nodeStates.count), nodeStates).map { $1 == .down ? nil : $0 }
+        zip(latest(nodeCount: nodeStates.count), nodeStates).map { arrival, state in
+            state == .down ? nil : arrival
+        }
     }
 }
 
 extension ValueArrivals.Arrival {
-    /// True if anti-entropy delivered the value.
-    var isByAntiEntropy: Bool { kind != nil && kind != .dissemination }
+    /// True if the value came in another message than the protocol's ordinary dissemination, that
+    /// is, by anti-entropy or a similar repair.
+    var isByAntiEntropy: Bool {
+        let isFromClient = kind == nil
+        return !isFromClient && kind != .dissemination
+    }
 }

@@ -4,11 +4,11 @@ package import Engine
 /// each node's parent is the node from which it got the value. `ClusterPane` draws it on the map.
 package struct FollowedValue: Hashable, Sendable {
     package let value: ValueID
-    /// Entry i is the hop at which node i got the value, 0 at the origin; nil if the node lacks it,
-    /// or to leave the number out of the picture.
+    /// Entry i is the hop at which node i got the value, 0 at the origin; nil if the node lacks it.
+    /// The map shows these numbers in the nodes. Set an entry to nil to hide that number.
     package var hops: [Int?]
-    /// Entry i is the node from which node i got the value; nil if it came from a client or is
-    /// missing.
+    /// Entry i is the node from which node i got the value; nil if node i got it from a
+    /// client, or lacks it.
     package let sources: [NodeID?]
 
     /// Creates the tree for the nodes that are up; the others have lost the value.

@@ -1,7 +1,8 @@
 import Text
 
-/// A bar for all nodes of a large tree, divided among the hops that have reached them. It shows the
-/// doubling wherever the value has started, and however many nodes share a cell of the map.
+/// A bar below a large tree that shows how many nodes a value has reached in each hop. The whole
+/// width stands for all nodes. In a binary tree, the counts double from hop to hop; the map itself
+/// shows that poorly, because many nodes can share one cell.
 ///
 /// ```
 /// 2 4 8 … 64 █128█ ████256████ ████████489████████
@@ -10,7 +11,7 @@ import Text
 ///
 /// `ClusterPane` draws it below the tree. The parts have the same colours as the nodes on the map.
 struct HopBar {
-    /// A section of the bar: a hop, the nodes that a fault has made late, or `…` for omitted hops.
+    /// A section of the bar: one hop, all nodes that a fault has delayed, or `…` for omitted hops.
     private struct Part {
         /// The number of nodes; 0 for hops that are left out.
         let count: Int
@@ -21,7 +22,7 @@ struct HopBar {
         var name = ""
     }
 
-    /// An empty row, the bar and its labels.
+    /// The height: an empty row, the bar, and the names of its parts.
     static let rows = 3
     /// The number of parts at each end that are shown even in a narrow bar.
     private static let keptCount = 3
@@ -32,11 +33,15 @@ struct HopBar {
     init(_ hops: HopCounts, nodeCount: Int, scale: ArrivalScale) {
         self.nodeCount = nodeCount
         var parts = hops.newNodeCounts.enumerated().map { index, count in
-            let style = ArrivalMap.ground(age: hops.age(ofHop: index + 1), scale)
-            return Part(count: count, label: count.compact, style: style, name: "hop \(index + 1)")
+            // An "age" is the index of a colour, and `ground` returns that colour as a background.
+            let hop = index + 1
+            let style = ArrivalMap.ground(age: hops.age(ofHop: hop), scale)
+            return Part(count: count, label: count.compact, style: style, name: "hop \(hop)")
         }
         if hops.lateCount > 0 {
-            let style = ArrivalMap.ground(age: ArrivalColor.usual.count, scale)
+            // The colours for late arrivals follow the usual ones.
+            let firstLateAge = ArrivalColor.usual.count
+            let style = ArrivalMap.ground(age: firstLateAge, scale)
             parts.append(
                 Part(count: hops.lateCount, label: "\(hops.lateCount.compact) late", style: style))
         }
@@ -49,12 +54,15 @@ struct HopBar {
         canvas.writeLine(.label(heading), in: area.lowest(1))
 
         let parts = shownParts(within: area.columns)
+        // The part of the bar's row that is still free.
         var rest = area.line(1)
         for (part, width) in zip(parts, widths(of: parts, within: area.columns)) {
             guard width <= rest.columns else { continue }
             let place = rest.leftmost(width)
             canvas.fill(place, with: Cell(glyph: " ", style: part.style))
             canvas.write(StyledText(part.label, part.style), centeredIn: place)
+
+            // The name goes into the row below, which the heading shares.
             let isPastHeading = place.column > area.column + heading.columns
             if isPastHeading, part.name.columns <= width {
                 canvas.write(.faint(part.name), centeredIn: place.line(1))
@@ -71,13 +79,14 @@ struct HopBar {
             return 3 * labelColumns > 2 * columns
         }
 
+        // Omit ever more parts after the first few. The `…` is only worth it for two or more.
         var shown = parts
-        // The number of parts after the `…`, which at first replaces two parts.
-        var lastCount = parts.count - Self.keptCount - 2
-        while lastCount >= Self.keptCount, isCrowded(shown) {
-            let gap = Part(count: 0, label: "…", style: .label)
-            shown = Array(parts.prefix(Self.keptCount)) + [gap] + parts.suffix(lastCount)
-            lastCount -= 1
+        var omittedCount = 2
+        while isCrowded(shown), parts.count - omittedCount >= 2 * Self.keptCount {
+            let ellipsis = Part(count: 0, label: "…", style: .label)
+            let lastParts = parts.dropFirst(Self.keptCount + omittedCount)
+            shown = Array(parts.prefix(Self.keptCount)) + [ellipsis] + lastParts
+            omittedCount += 1
         }
         return shown
     }
@@ -88,10 +97,12 @@ struct HopBar {
         // The origin has the value, but belongs to no hop.
         let missingCount = max(0, nodeCount - 1 - parts.reduce(0) { $0 + $1.count })
 
-        // Find the greatest `length` for all nodes at which the parts and their gaps fit.
+        // Small parts are widened for their labels, and a gap follows each part but the last. So
+        // the scale, the `length` that stands for all nodes, shrinks until everything fits.
+        let gapColumns = shown.count - 1
         for length in (0...columns).reversed() {
             let widths = shown.map { max($0.label.columns, $0.count * length / nodeCount) }
-            let used = widths.reduce(shown.count - 1, +) + missingCount * length / nodeCount
+            let used = widths.reduce(0, +) + gapColumns + missingCount * length / nodeCount
             if used <= columns { return widths }
         }
         return shown.map(\.label.columns)

@@ -11,18 +11,19 @@ struct HopCounts: Hashable, Sendable {
     private let hops: [UInt8]
     /// Entry i is the number of nodes that hop i + 1 has reached, without those that were late.
     private(set) var newNodeCounts: [Int] = []
-    /// The number of nodes to which a fault has held the value up.
+    /// The number of nodes that got the value late, because a fault delayed it.
     let lateCount: Int
-    /// The hops that have the blue colours, one each. Earlier hops also get the first colour, and
-    /// later hops the last.
+    /// The hops that each have their own colour of `ArrivalColor.usual`, the colours for arrivals
+    /// on time. Earlier hops share the first colour, and later hops the last.
     let coloredHops: ClosedRange<Int>
 
     /// Counts the hops of a value that should reach all nodes within `expectedCount` hops.
     init(_ path: ValueArrivals, nodeCount: Int, expectedCount: Int) {
         // The last colour belongs to the last expected hop, unless there are fewer hops than
         // colours.
-        let first = max(1, expectedCount - ArrivalColor.usual.count + 1)
-        coloredHops = first...first + ArrivalColor.usual.count - 1
+        let colorCount = ArrivalColor.usual.count
+        let firstColored = max(1, expectedCount - colorCount + 1)
+        coloredHops = firstColored...(firstColored + colorCount - 1)
         lateCount = path.lateNodes.count
 
         // A node's hop is one more than that of the node from which it got the value.
@@ -33,7 +34,7 @@ struct HopCounts: Hashable, Sendable {
         }
         self.hops = hops
 
-        // Count the nodes by hop, and drop hop 0 and the empty hops at the end.
+        // Count the nodes by hop, without the late ones. Drop hop 0 and the empty hops at the end.
         var counts = [Int](repeating: 0, count: Int(UInt8.max) + 1)
         for hop in hops { counts[Int(hop)] += 1 }
         for node in path.lateNodes { counts[Int(hops[node.index])] -= 1 }
@@ -43,7 +44,8 @@ struct HopCounts: Hashable, Sendable {
 
     func hop(of node: Int) -> Int { Int(hops[node]) }
 
-    /// Returns the colour of a hop as an index into `ArrivalColor.usual`.
+    /// Returns the colour of a hop as an index into `ArrivalColor.usual`. `ArrivalMap` calls such
+    /// an index an "age".
     func age(ofHop hop: Int) -> Int {
         min(max(hop, coloredHops.lowerBound), coloredHops.upperBound) - coloredHops.lowerBound
     }
@@ -57,25 +59,37 @@ extension ClusterSnapshot {
     /// numbered level by level; otherwise nil.
     var treeArity: Int? {
         let overlay = drawnOverlay
-        let hasTreeSize = overlay.baseNodeCount == nil || overlay.baseNodeCount == neighbors.count
-        guard case .tree(let arity) = overlay.base.outline, hasTreeSize, showsLinks else {
-            return nil
-        }
-        return arity
+        guard case .tree(let arity) = overlay.base.outline, showsLinks else { return nil }
+
+        // If the user has added or removed nodes, `baseNodeCount` is the size before that.
+        let hasOriginalSize = (overlay.baseNodeCount ?? neighbors.count) == neighbors.count
+        return hasOriginalSize ? arity : nil
     }
 
     /// True if the map is about hops: they decide its colours, and a bar counts their nodes. That
-    /// needs a large, simulated tree without a latency map, whose protocol has no goal of its own.
+    /// needs a large tree over which values are broadcast, and no latency map.
     package var isLargeTree: Bool {
-        neighbors.count >= Self.smallestLargeTree && treeArity != nil && answers == nil
-            && scenario.network.latencyMap == nil && scenario.broadcastProtocol.traits.goal == nil
+        guard neighbors.count >= Self.smallestLargeTree, treeArity != nil else { return false }
+
+        // Real nodes have `answers` only in other workloads than broadcast.
+        let isBroadcastWorkload = answers == nil
+        guard isBroadcastWorkload, scenario.network.latencyMap == nil else { return false }
+
+        // A protocol with a goal, such as push-sum, computes a result and spreads no values.
+        return scenario.broadcastProtocol.traits.goal == nil
     }
 
-    /// Returns the most hops that a flood from `origin` can need in a tree.
+    /// Returns the most hops that a flood from `origin` can need. The topology should be a tree;
+    /// any other is treated as a binary tree.
     func treeHopCount(from origin: NodeID) -> Int {
         let levels = ClusterLayout.Region.layers(nodeCount: neighbors.count, arity: treeArity ?? 2)
-        // The heap's leaves lead back to the top. In other trees, a value has to climb there.
-        guard drawnOverlay.base.isUndirected else { return levels.count }
+
+        // In the directed `heap` topology, the leaves also have two links each, which wrap around
+        // to other nodes. A value therefore fans out from any origin as it does from the root.
+        let isHeap = !drawnOverlay.base.isUndirected
+        if isHeap { return levels.count }
+
+        // In a true tree, the value climbs to the root, and descends from there to the last level.
         let hopsToRoot = levels.firstIndex { $0.contains(origin.index) } ?? 0
         return hopsToRoot + levels.count - 1
     }

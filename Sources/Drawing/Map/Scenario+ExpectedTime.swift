@@ -5,35 +5,42 @@ package import Engine
 /// colours of the map, the axes of histograms and the speed of slow motion are based on it.
 extension Scenario {
     /// The key under which the diameter of a topology is cached.
-    private struct Graph: Equatable {
+    private struct DiameterKey: Equatable {
         let overlay: Overlay
         let nodeCount: Int
     }
 
-    /// The number of hops that every scale covers. All topologies of a small cluster therefore
-    /// have the same scale, on which each of the first hops has its own colour.
+    /// The fewest hops that an estimate assumes. It gives the topologies of a small cluster the
+    /// same estimate, and so the same scale of colours on the map.
     private static let leastHopCount = 8
-    private static let diameters = Cache<Graph, Int?>()
+    private static let diameters = Cache<DiameterKey, Int?>()
 
-    /// Returns the time within which a value should reach every node. Pass `stepCount`, in hops, if
-    /// its paths may be longer than usual, as on a line or from the corner of a large grid.
+    /// Returns the time within which a value should reach every node.
+    ///
+    /// - Parameter stepCount: The number of hops to the farthest node, if the caller knows it. It
+    ///   counts only if it exceeds the usual estimate, as on a line or from a large grid's corner.
     package func expectedTime(stepCount: Int = 0) -> TimeSpan {
         let hopCount = Int64(max(Self.leastHopCount, expectedHopCount(stepCount: stepCount)))
-        let means = network.meanLatencies
-        let hop = hopTime(latency: means.lowerBound)
+        let latencies = network.meanLatencies
+        let shortHopTime = hopTime(latency: latencies.lowerBound)
 
-        // If links differ, most hops are short, and few paths have more than three long hops.
-        let longHops = network.hasEqualLinks ? .zero : means.upperBound * 3
+        // If links differ, assume the fastest link for each hop, and add three slowest hops.
+        let timeOfLongHops = network.hasEqualLinks ? .zero : latencies.upperBound * 3
         // Nodes take some time even if their messages take none.
-        return max(hop * hopCount + longHops, .milliseconds(1) * hopCount)
+        let leastTime = TimeSpan.milliseconds(1) * hopCount
+        return max(shortHopTime * hopCount + timeOfLongHops, leastTime)
     }
 
     private func expectedHopCount(stepCount: Int) -> Int {
-        // Rounds with random peers take logarithmic time, whatever the links are.
-        let isEpidemic =
+        let gossipsInRounds =
             broadcastProtocol.routing == .random && broadcastProtocol.roundInterval != nil
-        let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount
-        return isEpidemic ? doublings + 2 : max(usualHopCount, stepCount)
+        guard gossipsInRounds else { return max(usualHopCount, stepCount) }
+
+        // With random peers, the holders about double in each round, whatever the links are. The
+        // last nodes are harder to hit, so the estimate has a margin.
+        let doublings = Int.bitWidth - nodeCount.leadingZeroBitCount  // About log2(nodeCount).
+        let margin = 2
+        return doublings + margin
     }
 
     /// Returns the time of one hop over a link with this latency, with the sender's waits.
@@ -41,33 +48,40 @@ extension Scenario {
         // On average, a value waits for half of the batch interval.
         let batchInterval = broadcastProtocol.batching.interval ?? .zero
         let batchWait = TimeSpan.microseconds(batchInterval.microseconds / 2)
-        // Random gossip needs about two rounds to reach a given neighbour.
-        let rounds = (broadcastProtocol.roundInterval ?? .zero) * 2
-        // A useful copy waits for about two others in its sender's uplink.
+        // If the protocol sends in rounds, allow two rounds for each hop.
+        let roundWait = (broadcastProtocol.roundInterval ?? .zero) * 2
+        // A sender checks the value, and uploads its copies one after another. Allow for the upload
+        // of this copy, and of two copies before it.
         let sending = broadcastProtocol.validationTime + uploadTime * 3
-        return max(rounds, batchWait + latency) + sending
+        return max(roundWait, batchWait + latency) + sending
     }
 
     /// The hops from the middle of a grid of this many nodes to its corners, or fewer if the
     /// topology has no path that long.
     private var usualHopCount: Int {
-        // With a bandwidth limit or a validation time, each hop is so long that a generous number
-        // would stretch the scale too far. `leastHopCount` still applies.
+        // With a bandwidth limit or a validation time, each hop is long, so too many hops would
+        // make the estimate far too high. For a graph without a fixed shape, such as a random one,
+        // give no estimate, and leave the number to `stepCount` and `leastHopCount`.
         if hasSlowSenders && overlay.outline == .free { return 0 }
 
         // A protocol may bring a topology of its own.
         var overlay = overlay
         if case .own(let own) = broadcastProtocol.routing { overlay = own }
-        let side = Overlay.gridSide(nodeCount: nodeCount)
-        guard side > Self.leastHopCount, overlay != .grid else { return side }
-        // An implicit topology is a complete graph.
-        guard !overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return 1 }
 
-        let diameter = Self.diameters.value(for: Graph(overlay: overlay, nodeCount: nodeCount)) {
+        // From the middle of a grid to a corner, half of a side across and half of a side down.
+        let gridHops = Overlay.gridSide(nodeCount: nodeCount)
+        // Any number up to `leastHopCount` has the same effect, so the diameter is not needed.
+        if gridHops <= Self.leastHopCount || overlay == .grid { return gridHops }
+        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) { return 1 }
+
+        // The diameter comes from the smallest possible sample of searches, so it can be too low.
+        // One more hop makes up for some of that. A graph that is not connected has no diameter.
+        let key = DiameterKey(overlay: overlay, nodeCount: nodeCount)
+        let diameter = Self.diameters.value(for: key) {
             overlay.graph(nodeCount: nodeCount).hopStatistics(stepLimit: 0, sampleLimit: 1)?
                 .diameter
         }
-        // The search starts from a sample of the nodes, so it may miss a path with one more hop.
-        return min(side, (diameter ?? side) + 1)
+        guard let diameter else { return gridHops }
+        return min(gridHops, diameter + 1)
     }
 }

@@ -1,13 +1,13 @@
 package import Engine
 import Text
 
-/// The inputs of a layout besides its topology and area, and the cache that they are the key to.
+/// The inputs of a layout besides its topology and area, and the cache of finished layouts.
 extension ClusterLayout {
     /// The text that nodes should have room for.
     package struct NodeContent {
         /// The width of the longest name; 0 for the default names.
         private var nameColumns = 0
-        /// False for workloads that broadcast no values.
+        /// True if nodes hold values, which they can show as a set such as `{0-4}`.
         private var hasValues = true
         /// True if nodes take a single row, however much room there is.
         private var hasOnlyNames = false
@@ -20,17 +20,19 @@ extension ClusterLayout {
         package init(_ snapshot: ClusterSnapshot, hasOnlyNames: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
             nameColumns = min(Self.maxNameColumns, snapshot.names.list.map(\.columns).max() ?? 0)
-            hasValues = snapshot.answers == nil
+            hasValues = snapshot.nodesHoldValues
         }
 
         /// Returns the possible sizes of the nodes, best first.
         func sizes(nodeCount: Int, in area: Rect) -> [NodeSize] {
+            // The default names are `n0`, `n1` and so on, of which the last is the longest.
             let defaultNameColumns = NodeID(nodeCount - 1).description.columns
             let widest = max(defaultNameColumns, nameColumns)
             let withValueSets =
                 hasValues ? NodeSize.withValueSet(widest, nodeCount: nodeCount, in: area) : []
 
-            // Long names are shortened only if no size that holds them fits.
+            // For longer names, first try the sizes that hold them in full. The sizes for the
+            // default names come last, and shorten them.
             let forLongNames = nameColumns > defaultNameColumns ? NodeSize.named(nameColumns) : []
             let withWholeNames = forLongNames.filter { $0.columns >= nameColumns }
             let sizes = withValueSets + withWholeNames + NodeSize.named(defaultNameColumns)
@@ -38,11 +40,12 @@ extension ClusterLayout {
         }
     }
 
-    /// The needs of the screen around a picture.
+    /// The choices that the screen which shows the picture makes for its layout.
     package struct Options: Hashable, Sendable {
         /// True if the nodes get no room for their values.
         var hasOnlyNames = false
-        /// True if other clusters are beside this one, so that its nodes need equal areas.
+        /// True if other clusters are beside this one. If nodes are mere patches of colour, all
+        /// then get equal areas, so that the eye can compare how far a value has spread.
         var hasRivals = false
 
         package init(hasOnlyNames: Bool = false, hasRivals: Bool = false) {
@@ -51,7 +54,7 @@ extension ClusterLayout {
         }
     }
 
-    /// Everything in a snapshot that the layout depends on.
+    /// The key of the cache: the parts of a snapshot and of the screen that decide the layout.
     struct Key: Equatable {
         private let overlay: Overlay
         private let neighbors: [[NodeID]]
@@ -73,10 +76,16 @@ extension ClusterLayout {
             latencyMap = snapshot.scenario.network.latencyMap
             serviceCount = snapshot.services.count
             ignoresLinks = snapshot.ignoresLinks
-            hasValues = snapshot.answers == nil
+            hasValues = snapshot.nodesHoldValues
             self.bounds = bounds
         }
     }
 
     static let cache = Cache<Key, ClusterLayout>()
+}
+
+extension ClusterSnapshot {
+    /// True for the broadcast workload. Real nodes can also run workloads without values, for which
+    /// the snapshot has their `answers` to clients.
+    fileprivate var nodesHoldValues: Bool { answers == nil }
 }

@@ -6,22 +6,29 @@
 ///           │
 /// n5───n4───n3
 /// ```
+///
+/// A `Region` has the nodes' `size`. Its `columns` and `rows` count the cells at which a node's top
+/// left corner may be.
 extension ClusterLayout.Region {
-    /// Returns one row if nodes and links fit, or else as few rows as possible.
-    ///
-    /// Between rows that touch, the line turns beside the nodes, so those leave a column free on
-    /// either side.
+    /// Returns the top left cells of the nodes, in as few rows as leave room for the links.
     func serpentine() -> [Point] {
-        let hasLongLinks = size.hasValueSet && nodeCount > ClusterLayout.largestSmallCluster
-        let gap = hasLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
-        // The number of rows of nodes that fit with a free row between them.
-        let spacedRows = (rows + size.rows) / (size.rows + 1)
-        let fitsSpaced = rowCount(gap: size == .dot ? 1 : gap) <= spacedRows
-        if fitsSpaced || size.rows > 1 || columns < 3 {
-            return turning(inAtMost: size.rows > 1 ? rows : spacedRows, gap: gap)
-        }
+        // Outside a small cluster, nodes that show their values need links on which messages can be
+        // seen to move.
+        let needsLongLinks = size.hasValueSet && nodeCount > ClusterLayout.largestSmallCluster
+        let gap = needsLongLinks ? ClusterLayout.messageColumns : ClusterLayout.shortestLineLink
 
-        // The rows may touch, so keep the outer columns free for the turns.
+        // Tall nodes take as many rows as they need. The caller rejects them if they are too close.
+        if size.rows > 1 { return turning(inAtMost: rows, gap: gap) }
+
+        // If nodes are one row high, prefer a free row between their rows, for the line's turns.
+        let maxSpacedRows = (rows + 1) / 2
+        let leastGap = size == .dot ? 1 : gap
+        let fitsSpaced = rowCount(gap: leastGap) <= maxSpacedRows
+        let canSpareOuterColumns = columns > 2
+        if fitsSpaced || !canSpareOuterColumns { return turning(inAtMost: maxSpacedRows, gap: gap) }
+
+        // The rows may have to touch. The line then turns beside the nodes, so keep the first and
+        // the last column free.
         var inner = self
         inner.columns -= 2
         return inner.turning(inAtMost: rows, gap: gap).map { $0.moved(.right) }
@@ -36,19 +43,24 @@ extension ClusterLayout.Region {
     /// Returns the nodes in at most `limit` rows, even if they are then less than `gap` apart.
     private func turning(inAtMost limit: Int, gap: Int) -> [Point] {
         let count = min(limit, rowCount(gap: gap))
-        return inRows(of: (nodeCount + count - 1) / count, turning: true)
+        let nodesPerRow = (nodeCount + count - 1) / count
+        return inRows(of: nodesPerRow, turning: true)
     }
 }
 
 extension ClusterLayout {
-    /// The length of a link that another link can cross without hiding it.
+    /// The least length of a link of the line: it stays visible even if another link crosses it.
     fileprivate static let shortestLineLink = 3
 
-    /// False if wide nodes of a line leave their links too little room. Narrower nodes are better.
+    /// False if the nodes of a line are one row high, wider than a short name such as `n10`, and
+    /// closer than `shortestLineLink`. The caller then tries narrower nodes.
     var isLegibleLine: Bool {
-        guard size.rows == 1, size.columns > 3, positions.count > 1,
-            positions[0].row == positions[1].row
-        else { return true }
-        return positions[1].column - positions[0].column >= size.columns + Self.shortestLineLink
+        let shortNameColumns = 3
+        guard size.rows == 1, size.columns > shortNameColumns else { return true }
+
+        // The nodes of a row are evenly spaced, so the first link stands for all horizontal links.
+        guard positions.count > 1, positions[0].row == positions[1].row else { return true }
+        let linkLength = positions[1].column - positions[0].column - size.columns
+        return linkLength >= Self.shortestLineLink
     }
 }

@@ -7,44 +7,60 @@ extension ClusterLayout {
     /// value set   padded     bare   number   dot
     /// ```
     ///
-    /// Both numbers are odd, so that the node has a middle cell, unless there is only room for the
-    /// node's number, or for its name above its value set. `width | 1` rounds up to an odd width.
+    /// Widths and heights are odd, so that a node has a middle cell for its links. The exceptions
+    /// are the width of a `number`, and the height of a node with two rows.
     struct NodeSize: Hashable {
         let columns: Int
         let rows: Int
-        /// True if the node shows its value set below its name. Small tiles have none, because a
-        /// second row would leave the links no room for messages.
+        /// True if the node is meant to show the set of values that it holds below its name.
         var hasValueSet = false
-
-        /// Returns the sizes of nodes with value sets that suit `area`, largest first.
-        static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
-            // In a larger cluster, the links need the room for their batches.
-            let isSmall = nodeCount <= largestSmallCluster
-            let smallClusterLimit = max(area.columns < 44 ? 9 : 11, area.columns / 6)
-            let maxColumns = isSmall ? smallClusterLimit : min(11, area.columns / 10)
-
-            // The last two widths, which just hold the name, are offered in an area of any size.
-            let padded = (nameColumns | 1) + 2
-            let widths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= maxColumns }
-            return (widths + [padded, max(3, padded - 2)]).map {
-                NodeSize(columns: $0, rows: 2, hasValueSet: true)
-            }
-        }
 
         /// A node without room for its name.
         static let dot = NodeSize(columns: 1, rows: 1)
+        /// A node that shows a name such as `n10` as the number `10`.
+        static let number = NodeSize(columns: 2, rows: 1)
 
         /// Returns the sizes of nodes without value sets whose longest name has this width, largest
         /// first.
         static func named(_ nameColumns: Int) -> [NodeSize] {
-            let odd = nameColumns | 1
+            let bare = roundedUpToOdd(nameColumns)
             let withName = [
-                NodeSize(columns: odd + 4, rows: 3), NodeSize(columns: odd + 2, rows: 3),
-                NodeSize(columns: odd + 2, rows: 1), NodeSize(columns: odd, rows: 1),
+                NodeSize(columns: bare + 4, rows: 3), NodeSize(columns: bare + 2, rows: 3),
+                NodeSize(columns: bare + 2, rows: 1), NodeSize(columns: bare, rows: 1),
             ]
-            // A name such as `n10` can still be shown as the number `10`.
-            return nameColumns == 3 ? withName + [NodeSize(columns: 2, rows: 1)] : withName
+            let fitsWithoutFirstLetter = nameColumns - 1 == number.columns
+            return fitsWithoutFirstLetter ? withName + [number] : withName
         }
-    }
 
+        /// Returns the sizes of nodes with value sets that suit `area`, largest first.
+        static func withValueSet(_ nameColumns: Int, nodeCount: Int, in area: Rect) -> [NodeSize] {
+            let bare = roundedUpToOdd(nameColumns)
+            let padded = bare + 2
+            let maxColumns = maxValueSetColumns(nodeCount: nodeCount, in: area)
+            let roomyWidths = [17, 13, 11, 9, 7, 5].filter { $0 > padded && $0 <= maxColumns }
+
+            // The two widths that just hold the name are offered in an area of any size.
+            let leastColumns = 3  // As in `{0}`.
+            return (roomyWidths + [padded, max(leastColumns, bare)]).map {
+                NodeSize(columns: $0, rows: 2, hasValueSet: true)
+            }
+        }
+
+        /// Returns the width up to which a node may grow for the sake of its value set. Higher
+        /// limits would show longer sets, and leave shorter links for the messages.
+        private static func maxValueSetColumns(nodeCount: Int, in area: Rect) -> Int {
+            let usualLimit = 11
+            guard nodeCount <= largestSmallCluster else {
+                // Many nodes: at most a tenth of the picture's width each.
+                return min(usualLimit, area.columns / 10)
+            }
+
+            // Few nodes: a sixth of the picture's width, but no less than a fixed limit.
+            let limitInNarrowPicture = 9
+            let isNarrow = area.columns < 4 * usualLimit
+            return max(isNarrow ? limitInNarrowPicture : usualLimit, area.columns / 6)
+        }
+
+        private static func roundedUpToOdd(_ columns: Int) -> Int { columns | 1 }
+    }
 }

@@ -1,74 +1,104 @@
 import Engine
 
-/// The layout of a topology with a fixed outline, such as a grid, a ring or a tree.
+/// The layout of a topology that is always drawn in the same shape, its "outline": a grid, a line,
+/// a circle, a star or a tree.
 ///
-/// `Region` spreads nodes of a given size over the picture, whether or not they fit. The code here
-/// judges the result. If it is rejected, the caller tries the next smaller size.
+/// The caller tries node sizes from large to small, and takes the first that gives a layout. For
+/// each size, `Region` spreads the nodes over the picture, whether or not they fit. The code here
+/// then judges whether they leave enough room for their links, and for the messages on those.
+///
+/// The rules depend on the kind of node (see `NodeSize`):
+///
+/// ```
+///  n10        █████
+/// {0-3}       █n10█       █n10█ or n10       ●
+///             █████
+/// value set   tall        one row            dot
+/// ```
 extension ClusterLayout {
-    /// The free cells that are needed beside a node, and above and below it.
+    /// The free cells that a node needs to its left and right, and above and below it.
     typealias NodeGap = (columns: Int, rows: Int)
 
+    /// The least height of a picture in which nodes with value sets may keep a margin from the
+    /// edges. A lower picture gives those cells to the links (see `Region.hasMargins`).
+    private static let minRowsForMargins = 24
+    /// The widest node with a value set that may have short links in a small cluster.
+    private static let widestCrowdedNode = 9
+    /// The widest node with a value set that may be close to the next leaf of a star.
+    private static let widestCrowdedLeaf = 7
+
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
-    static func outlining(_ key: GraphPlacement.Key, size: NodeSize, in area: Rect)
+    static func withFixedOutline(_ topology: GraphPlacement.Key, size: NodeSize, in area: Rect)
         -> ClusterLayout?
     {
-        let overlay = key.overlay
-        let nodeCount = key.nodeCount
-        guard size == .dot || nodeCount * size.columns * size.rows < area.columns * area.rows,
-            var region = Region(nodeCount: nodeCount, size: size, area: area)
+        let overlay = topology.overlay
+        let outline = overlay.outline
+
+        // 1. Give up early if the nodes alone would fill the picture. Only dots may do that.
+        let nodeCells = topology.nodeCount * size.columns * size.rows
+        guard size == .dot || nodeCells < area.columns * area.rows,
+            var region = Region(nodeCount: topology.nodeCount, size: size, area: area)
         else { return nil }
-        region.hasMargins = !size.hasValueSet || area.rows >= 24
+
+        // 2. Spread the nodes. In the heap topology, links lead from the leaves back up the tree.
+        // They are written as labels below the leaves, such as `→n6`, which need rows of their own.
+        region.hasMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
+        var layout = ClusterLayout(size: size, positions: region.positions(of: outline))
+        layout.isInRows = outline != .circle && outline != .star
 
-        var layout = ClusterLayout(size: size, positions: region.positions(of: overlay.outline))
-        layout.isInRows = overlay.outline != .circle && overlay.outline != .star
+        // 3. Judge the result.
         let fits =
-            layout.areNodesApart(by: layout.gap(for: overlay.outline), in: area)
-            && layout.isLegible(as: overlay.outline, hasLabels: region.hasLabels, in: area)
+            layout.areNodesApart(by: layout.requiredGap(in: outline), in: area)
+            && layout.isLegible(as: outline, hasLabels: region.hasLabels, in: area)
 
-        // A ring becomes a rectangle if its ellipse has no room for links, or none for nodes of one
-        // row. For the sake of large nodes alone, it does not give up its round shape.
-        if overlay == .ring, size != .dot {
-            let needsRectangle = fits ? layout.hasTouchingNeighbors : size.rows == 1
-            if needsRectangle, let rectangle = ClusterLayout(rectangularRingIn: region) {
-                return rectangle
-            }
+        // 4. A crowded ring has a second chance, along the edges of a rectangle.
+        if overlay == .ring, layout.prefersRectangularRing(ellipseFits: fits),
+            let rectangle = ClusterLayout(rectangularRingIn: region)
+        {
+            return rectangle
         }
         return fits ? layout : nil
     }
 
-    /// Returns true if the layout meets the demands that are particular to its outline.
-    private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
-        switch outline {
-        case .tree(let arity):
-            if hasLabels { return isLegibleTree(arity: arity, in: area) }
-            return !size.hasValueSet || hasCenteredParents(arity: arity)
-        case .line:
-            return isLegibleLine
-        case .square:
-            // Batches need the cells more than names need their padding.
-            let hasPaddedNames = size.rows == 1 && size.columns == 5 && positions.count <= 100
-            guard hasPaddedNames else { return true }
-            return areNodesApart(by: (columns: Self.messageColumns, rows: 0), in: area)
-        case .circle, .star, .free:
-            return true
-        }
+    /// Returns true if this ring, which is laid out as an ellipse, would be better as a rectangle.
+    private func prefersRectangularRing(ellipseFits: Bool) -> Bool {
+        if size == .dot { return false }
+        // Neighbours that touch leave no cell for the link between them.
+        if ellipseFits { return hasTouchingNeighbors }
+
+        // Taller nodes that do not fit are rejected, because smaller nodes on an ellipse look more
+        // like a ring. Once the nodes are down to the height of one row, the rectangle is tried.
+        return size.rows == 1
     }
 
-    /// Returns the free cells that links need around a node.
-    private func gap(for outline: Overlay.Outline) -> NodeGap {
-        guard size.hasValueSet else {
-            return (columns: size == .dot ? 0 : 1, rows: size.rows > 1 ? 2 : 0)
+    // MARK: The gaps between nodes
+
+    /// Returns the free cells that each node needs around it for its links.
+    private func requiredGap(in outline: Overlay.Outline) -> NodeGap {
+        if size.hasValueSet { return requiredGapOfValueSets(in: outline) }
+        if size == .dot { return (columns: 0, rows: 0) }
+
+        // Names must not touch. Only tall nodes also need free rows above and below them.
+        let isTall = size.rows > 1
+        return (columns: 1, rows: isTall ? 2 : 0)
+    }
+
+    /// Returns the gap for nodes with value sets. As a rule, they are worth their size only if the
+    /// links stay long enough to watch messages move. The exceptions accept a narrow gap.
+    private func requiredGapOfValueSets(in outline: Overlay.Outline) -> NodeGap {
+        let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
+        let narrowGap: NodeGap = (columns: 1, rows: 1)
+
+        // A small cluster shows its value sets even at the price of short links. Only wide nodes
+        // are held to the rule.
+        if positions.count <= Self.largestSmallCluster {
+            return size.columns <= Self.widestCrowdedNode ? narrowGap : roomForMessages
         }
 
-        let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
-        // In a small cluster, value sets matter more than long links.
-        if positions.count <= Self.largestSmallCluster {
-            return size.columns > 9 ? roomForMessages : (columns: 1, rows: size.rows - 1)
-        }
         // No link runs between the nodes of a tree's layer, or between the leaves of a star.
-        if case .tree = outline { return (columns: 1, rows: 2) }
-        if outline == .star, size.columns <= 7 { return (columns: 1, rows: 1) }
+        if case .tree = outline { return (columns: narrowGap.columns, rows: roomForMessages.rows) }
+        if outline == .star, size.columns <= Self.widestCrowdedLeaf { return narrowGap }
         return roomForMessages
     }
 
@@ -82,6 +112,7 @@ extension ClusterLayout {
                 cells.endRow <= area.rows
             else { return false }
 
+            // No earlier node may have a cell in this node, or in the gap around it.
             let around = cells.inset(columns: -gap.columns, rows: -gap.rows)
             for row in around.rowRange {
                 for column in around.columnRange where isTaken[column, row] { return false }
@@ -91,4 +122,33 @@ extension ClusterLayout {
         return true
     }
 
+    // MARK: The demands of particular outlines
+
+    /// Returns true if the layout meets the further demands of its outline, besides the gaps.
+    private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
+        switch outline {
+        case .tree(let arity):
+            if hasLabels { return isLegibleTree(arity: arity, in: area) }
+            // Value sets are not worth a tree that had to be squeezed out of shape.
+            if size.hasValueSet { return hasCenteredParents(arity: arity) }
+            return true
+        case .line:
+            return isLegibleLine
+        case .square:
+            // A grid may pad its names only if its links still have room for a moving message.
+            // Otherwise the next size, without the padding, gives those cells to the links.
+            guard hasPaddedShortNames else { return true }
+            return areNodesApart(by: (columns: Self.messageColumns, rows: 0), in: area)
+        case .circle, .star, .free:
+            return true
+        }
+    }
+
+    /// True if the nodes have the size of `█n10█`: one row, with a name and a cell on either side.
+    private var hasPaddedShortNames: Bool {
+        let hasThatSize = size.rows == 1 && size.columns == 5
+        // From `n100` on, five columns are the size without padding.
+        let hasShortNames = positions.count <= 100
+        return hasThatSize && hasShortNames
+    }
 }

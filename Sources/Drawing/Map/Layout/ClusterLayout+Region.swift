@@ -3,7 +3,7 @@ import Platform
 
 extension ClusterLayout {
     /// The geometry of the fixed outlines: it spreads nodes of one size over a picture as a grid, a
-    /// line, a tree, a star or a circle. It does not check that they fit; `outlining` does.
+    /// line, a tree, a star or a circle. `withFixedOutline` then checks whether they fit.
     ///
     /// `columns` and `rows` count the cells in which a node's top left corner may be, so that the
     /// node stays inside the picture. The shapes are computed as such corners, and
@@ -13,9 +13,10 @@ extension ClusterLayout {
         let size: NodeSize
         var columns: Int
         let rows: Int
-        /// False to spread even a few rows of nodes from edge to edge.
+        /// True if up to three rows or columns of nodes keep a distance from the picture's edges;
+        /// false to spread them from edge to edge.
         var hasMargins = true
-        /// True to leave rows for labels below the leaves of a tree.
+        /// True to leave rows below the leaves of a tree, for labels that stand for links: `→n6`.
         var hasLabels = false
 
         /// Nil if the area has no room for a single node.
@@ -62,10 +63,16 @@ extension ClusterLayout {
         /// Returns rows of `length` nodes, left to right; with `turning`, every second row goes
         /// right to left.
         func inRows(of length: Int, turning: Bool = false) -> [Point] {
-            let across = Self.evenly(length, over: columns, hasMargins: hasMargins || length < 3)
+            // One or two nodes in a row always keep their margins.
+            let hasSideMargins = hasMargins || length <= 2
+            let across = Self.evenly(length, over: columns, hasMargins: hasSideMargins)
+
+            // A turning line needs cells between its rows for the turns. It gives up the margins
+            // above and below unless there are three cells for each row of nodes.
             let rowCount = (nodeCount + length - 1) / length
-            let down = Self.evenly(
-                rowCount, over: rows, hasMargins: hasMargins && (!turning || rows >= 3 * rowCount))
+            let isTightLine = turning && rows < 3 * rowCount
+            let down = Self.evenly(rowCount, over: rows, hasMargins: hasMargins && !isTightLine)
+
             return (0..<nodeCount).map { index in
                 let (row, position) = index.quotientAndRemainder(dividingBy: length)
                 let isTurned = turning && row % 2 == 1
@@ -74,13 +81,26 @@ extension ClusterLayout {
             }
         }
 
-        /// Returns `count` positions in `length` cells, evenly spaced if there are enough cells. Up
-        /// to three positions keep a margin; more extend to the ends.
+        /// The largest number of positions that keep a margin; more extend to the ends.
+        private static let maxCountWithMargins = 3
+
+        /// Returns `count` evenly spaced positions in `0..<length`.
+        ///
+        /// ```
+        /// ···●····●···   2 in 12 cells, with margins
+        /// ·●··●··●··●·   4 in 12 cells: steps are whole and equal, and the rest is at the ends
+        /// ```
         static func evenly(_ count: Int, over length: Int, hasMargins: Bool = true) -> [Int] {
+            // With too few cells, some positions share a cell.
             guard length >= count else { return (0..<count).map { $0 * length / count } }
-            let margin = count <= 3 && hasMargins ? length / (2 * max(1, count)) : 0
+
+            // A margin is half of the cells that each position has to itself.
+            let keepsMargins = hasMargins && count <= maxCountWithMargins
+            let margin = keepsMargins ? length / (2 * max(1, count)) : 0
             let step = max(0, length - 1 - 2 * margin) / max(1, count - 1)
-            let start = (length - 1 - step * (count - 1)) / 2
+
+            let span = step * (count - 1)
+            let start = (length - 1 - span) / 2
             return (0..<count).map { start + $0 * step }
         }
     }

@@ -9,21 +9,28 @@
 /// n5───n4───n3
 /// ```
 extension ClusterLayout {
-    /// True if no cell lies between some node and the next.
+    /// True if some node of a ring is so close to the next that no cell is left for their link.
     var hasTouchingNeighbors: Bool {
         positions.indices.contains { node in
             let next = area(of: (node + 1) % positions.count)
-            return LinkRoute(from: area(of: node), to: next, bulge: 0, hasDots: true) == nil
+            // A route is nil if it would have no cells.
+            let straightLine = LinkRoute(from: area(of: node), to: next, bulge: 0, hasDots: true)
+            return straightLine == nil
         }
     }
 
     /// Creates a ring whose links are horizontal or vertical, clockwise from the middle of the top
-    /// row; nil if some link would have no room.
+    /// row; nil if some link would have no room. `region.columns` and `region.rows` count the cells
+    /// at which a node's top left corner may be.
     init?(rectangularRingIn region: Region) {
         let count = region.nodeCount
         let size = region.size
-        // If the count is odd, the top row gets the extra node.
+
+        // The nodes that are not on the sides are divided between the top and the bottom row, which
+        // include the corners. If their number is odd, the top row gets the extra node.
         func topCount(_ sideCount: Int) -> Int { (count + 1) / 2 - sideCount }
+        func bottomCount(_ sideCount: Int) -> Int { count / 2 - sideCount }
+
         /// Returns the length of the shortest link in columns; a cell is twice as high as wide.
         func shortestLink(_ sideCount: Int) -> Int {
             let across = (region.columns - 1) / (topCount(sideCount) - 1) - size.columns
@@ -31,18 +38,23 @@ extension ClusterLayout {
             return min(across, 2 * down)
         }
 
-        // Choose the proportions that make the shortest link as long as possible.
+        // Choose the proportions that make the shortest link as long as possible. The bottom row
+        // must keep its two corners.
         let sideCounts = 0..<max(0, count / 2 - 1)
-        guard let sideCount = sideCounts.max(by: { shortestLink($0) < shortestLink($1) }),
-            shortestLink(sideCount) >= min(2, size.columns - 1)
-        else { return nil }
+        guard let sideCount = sideCounts.max(by: { shortestLink($0) < shortestLink($1) }) else {
+            return nil
+        }
+        // A link needs two columns, or one between nodes that are themselves only two columns wide.
+        let minLinkColumns = min(2, size.columns - 1)
+        guard shortestLink(sideCount) >= minLinkColumns else { return nil }
 
+        /// Returns the top left cells of `length` nodes that span a row from edge to edge.
         func edge(of length: Int, inRow row: Int) -> [Point] {
             (0..<length).map { Point(column: $0 * (region.columns - 1) / (length - 1), row: row) }
         }
         let rows = Region.evenly(sideCount + 2, over: region.rows, hasMargins: false)
         let top = edge(of: topCount(sideCount), inRow: rows[0])
-        let bottom = edge(of: count / 2 - sideCount, inRow: rows[sideCount + 1])
+        let bottom = edge(of: bottomCount(sideCount), inRow: rows[sideCount + 1])
         let sideRows = rows[1..<sideCount + 1]
 
         // Clockwise: the right half of the top, the right side, the bottom, the left side, and the

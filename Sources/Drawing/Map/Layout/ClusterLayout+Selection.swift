@@ -4,9 +4,11 @@ package import Engine
 extension ClusterLayout {
     /// Returns the nearest node whose cells are at most `reach` from `point`; nil if there is none.
     package func node(near point: Point, reach: (columns: Int, rows: Int)) -> NodeID? {
-        // In a tree that is drawn as bands (`TreeLevels`), a node can have many cells besides its
-        // position.
-        if let owner = levels?.nodes(in: point).last?.first { return NodeID(owner) }
+        // In a large tree that is drawn as one band per level, the bands know the nodes in a cell.
+        // If several nodes share the cell, take the first node of the deepest level.
+        if let deepestNodes = levels?.nodes(in: point).last, let node = deepestNodes.first {
+            return NodeID(node)
+        }
 
         let distances = positions.indices.map { node in
             let nearest = area(of: node).nearest(to: point)
@@ -15,13 +17,15 @@ extension ClusterLayout {
             return (node: node, columns: columns, rows: rows)
         }
         let near = distances.filter { $0.columns <= reach.columns && $0.rows <= reach.rows }
+        // Fewer rows away wins, and among those, fewer columns.
         return near.min { ($0.rows, $0.columns) < ($1.rows, $1.columns) }.map { NodeID($0.node) }
     }
 
     /// Returns the nearest node in a direction; `node` itself if there is none.
     ///
     /// If the nodes are in rows, the nearest row comes first. Otherwise, nodes within 45° of the
-    /// direction come first. The moves then form a Yao graph, in which every node can be reached.
+    /// direction come first. The possible moves then form what geometry calls a Yao graph, in which
+    /// every node can be reached from every other.
     package func neighbor(of node: NodeID, toward direction: Direction) -> NodeID {
         let from = positions[node.index]
         var nearest = node
@@ -31,6 +35,7 @@ extension ClusterLayout {
             // Distances are in columns; a cell is twice as high as wide.
             let right = point.column - from.column
             let down = 2 * (point.row - from.row)
+            // The distance in the wanted direction, and the distance to the side of it.
             let (along, across) =
                 switch direction {
                 case .up: (-down, abs(right))
@@ -40,8 +45,13 @@ extension ClusterLayout {
                 }
             guard along > 0 else { continue }
 
-            let conePenalty = across <= along ? 0 : 1
-            let rank = isInRows ? (abs(down), abs(right)) : (conePenalty, along + across)
+            let rank: (Int, Int)
+            if isInRows {
+                rank = (abs(down), abs(right))
+            } else {
+                let isWithin45Degrees = across <= along
+                rank = (isWithin45Degrees ? 0 : 1, along + across)
+            }
             if rank < bestRank {
                 nearest = NodeID(index)
                 bestRank = rank

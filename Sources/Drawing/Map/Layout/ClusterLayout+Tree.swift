@@ -6,6 +6,9 @@
 ///   n1    n2
 ///   →0    →0       A "label" below a leaf stands for a link that has no line (`LinkLabel`).
 /// ```
+///
+/// Only the `heap` topology has labels, for the links from its leaves back up. A `Region`'s
+/// `columns` and `rows` count the cells at which a node's top left corner may be.
 extension ClusterLayout.Region {
     /// Returns the top left cells of the nodes of a tree with `arity` children per node.
     func tree(arity: Int) -> [Point] {
@@ -21,45 +24,51 @@ extension ClusterLayout.Region {
     /// crowded.
     private func rowsOfTree(_ count: Int) -> [Int] {
         let (step, spare) = (rows - 1).quotientAndRemainder(dividingBy: max(1, count - 1))
-        guard count > 3, step > 0 else {
+        // `evenly` gives up to three layers a margin, and copes with fewer rows than layers.
+        let hasFewLayers = count <= 3
+        if hasFewLayers || step <= 0 {
             return Self.evenly(count, over: rows, hasMargins: hasMargins)
         }
 
-        // Each layer below this one is an extra row away from the layer above it.
-        let lastEvenLayer = count - 1 - spare
-        return (0..<count).map { layer in layer * step + max(0, layer - lastEvenLayer) }
+        // Layers are `step` rows apart, and each of the last `spare` layers one row more. Five
+        // layers in 11 rows are at 0, 2, 4, 7 and 10.
+        let lastRegularLayer = count - 1 - spare
+        return (0..<count).map { layer in layer * step + max(0, layer - lastRegularLayer) }
     }
 
     /// Entry i is the row of layer i in a tree whose leaves have labels.
     ///
-    /// Free rows go first to the forks, then to the labels of the last layer, then to those of the
-    /// layer above, below which the last forks pass. The root comes last, because its links can
-    /// leave at its sides.
+    /// The layers start without any rows between them. The spare rows are then handed out in the
+    /// order of the steps below, so that a low picture gets what matters most.
     private func rowsAboveLabels(_ layers: [Range<Int>], arity: Int) -> [Int] {
         // Entry i is the number of free rows between layers i and i + 1.
         var gaps = [Int](repeating: 0, count: layers.count - 1)
         var spare = max(0, rows - 1 - gaps.count * size.rows)
         /// Widens a gap to `wanted` rows if the spare rows suffice; otherwise does nothing.
         func widen(_ index: Int, to wanted: Int) {
-            guard gaps.indices.contains(index), (0...spare).contains(wanted - gaps[index]) else {
-                return
-            }
-            spare -= wanted - gaps[index]
+            guard gaps.indices.contains(index) else { return }
+            let extra = wanted - gaps[index]
+            guard extra >= 0, extra <= spare else { return }
+            spare -= extra
             gaps[index] = wanted
         }
 
-        // 1. The forks, from the bottom up. In a deep tree, that of the root waits for step 4.
+        // 1. The forks, from the bottom up. In a deep tree, the root's fork waits for step 4: the
+        // root's links can leave at its sides, and so can do without a free row.
         let forkRows = size.rows > 1 ? 2 : 1
-        for index in gaps.indices.dropFirst(layers.count > 3 ? 1 : 0).reversed() {
+        let isDeep = layers.count > 3
+        for index in gaps.indices.dropFirst(isDeep ? 1 : 0).reversed() {
             widen(index, to: forkRows)
         }
 
-        // 2. The labels below the last layer.
+        // 2. The labels below the last layer. These rows simply stay free at the bottom.
         if spare >= LinkLabel.rows { spare -= LinkLabel.rows }
 
-        // 3. The labels of the layer above, which has leaves unless the last layer is full.
+        // 3. The labels of the layer above, which has leaves unless the last layer is full. They
+        // share the last gap with a row for the forks.
         let lastGap = gaps.count - 1
-        let isLastLayerFull = arity * layers[layers.count - 1].lowerBound + 1 == nodeCount
+        let startOfNextLayer = arity * layers[layers.count - 1].lowerBound + 1
+        let isLastLayerFull = nodeCount == startOfNextLayer
         let labelRows = isLastLayerFull ? 0 : LinkLabel.rows
         widen(lastGap, to: labelRows + 1)
 
@@ -92,13 +101,16 @@ extension ClusterLayout.Region {
         return layers
     }
 
+    /// The least distance between the columns of two nodes of a layer: a node and a blank cell.
+    private var separation: Int { size.columns + 1 }
+
     /// Entry i is the column of node i.
     private func columnsOfTree(_ layers: [Range<Int>], arity: Int) -> [Int] {
         let tree = TidyTree(nodeCount: nodeCount, arity: arity)
-        let separation = size.columns + 1
         let widestCount = layers.map(\.count).max() ?? 1
 
-        // Squeeze the tree only if its tidy form is too wide, and if its widest layer can fit.
+        // The tidy form is scaled to the picture's width. If that would make nodes touch, squeeze
+        // the tree instead, provided that its widest layer fits at all.
         let fitsTidily = Double(columns - 1) >= tree.width * Double(separation)
         if fitsTidily || widestCount == 1 { return tree.columns(over: columns) }
         let fitsSqueezed = columns - 1 >= (widestCount - 1) * separation
@@ -108,7 +120,7 @@ extension ClusterLayout.Region {
     /// Packs the widest layer from the left, and moves nodes of the others inwards where they
     /// would leave the picture; parents stay above their children as far as possible.
     private func squeezed(_ tree: TidyTree, _ layers: [Range<Int>], arity: Int) -> [Int] {
-        let separation = size.columns + 1
+        // Scale the tidy positions so that the widest layer starts at column 0 and fits.
         let widest = layers.max { $0.count < $1.count } ?? 0..<1
         let first = tree.positions[widest.lowerBound]
         let span = tree.positions[widest.upperBound - 1] - first
@@ -143,10 +155,12 @@ extension ClusterLayout.Region {
 extension ClusterLayout {
     /// Returns true if each parent of a tree in heap order is above the middle of its children.
     func hasCenteredParents(arity: Int) -> Bool {
-        stride(from: 1, to: positions.count, by: arity).allSatisfy { first in
-            let last = min(first + arity, positions.count) - 1
-            let middle = (positions[first].column + positions[last].column) / 2
-            return abs(positions[(first - 1) / arity].column - middle) <= 1
+        stride(from: 1, to: positions.count, by: arity).allSatisfy { firstChild in
+            let lastChild = min(firstChild + arity, positions.count) - 1
+            let parent = (firstChild - 1) / arity
+            let middle = (positions[firstChild].column + positions[lastChild].column) / 2
+            // Allow one column for rounding.
+            return abs(positions[parent].column - middle) <= 1
         }
     }
 
@@ -155,7 +169,9 @@ extension ClusterLayout {
     func isLegibleTree(arity: Int, in bounds: Rect) -> Bool {
         let last = positions.count - 1
         let firstLeaf = (last + arity - 1) / arity
-        // The right end of the previous fork, in the row of its parent.
+
+        // Two forks of one layer must not share a column. This is the right end of the previous
+        // fork, in the row of its parent; at first, a point outside the picture.
         var previousEnd = Point(column: -1, row: -1)
         for parent in 0..<firstLeaf {
             let children = arity * parent + 1...min(last, arity * parent + arity)
@@ -176,10 +192,12 @@ extension ClusterLayout {
         }
         guard size.rows > 1 else { return true }
 
-        // Leaves are in the last layer, and perhaps in the layer above it.
-        let lowest = area(of: last)
-        let highest = area(of: firstLeaf)
-        return lowest.endRow + LinkLabel.rows <= bounds.rows
-            && (highest.row == lowest.row || highest.endRow + LinkLabel.rows < lowest.row)
+        // The labels of the last layer must fit above the bottom of the picture. If the layer above
+        // it has leaves too, their labels must fit between the two layers, with a row to spare.
+        let lowestLeaf = area(of: last)
+        let highestLeaf = area(of: firstLeaf)
+        guard lowestLeaf.endRow + LinkLabel.rows <= bounds.rows else { return false }
+        let areLeavesInOneLayer = highestLeaf.row == lowestLeaf.row
+        return areLeavesInOneLayer || highestLeaf.endRow + LinkLabel.rows < lowestLeaf.row
     }
 }

@@ -7,30 +7,31 @@ import Text
 /// A layout is the first of these that applies and fits:
 ///
 /// 1. Groups in frames, if the run has a latency map (`GroupLayout`).
-/// 2. The topology's own shape, with the largest nodes that fit. Its "outline" is either fixed, as
-///    for a grid or a tree (`outlining`), or free, and then computed from the links (`fitting`).
+/// 2. The topology's own shape, with the largest nodes that fit. This "outline" is either fixed,
+///    as for a grid or a tree, or free, and then computed from the links.
 /// 3. A "territory", in which each node is a patch of cells, and no links are drawn.
 ///
 /// In the code, a topology is an `Overlay`: a `base` and the user's edits, such as added nodes.
 package struct ClusterLayout: Hashable, Sendable {
-    /// The size of all nodes, unless they have `widths`.
+    /// The size of the nodes. If there are `widths`, they replace its number of columns.
     let size: NodeSize
     /// Entry i is the middle cell of node i; the top left cell of the picture is (0, 0).
     package internal(set) var positions: [Point]
-    /// The width and the text of each node; empty if nodes have one size, and show their names.
+    /// The width and the text of each node in a free outline; empty if all nodes have one size, and
+    /// show their names.
     var widths: [Int] = []
     var labels: [String] = []
     /// True if the nodes are arranged in rows, which decides how the arrow keys move among them.
     var isInRows = true
-    /// True if the cluster is drawn as a territory, in which each node has an area. Then
-    /// `positions` are the middles of these areas. A territory has no links. It is the last resort,
-    /// for example if the nodes do not fit or a graph is too large to lay out.
+    /// True if the nodes are patches of cells without names, whose middles are the `positions`.
+    /// That is the last resort, for example if the nodes do not fit or a graph is too large.
     package let isTerritory: Bool
-    /// The cells of the services below the nodes; empty if there is no room for them.
+    /// The boxes, below the nodes, of the services that real nodes call, such as a key-value store;
+    /// empty if there are none, or if there is no room for them.
     private(set) var services: [Rect] = []
     /// The latency map's groups of nodes; nil if there is no map, or no room for the groups.
     private(set) var groups: GroupLayout?
-    /// The levels of a territory that is a tree; nil if it is a `TileGrid`.
+    /// The bands of a territory that is drawn as the levels of a tree; nil for any other layout.
     private(set) var levels: TreeLevels?
     /// The rows of the `HopBar` below the nodes; nil if there is none.
     private(set) var hopBar: Rect?
@@ -50,7 +51,8 @@ package struct ClusterLayout: Hashable, Sendable {
         content: NodeContent = NodeContent()
     ) {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
-        // The nodes of a real cluster need not match its topology.
+        // A topology may be made for a fixed number of nodes, while a real cluster has another
+        // number. Those nodes are drawn as a ring.
         let matchesTopology = (overlay.fixedNodeCount ?? nodeCount) == nodeCount
         let overlay = matchesTopology ? overlay : .ring
 
@@ -63,38 +65,25 @@ package struct ClusterLayout: Hashable, Sendable {
     private static func largestFitting(
         _ overlay: Overlay, nodeCount: Int, content: NodeContent, in area: Rect
     ) -> ClusterLayout? {
-        let key = GraphPlacement.Key(
+        let base = GraphPlacement.Key(
             overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
-        let sizes = content.sizes(nodeCount: key.nodeCount, in: area)
+        let sizes = content.sizes(nodeCount: base.nodeCount, in: area)
+        var applier = EditApplier(overlay: overlay, area: area)
 
-        // The first layout of the base that fitted, which is the one that the user saw before the
-        // edits. If an added node has no room in it, the others shrink where they are before they
-        // move.
-        var unedited: ClusterLayout?
-        func edited(_ base: ClusterLayout?, form: NodeForm?) -> ClusterLayout? {
-            guard let base else { return nil }
-            let shrunkInPlace = unedited.flatMap(base.moved(into:))
-            unedited = unedited ?? base
-            return shrunkInPlace?.applyingEdits(of: overlay, form: form, in: area)
-                ?? base.applyingEdits(of: overlay, form: form, in: area)
-        }
-
-        if key.overlay.outline == .free {
-            for form in NodeForm.all(sizes: sizes, graph: key) {
-                if let layout = edited(fitting(key, as: form, in: area), form: form) {
-                    return layout
-                }
+        if base.overlay.outline == .free {
+            for form in NodeForm.all(sizes: sizes, graph: base) {
+                guard let unedited = withFreeOutline(base, as: form, in: area) else { continue }
+                if let layout = applier.tryEdits(on: unedited, form: form) { return layout }
             }
             return nil
         }
 
         // A grid without room for names becomes a territory, and never a grid of dots.
-        let isGrid = key.overlay.outline == .square
-        if isGrid, key.nodeCount > largestNamedGrid { return nil }
+        let isGrid = base.overlay.outline == .square
+        if isGrid, base.nodeCount > largestNamedGrid { return nil }
         for size in isGrid ? sizes : sizes + [.dot] {
-            if let layout = edited(outlining(key, size: size, in: area), form: nil) {
-                return layout
-            }
+            guard let unedited = withFixedOutline(base, size: size, in: area) else { continue }
+            if let layout = applier.tryEdits(on: unedited, form: nil) { return layout }
         }
         return nil
     }
@@ -108,7 +97,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package init(_ snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options = Options())
     {
         let nodeCount = snapshot.neighbors.count
-        // The stand-in for a slow layout stays out of the cache, where it would hide the result.
+        // While another thread lays out a large graph, a territory stands in for it. The stand-in
+        // must not be cached, or later frames would find it in place of the real layout.
         guard !Self.isPending(snapshot.drawnOverlay, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
@@ -125,7 +115,7 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// Computes a layout that the cache lacks.
     private init(arranging snapshot: ClusterSnapshot, columns: Int, rows: Int, options: Options) {
-        // Either the services or the hop bar may take rows at the bottom. The nodes get the rest.
+        // 1. The services or the hop bar may take rows at the bottom. The nodes get the rest.
         let serviceCount = snapshot.services.count
         let service = Self.serviceSize
         let hasServices =
@@ -138,28 +128,36 @@ package struct ClusterLayout: Hashable, Sendable {
         if hasServices { nodeRows -= service.rows + 1 }
         if hasHopBar { nodeRows -= HopBar.rows }
 
+        // 2. Place the nodes.
         if let groups = GroupLayout(snapshot, in: Rect(columns: columns, rows: nodeRows)) {
+            let lacksRoomForNames = groups.nodeSize == nil
             self.init(
                 size: groups.nodeSize ?? .dot, positions: groups.nodeAreas.map(\.middle),
-                isTerritory: groups.nodeSize == nil)
+                isTerritory: lacksRoomForNames)
             self.groups = groups
         } else {
             let nodeCount = snapshot.neighbors.count
             self.init(
                 overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns,
                 rows: nodeRows, content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
+
+            // The territory of a tree is drawn level by level. Beside other clusters ("rivals") it
+            // stays a grid of equal patches, so that the eye can compare the areas.
             if isTerritory, !options.hasRivals, let arity = snapshot.treeArity {
                 let area = Rect(columns: columns, rows: nodeRows)
                 levels = TreeLevels(nodeCount: nodeCount, arity: arity, in: area)
                 if let levels { positions = (0..<nodeCount).map(levels.middle) }
             }
-            if let center = snapshot.protocolState.center, !isTerritory {
-                // A star has its first position in the middle. The other nodes stay in order.
+
+            // A protocol with a hub is drawn as a star, whose layout has node 0 in the middle. Give
+            // that position to the hub, and keep the other positions in order.
+            if let hub = snapshot.protocolState.center, !isTerritory {
                 let middle = positions.removeFirst()
-                positions.insert(middle, at: center.index)
+                positions.insert(middle, at: hub.index)
             }
         }
 
+        // 3. Place what is below the nodes.
         if hasHopBar { hopBar = Rect(columns: columns, rows: rows).lowest(HopBar.rows) }
         guard hasServices else { return }
         services = Region.evenly(serviceCount, over: columns - service.columns + 1).map {
@@ -169,22 +167,29 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// The size of a service, whose name has at most seven characters.
     private static let serviceSize = NodeSize(columns: 11, rows: 3)
+    /// The least heights of a picture that gives rows to the services, or to the hop bar.
     private static let minRowsWithServices = 9
     private static let minRowsWithHopBar = 11
 
-    /// The largest grid that is drawn with names. Larger grids are drawn as a `TileGrid`.
-    private static let largestNamedGrid = 225
+    /// The largest grid that is drawn with names. Larger grids are territories.
+    private static let largestNamedGrid = 15 * 15
 
-    /// The largest cluster whose nodes show value sets even if that leaves little room for links.
+    /// The largest cluster whose nodes show their value sets, such as `{0-4}`, even if that leaves
+    /// little room for links.
     static let largestSmallCluster = 9
-    /// The length of a link on which a message with its tail can be seen to move.
+    /// The least length of a link on which a message, an arrowhead with a tail, is seen to move.
     static let messageColumns = 5
 
     /// True if a node has a row for its values below its name.
     var hasRoomForValueSets: Bool { size.rows > 1 }
 
     /// True if the nodes are so small that they show their numbers without the `n`.
-    var showsNumbers: Bool { size.columns == 2 && labels.isEmpty && !isGrouped }
+    var showsNumbers: Bool {
+        size.columns == NodeSize.number.columns && labels.isEmpty && !isGrouped
+    }
+
+    /// True for a territory that fills the picture, rather than the frames of groups.
+    var isUngroupedTerritory: Bool { isTerritory && !isGrouped }
 
     /// Returns the cells of `node`.
     package func area(of node: Int) -> Rect {
@@ -195,8 +200,8 @@ package struct ClusterLayout: Hashable, Sendable {
             row: positions[node].row - size.rows / 2, columns: columns, rows: size.rows)
     }
 
-    /// True if the nodes are in groups, and are so tall that each tile leaves a margin inside its
-    /// area: the top row, and a column on either side.
+    /// True if the nodes are in groups, and are so tall that each is drawn smaller than its
+    /// `area(of:)`: the top row and a column on either side stay free.
     var hasTileMargins: Bool { isGrouped && size.rows > 2 }
 
     // MARK: Animation
@@ -204,8 +209,8 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Creates the layout at which the animation `transition` starts.
     package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
         let bounds = Rect(columns: columns, rows: rows)
-        self = Self.origins.value(
-            for: Origin(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
+        self = Self.animationStarts.value(
+            for: AnimationStart(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
         ) {
             ClusterLayout(
                 overlay: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
@@ -213,22 +218,25 @@ package struct ClusterLayout: Hashable, Sendable {
     }
 
     /// Everything that the layout at the start of an animation depends on.
-    private struct Origin: Equatable {
+    private struct AnimationStart: Equatable {
         let overlay: Overlay
         let nodeCount: Int
         let bounds: Rect
     }
 
-    private static let origins = Cache<Origin, ClusterLayout>()
+    private static let animationStarts = Cache<AnimationStart, ClusterLayout>()
 
-    /// Returns the layout partway through the animation `transition`, with smoothstep easing.
+    /// Returns the layout partway through the animation `transition`.
     func interpolated(_ transition: LayoutTransition, columns: Int, rows: Int) -> ClusterLayout {
         let previous = ClusterLayout(
             before: transition, nodeCount: positions.count, columns: columns, rows: rows)
+        // The "smoothstep" curve makes the nodes start and stop gently.
         let share = transition.share * transition.share * (3 - 2 * transition.share)
         func between(_ start: Int, _ end: Int) -> Int {
             start + Int((Double(end - start) * share).rounded())
         }
+
+        // Only the positions move. The nodes have their final size and text from the start.
         var layout = ClusterLayout(
             size: size,
             positions: zip(previous.positions, positions).map { start, end in

@@ -15,9 +15,10 @@ struct GraphPlacement: Sendable {
 
     let key: Key
     let graph: LayoutGraph
-    /// The graph's own positions, or else those of a layout.
+    /// Entry i is the position of node i: from the graph's file if it gives one, or else computed.
     let points: [LayoutPoint]
-    /// The text in each node: its name, after the graph's label for it if that is different.
+    /// The text in each node: its name. If the graph gives the node a different label, that comes
+    /// first, as in `AMES 14`.
     let labels: [String]
 
     static let cache = Cache<Key, GraphPlacement>()
@@ -32,9 +33,10 @@ struct GraphPlacement: Sendable {
         self.key = key
         graph = LayoutGraph(source)
 
-        // Scale the given positions to at most 1, because a file may have any unit, even one whose
-        // squares overflow. Starting above zero avoids a division by zero.
-        let largest: Double = source.positions.reduce(1e-100) {
+        // A file's coordinates may be so large that squaring them for a distance would overflow, so
+        // scale them to at most 1. The tiny minimum avoids a division by zero if all are 0.
+        let tinyMinimum = 1e-100
+        let largest: Double = source.positions.reduce(tinyMinimum) {
             max($0, abs($1?.x ?? 0), abs($1?.y ?? 0))
         }
         let given = source.positions.map { position in

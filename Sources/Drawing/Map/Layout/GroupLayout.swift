@@ -25,7 +25,8 @@ struct GroupLayout: Hashable {
         let nodes: NodeSet
         /// The border around the nodes.
         var frame = Rect(columns: 0, rows: 0)
-        /// The group's row, and its index within that row.
+        /// The place among the frames, counted in frames rather than cells: the first frame of the
+        /// second row is at column 0 and row 1.
         var position = Point(column: 0, row: 0)
     }
 
@@ -42,8 +43,13 @@ struct GroupLayout: Hashable {
 
     /// The largest number of groups with links between them. More links would be indistinguishable.
     private static let maxLinkedGroups = 9
-    /// The largest number of groups with wide gaps between them.
-    private static let maxDistantGroups = 6
+    /// The largest number of groups that count as few. Few groups get wide gaps between their
+    /// frames, and keep their links even if their nodes then have no room for names.
+    private static let maxFewGroups = 6
+    /// The largest number of linked groups that are best arranged in two rows.
+    private static let maxGroupsInTwoRows = 8
+    /// The most rows between two rows of linked frames.
+    private static let maxRowGap = 4
     /// The smallest frame, which has room for a short name and one row of nodes.
     private static let smallestFrame = (columns: 8, rows: 3)
 
@@ -59,21 +65,23 @@ struct GroupLayout: Hashable {
         }
         guard groups.count > 1 else { return nil }
 
-        // 1. Place the frames. Links need gaps that are wide enough for their labels.
-        let pairs = GroupLink.all(between: groups, in: map)
+        // 1. Place the frames. Links need gaps that are wide enough for their labels, such as
+        // `80 ms`, and for a cell of the line on either side.
+        let candidateLinks = GroupLink.all(between: groups, in: map)
         let nameColumns = NodeID(nodeCount - 1).description.columns
         func arrange(isLinked: Bool) -> [Group]? {
-            let gap = isLinked ? (pairs.map(\.label.columns).max() ?? 0) + 2 : 1
+            let gap = isLinked ? (candidateLinks.map(\.label.columns).max() ?? 0) + 2 : 1
             return Self.placed(groups, in: picture, gap: gap, isLinked: isLinked)
         }
         func hasRoomForNames(_ arrangement: [Group]?) -> Bool {
             guard let arrangement else { return false }
             return Self.nodeSize(in: arrangement, nameColumns: nameColumns) != nil
         }
+
         var isLinked = groups.count <= Self.maxLinkedGroups
         var arrangement = arrange(isLinked: isLinked)
-        // With many groups, node names take priority over links.
-        if isLinked && groups.count > Self.maxDistantGroups && !hasRoomForNames(arrangement) {
+        // With many groups, give up the links if their gaps leave the nodes no room for names.
+        if isLinked && groups.count > Self.maxFewGroups && !hasRoomForNames(arrangement) {
             isLinked = false
             arrangement = arrange(isLinked: false)
         }
@@ -82,15 +90,17 @@ struct GroupLayout: Hashable {
 
         // 2. Place the nodes within their frames.
         let size = Self.nodeSize(in: placed, nameColumns: nameColumns)
+        // The loop overwrites these placeholders.
         var groupOfNode = [Int](repeating: 0, count: nodeCount)
         var areas = [Rect](repeating: picture, count: nodeCount)
         for (index, group) in placed.enumerated() {
             let count = group.nodes.count
+            // Names keep a blank column from the frame; patches without names reach up to it.
             let cells =
                 if let size {
                     Self.areas(of: count, size, in: PaneFrame.inside(of: group.frame))
                 } else {
-                    Self.shares(of: count, in: group.frame.inner)
+                    Self.patches(of: count, in: group.frame.inner)
                 }
             for (node, area) in zip(group.nodes, cells) {
                 groupOfNode[node.index] = index
@@ -102,7 +112,9 @@ struct GroupLayout: Hashable {
         nodeSize = size
 
         // 3. Route the links between the frames.
-        if isLinked { links = GroupLink.routed(pairs, between: placed, of: snapshot, in: picture) }
+        if isLinked {
+            links = GroupLink.routed(candidateLinks, between: placed, of: snapshot, in: picture)
+        }
     }
 
     /// The number of pairs of groups without a line.
@@ -115,15 +127,21 @@ struct GroupLayout: Hashable {
     private static func placed(
         _ groups: [Group], in picture: Rect, gap: Int, isLinked: Bool
     ) -> [Group]? {
-        let hasWideGaps = isLinked && groups.count <= maxDistantGroups
-        let columnGap = hasWideGaps ? max(gap, min(picture.columns / 6, 2 * gap)) : gap
-        let rowGap = isLinked ? max(1, min(picture.rows / 8, 4)) : 0
+        // Between few groups, the gap grows to a sixth of the picture's width, but stays between
+        // the least gap and twice that.
+        let hasWideGaps = isLinked && groups.count <= maxFewGroups
+        let wideGap = max(gap, min(2 * gap, picture.columns / 6))
+        let columnGap = hasWideGaps ? wideGap : gap
+        // Vertical links get an eighth of the picture's height, within limits.
+        let rowGap = isLinked ? max(1, min(picture.rows / 8, maxRowGap)) : 0
 
         // Take the first division into rows that leaves the frames large enough.
         for lengths in rowLengths(of: groups.count, isLinked: isLinked) {
             let longest = lengths.max() ?? 1
-            // Leave room for a link and its label to pass above the middle of three groups.
-            let top = isLinked && longest > 2 ? 2 : 0
+            // In a row of three or more frames, the link between the outer frames must pass above
+            // the middle. It needs one row for its line, and one for its label.
+            let hasLinkAbove = isLinked && longest > 2
+            let top = hasLinkAbove ? 2 : 0
             let width = (picture.columns - (longest - 1) * columnGap) / longest
             let height = (picture.rows - top - (lengths.count - 1) * rowGap) / lengths.count
             guard width >= smallestFrame.columns, height >= smallestFrame.rows else { continue }
@@ -152,7 +170,7 @@ struct GroupLayout: Hashable {
         let bestRowCount =
             if count <= 2 {
                 1
-            } else if isLinked && count <= 8 {
+            } else if isLinked && count <= maxGroupsInTwoRows {
                 2
             } else {
                 Int(Double(count).squareRoot().rounded())
@@ -160,9 +178,11 @@ struct GroupLayout: Hashable {
         // The other numbers of rows are for pictures that are too low or too narrow for the best.
         let rowCounts = (1...count).sorted { abs($0 - bestRowCount) < abs($1 - bestRowCount) }
         let choices = rowCounts.map { rowCount in
+            // The first rows each take one of the groups that are left over.
             (0..<rowCount).map { row in count / rowCount + (row < count % rowCount ? 1 : 0) }
         }
-        // With three of four groups in a row, no links need to cross.
+        // Four groups in a square would have crossing diagonals. With three groups in a row and one
+        // below, no links need to cross.
         return count == 4 ? [[3, 1]] + choices : choices
     }
 
@@ -205,10 +225,13 @@ struct GroupLayout: Hashable {
     }
 
     /// Divides `area` among `count` nodes without names. Nodes share cells if cells are too few.
-    private static func shares(of count: Int, in area: Rect) -> [Rect] {
-        // A cell is twice as high as wide, and nodes look best as squares.
+    private static func patches(of count: Int, in area: Rect) -> [Rect] {
+        // Choose the number of rows at which the patches are about square. A cell is twice as high
+        // as wide, so that means: area.columns / (count / rows) = 2 * area.rows / rows.
         let ideal = (2 * Double(area.rows * count) / Double(area.columns)).squareRoot()
         let rowCount = min(max(1, Int(ideal.rounded())), area.rows, count)
+
+        // The nodes and the cells are both divided among the rows as evenly as whole numbers allow.
         return (0..<rowCount).flatMap { row in
             let length = count * (row + 1) / rowCount - count * row / rowCount
             let top = area.rows * row / rowCount

@@ -2,10 +2,12 @@ import Engine
 
 /// Consecutive values that one node holds, such as the `0-4` in its value set `{0-4 7}`.
 ///
-/// A `HeldRange` has all holders of some values; the function below extracts one node's values.
+/// The cluster records its values the other way round: a `HeldRange` is a range of values with all
+/// nodes that hold them. The function below extracts one node's values from a list of those.
 struct NodeRange {
     var values: ClosedRange<Int>
-    /// True if only messages show that the node has them.
+    /// True if the node is only presumed to hold the values: it is a real node that has received
+    /// them in a message, but has not yet returned them to a client.
     let isPresumed: Bool
 }
 

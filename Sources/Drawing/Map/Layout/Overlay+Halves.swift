@@ -1,23 +1,25 @@
 package import Engine
 import GraphLayout
 
-/// The division of a topology into two halves, for a partition through the middle of the cluster.
+/// The division of a topology (`Overlay`) into two halves, for a partition through the middle of
+/// the cluster. A topology's `outline` is the shape in which it is drawn.
 extension Overlay {
     /// Returns the nodes on either side of a cut through the middle of a cluster.
     ///
-    /// In a generated, read or edited graph, it is a balanced cut with few links. In a built-in
-    /// topology, each side stays connected, and is contiguous in a picture of any size: whole rows
-    /// of a grid, a whole branch of a tree, and otherwise consecutive nodes. The exception is a
-    /// star, where the side without the hub falls apart.
+    /// A built-in topology is cut along its shape: between the rows of a grid, above a branch of a
+    /// tree, and otherwise between consecutive nodes. Any other graph, such as a random or an
+    /// edited one, is bisected into sides of about the same size with few links between them.
     package func halves(nodeCount: Int) -> (NodeSet, NodeSet) {
         let first = firstHalf(nodeCount: nodeCount)
         return (first, first.complement(nodeCount: nodeCount))
     }
 
     private func firstHalf(nodeCount: Int) -> NodeSet {
-        let needsBisection = !Self.all.contains(self) && !isTree
-        // The nodes of a real cluster need not match its topology.
-        if needsBisection, (fixedNodeCount ?? nodeCount) == nodeCount {
+        let isBuiltIn = Self.all.contains(self) || isTree
+        // A graph may be made for a fixed number of nodes, while a real cluster has another number.
+        // The graph then says nothing about that cluster.
+        let matchesCluster = (fixedNodeCount ?? nodeCount) == nodeCount
+        if !isBuiltIn && matchesCluster {
             let isInSecond = LayoutGraph(graph(nodeCount: nodeCount)).bisection()
             return NodeSet(isInSecond.indices.filter { !isInSecond[$0] }.map(NodeID.init))
         }
@@ -32,15 +34,17 @@ extension Overlay {
             return rows.union(nearestTo: nodeCount / 2)
         case .tree(let arity): return Self.largestBranch(nodeCount, arity: arity)
         case .square, .line, .circle, .star, .free:
+            // The first half of the nodes, rounded up.
             return NodeSet((0..<(nodeCount + 1) / 2).map(NodeID.init))
         }
     }
 
-    /// Returns the first child of the root of a tree in heap order, with everything below it. In
-    /// that order, the children of node i are `arity * i + 1` to `arity * i + arity`.
+    /// Returns the first child of a tree's root, with everything below it. The nodes are numbered
+    /// level by level: the children of node i are `arity * i + 1` to `arity * i + arity`.
     private static func largestBranch(_ nodeCount: Int, arity: Int) -> NodeSet {
         guard nodeCount > 1 else { return NodeSet([NodeID(0)]) }
         var branch = NodeSet()
+        // The branch's nodes on one level. In a binary tree: 1...1, 3...4, 7...10, and so on.
         var layer = 1...1
         while layer.lowerBound < nodeCount {
             for node in layer.clamped(to: 0...nodeCount - 1) { branch.insert(NodeID(node)) }
@@ -76,13 +80,15 @@ extension ClusterSnapshot {
 }
 
 extension [NodeSet] {
-    /// Returns the union of a prefix of the sets, with a size as near to `count` as possible. The
-    /// prefix is neither empty nor the whole array.
+    /// Returns the union of the first few sets, with a size as near to `count` as possible. There
+    /// must be at least two sets. The first is always included and the last never, so that neither
+    /// half is empty.
     fileprivate func union(nearestTo count: Int) -> NodeSet {
         var union = self[0]
         for set in dropFirst().dropLast() {
             let next = union.union(set)
-            if abs(union.count - count) <= abs(next.count - count) { break }
+            let isNearer = abs(next.count - count) < abs(union.count - count)
+            guard isNearer else { break }
             union = next
         }
         return union

@@ -2,23 +2,26 @@ package import Engine
 import GraphLayout
 
 /// The positions of the nodes for a topology that is exported to a file, so that other tools can
-/// draw it as the map does.
+/// draw it as the map does. An `Overlay` is a topology: a `base`, and the user's edits to it.
 extension Overlay {
     /// The distance at which neighbours are placed, in Graphviz's points.
     private static let spacing = 100
     /// The largest graph that is laid out for a file.
     private static let largestWithPositions = 10_000
 
-    /// Returns the graph with a position for each node: its own, or else the position on the map,
-    /// in Graphviz's points. Graphs of more than 10,000 nodes get no new positions.
+    /// Returns the graph with a position for each node. A graph that has positions keeps them; any
+    /// other gets those of the map, in Graphviz's points. A very large graph is returned as it is.
     package func placedGraph(nodeCount: Int) -> TopologyGraph {
         var graph = graph(nodeCount: nodeCount)
         guard graph.nodeCount <= Self.largestWithPositions else { return graph }
 
-        var given = graph.positions.map { $0.map { LayoutPoint(x: $0.x, y: $0.y) } }
-        let hasPositions = given.contains { $0 != nil }
-        if !hasPositions {
-            // Nodes that edits have added get no position here; the layout below places them.
+        // 1. Collect the positions that are known; nil for the other nodes.
+        var given = graph.positions.map { position in
+            position.map { LayoutPoint(x: $0.x, y: $0.y) }
+        }
+        let hasOwnPositions = given.contains { $0 != nil }
+        if !hasOwnPositions {
+            // A node's edit number is its index in the base. Added nodes have higher numbers.
             let points = base.pointsOnMap(nodeCount: baseNodeCount ?? nodeCount)
             given = (0..<graph.nodeCount).map { index in
                 let number = editNumber(of: NodeID(index))
@@ -26,8 +29,10 @@ extension Overlay {
             }
         }
 
+        // 2. Compute the missing positions. A graph's own positions may have any unit, so only the
+        // map's are rounded to whole points.
         graph.positions = LayoutGraph(graph).points(keeping: given).map { point in
-            hasPositions
+            hasOwnPositions
                 ? TopologyGraph.Position(x: point.x, y: point.y)
                 : TopologyGraph.Position(x: point.x.rounded(), y: point.y.rounded())
         }
@@ -36,8 +41,8 @@ extension Overlay {
 
     /// Returns the positions of a topology without edits, with neighbours about `spacing` apart.
     private func pointsOnMap(nodeCount: Int) -> [LayoutPoint] {
-        let side = Self.gridSide(nodeCount: nodeCount)
-        guard outline != .free else {
+        // A graph without a fixed shape has a computed layout, whose links are about 1 long.
+        if outline == .free {
             let key = GraphPlacement.Key(overlay: self, nodeCount: nodeCount)
             let points = GraphPlacement.placement(for: key).points
             return points.map {
@@ -45,10 +50,13 @@ extension Overlay {
             }
         }
 
-        // Lay the outline out as for a picture that has a cell for each point.
+        // Lay the shape out as the map would, in a huge picture with one cell per Graphviz point.
+        let side = Self.gridSide(nodeCount: nodeCount)
         let isRound = outline == .circle || outline == .star
+        // A circle's diameter is about a third of its circumference. Tiny circles need some more.
+        let nodesInDiameter = nodeCount / 3 + 2
         let nodesAcross =
-            if outline == .square { side } else if isRound { nodeCount / 3 + 2 } else { nodeCount }
+            if outline == .square { side } else if isRound { nodesInDiameter } else { nodeCount }
         let width = Self.spacing * nodesAcross
         let height = isRound ? width : Self.spacing * side
         let region = ClusterLayout.Region(

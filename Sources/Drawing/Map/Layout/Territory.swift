@@ -7,12 +7,15 @@ protocol Territory: Sendable {
     /// Returns the middle cell of a node's area.
     func middle(of node: Int) -> Point
 
-    /// Returns the nodes in a cell, as a range for each row of a grid or level of a tree, the upper
-    /// ones first; empty for a cell between the nodes.
+    /// Returns the nodes in a cell; empty for a cell between the nodes.
+    ///
+    /// A cell can cover parts of several rows of a grid, or of several levels of a tree. The result
+    /// has one range of consecutive nodes for each of these, from the top down.
     func nodes(in cell: Point) -> [Range<Int>]
 
-    /// Returns the node that decides on which side of a partition a cell lies, even if the cell
-    /// shows no node; nil if it lies on no side.
+    /// Returns the node to which a cell belongs when the line of a partition is drawn: the cell is
+    /// on that node's side. A cell that shows no node can have an owner too. Nil if the cell is on
+    /// neither side.
     func owner(of cell: Point) -> Int?
 }
 

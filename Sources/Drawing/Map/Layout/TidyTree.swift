@@ -1,9 +1,11 @@
 /// A tree, drawn as narrow as its layers allow: nodes of a layer are at least 1 apart, parents are
 /// centred above their children, and equal subtrees look the same.
 ///
-/// After Reingold and Tilford, "Tidier Drawings of Trees" (1981), with whole contours instead of
-/// threads: O(n · depth). `ClusterLayout` uses it for tree topologies, and `SpreadLayout` for the
-/// tree over which a value spread.
+/// The method is that of Reingold and Tilford, "Tidier Drawings of Trees" (1981): lay out each
+/// subtree alone, and push siblings together until their outlines ("contours") meet. Unlike the
+/// paper, this code copies whole contours, which takes O(n · depth).
+///
+/// `ClusterLayout` uses it for tree topologies, and `SpreadLayout` for the path of a value.
 ///
 /// ```
 ///         n0           n0 is at 1.25
@@ -25,9 +27,11 @@ struct TidyTree {
     /// Creates any tree. Entry i of `parents` is the parent of node i; nil for the root. A parent
     /// comes before its children, and siblings are in their order.
     ///
-    /// With `cells`, positions are whole numbers, and entry i has the cells that node i takes,
-    /// counted from its position. Nodes with an index of `firstCovering` or more also take the
-    /// cells above their children.
+    /// - Parameters:
+    ///   - cells: Entry i has the cells that node i takes, relative to its position, as in
+    ///     `-1...2`. Positions are then whole numbers. Nil for nodes without width.
+    ///   - firstCovering: The nodes from this index on count as at least as wide as the span from
+    ///     their first to their last child, so that no other node of their layer is placed there.
     init(parents: [Int?], cells: [ClosedRange<Int>]? = nil, firstCovering: Int = .max) {
         var children = [[Int]](repeating: [], count: parents.count)
         for case (let node, let parent?) in parents.enumerated() { children[parent].append(node) }
@@ -39,15 +43,15 @@ struct TidyTree {
             // Push the subtrees together. For now, offsets count from the first child.
             var merged = Contour()
             for child in children[node] { offsets[child] = merged.append(contours[child]) }
+            // The distance from the first child to the last.
             let span = children[node].last.map { offsets[$0] } ?? 0
 
             // Put the node above the middle of its children, and count from there.
             var middle = span / 2
-            if cells != nil {
-                // Prefer to be right above an inner child that is near the middle, because a line
-                // that misses a child by one cell would look like a flaw.
-                let inner = children[node].dropFirst().dropLast().map { offsets[$0] }
-                middle = inner.first { abs($0 - span / 2) < 2 } ?? middle.rounded(.down)
+            let needsWholeCells = cells != nil
+            if needsWholeCells {
+                let innerOffsets = children[node].dropFirst().dropLast().map { offsets[$0] }
+                middle = Self.wholeCell(near: middle, preferring: innerOffsets)
             }
             for child in children[node] { offsets[child] -= middle }
 
@@ -69,9 +73,21 @@ struct TidyTree {
         width = positions.max() ?? 0
     }
 
+    /// Returns a whole position for a parent near the `middle` of its children. If one of the inner
+    /// children is less than two cells away, the parent goes right above that child, because a line
+    /// that just misses a child would look like a flaw.
+    private static func wholeCell(near middle: Double, preferring innerOffsets: [Double]) -> Double
+    {
+        innerOffsets.first { abs($0 - middle) < 2 } ?? middle.rounded(.down)
+    }
+
     /// Returns the columns of all nodes when the whole tree spans `count` columns.
     func columns(over count: Int) -> [Int] {
-        positions.map { Int(((width > 0 ? $0 / width : 0.5) * Double(count - 1)).rounded()) }
+        positions.map { position in
+            // A tree that is a single column goes into the middle.
+            let share = width > 0 ? position / width : 0.5
+            return Int((share * Double(count - 1)).rounded())
+        }
     }
 
     /// The outline of a subtree: the left and the right end of each layer, from the top down.
@@ -79,9 +95,10 @@ struct TidyTree {
         var left: [Double] = []
         var right: [Double] = []
 
-        /// Places `other` as close as possible to the right of this contour, and returns its
-        /// offset.
+        /// Extends this contour by `other`, as close as possible on its right, and returns the
+        /// distance by which `other` had to be shifted for that.
         mutating func append(_ other: Contour) -> Double {
+            // In each layer that both have, `other` must start at least 1 after this contour ends.
             let shift =
                 zip(right, other.left).map { end, otherStart in end + 1 - otherStart }.max() ?? 0
 
