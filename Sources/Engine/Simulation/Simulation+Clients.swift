@@ -30,7 +30,11 @@ extension Simulation {
     }
 
     /// True if the run has no stream of operations. `startRounds` arranges its only value, if any.
-    private var sendsSingleValue: Bool { scenario.endsAtConvergence && !hasRealNodes }
+    ///
+    /// The getter is mutating, because the compiler would otherwise copy the simulation for it.
+    private var sendsSingleValue: Bool {
+        mutating get { scenario.endsAtConvergence && !hasRealNodes }
+    }
 
     /// Starts the operation that is due now. If all clients are busy, the first to become idle
     /// starts it.
