@@ -6,41 +6,49 @@
 ///  ╭─╯     ╰──╮
 /// ```
 struct StepOutline {
-    /// One entry per bar, left to right.
+    /// The height of each bar, left to right, in the same unit as `peak`.
     let heights: [Double]
     /// The height that fills the area.
     let peak: Int
     /// The width of a bar.
     let barColumns: Int
 
-    /// Draws the outline; any height above 0 is visible. Steps are in the last column of a bar.
+    /// Draws a horizontal line at the top of each bar, and joins it to the next bar's line in the
+    /// bar's last column.
     func draw(on canvas: inout Canvas, in area: Rect) {
         guard area.rows > 0 else { return }
 
-        // A level is a height in whole rows: 1 is the lowest row of the area, and 0 is not drawn.
-        let levels = heights.map { height -> Int in
-            let rows = height / Double(max(1, peak)) * Double(area.rows)
-            return height > 0 ? min(area.rows, max(1, Int(rows.rounded()))) : 0
-        }
+        let levels = heights.map { level(ofHeight: $0, rowCount: area.rows) }
 
-        func put(_ glyph: Unicode.Scalar, _ column: Int, _ level: Int) {
+        func put(_ glyph: Unicode.Scalar, column: Int, level: Int) {
             guard level > 0, column < area.columns else { return }
             canvas[area.column + column, area.endRow - level] = Cell(
                 glyph: glyph, style: .comparison)
         }
 
         for (bar, level) in levels.enumerated() {
-            let lastColumn = (bar + 1) * barColumns - 1
-            for column in bar * barColumns...lastColumn { put("─", column, level) }
+            let firstColumn = bar * barColumns
+            let lastColumn = firstColumn + barColumns - 1
+            for column in firstColumn...lastColumn { put("─", column: column, level: level) }
 
             // The step up or down to the next bar: a vertical line with a corner at each end.
+            // After the last bar, the outline steps down to level 0.
             let nextLevel = bar + 1 < levels.count ? levels[bar + 1] : 0
             guard nextLevel != level else { continue }
             for between in min(level, nextLevel)...max(level, nextLevel) {
-                put("│", lastColumn, between)
+                put("│", column: lastColumn, level: between)
             }
-            put(nextLevel > level ? "╯" : "╮", lastColumn, level)
-            put(nextLevel > level ? "╭" : "╰", lastColumn, nextLevel)
+            let isStepUp = nextLevel > level
+            put(isStepUp ? "╯" : "╮", column: lastColumn, level: level)
+            put(isStepUp ? "╭" : "╰", column: lastColumn, level: nextLevel)
         }
+    }
+
+    /// Returns the *level* of a bar: its height in whole rows. Level 1 is the lowest row of the
+    /// area, and level 0 is not drawn. Any height above 0 gets at least level 1, and so is visible.
+    private func level(ofHeight height: Double, rowCount: Int) -> Int {
+        guard height > 0 else { return 0 }
+        let rows = height / Double(max(1, peak)) * Double(rowCount)
+        return min(rowCount, max(1, Int(rows.rounded())))
     }
 }

@@ -15,9 +15,11 @@ import Text
 package struct TallyChart {
     /// The horizontal axis.
     package struct Scale {
-        /// The time that the axis covers from the start, so that early bars stay in place.
+        /// The time that the axis covers even before there are samples. The axis changes only for
+        /// a longer sample, so bars do not move as samples are added.
         let expected: TimeSpan
-        /// The time of which all samples are multiples; zero if there is none.
+        /// The time of which the samples are multiples, such as the latency of one hop; zero if
+        /// they can be any time.
         let step: TimeSpan
         /// The unit below the axis, whose numbers are the samples in milliseconds. To count rounds,
         /// a caller passes each round as one millisecond, with the unit `rounds`.
@@ -30,16 +32,31 @@ package struct TallyChart {
         }
     }
 
+    /// The columns that the axis leaves unused at its right end.
+    private static let marginColumns = 2
+    /// The least height of a plot that gives up its lowest row for the line of the axis.
+    private static let minRowsForAxisLine = 5
+    /// The least height of a bar's area in which a block is a whole row high.
+    private static let minRowsForFullBlocks = 4
+    /// The number of blocks that fill a lower area.
+    private static let blocksPerLowArea = 8
+    /// The number of heights that block characters, `▁` to `█`, can show in one row.
+    private static let eighthsPerRow = 8
+
     private let axis: LinearLatencyAxis
     private let unit: String
-    /// Entry i holds the bars of histogram i.
+    /// `counts[i][bar]` is the number of samples in that bar of histogram i.
     private let counts: [[Int]]
 
     /// Creates a histogram of each list of `samples`, `columns` wide.
     package init(samples: [[TimeSpan]], scale: Scale, columns: Int) {
+        let longest = samples.joined().reduce(scale.expected, max)
+        // Narrower bars give a finer axis, which can keep neighbouring steps in separate bars.
+        let hasSteps = scale.step > .zero
+        let minBarColumns = hasSteps ? 2 : 3
         let axis = LinearLatencyAxis(
-            upTo: samples.joined().reduce(scale.expected, max), columns: max(1, columns - 2),
-            hop: scale.step, narrowestBar: scale.step > .zero ? 2 : 3)
+            upTo: longest, columns: max(1, columns - Self.marginColumns), hop: scale.step,
+            narrowestBar: minBarColumns)
         self.axis = axis
         unit = scale.unit
         counts = samples.map { times in
@@ -56,7 +73,7 @@ package struct TallyChart {
         ChartAxes.drawLabels(axis.tickLabels, ending: .label(unit), on: &canvas, in: area.lowest(1))
 
         var plot = area.highest(area.rows - 1)
-        if plot.rows >= 5 {
+        if plot.rows >= Self.minRowsForAxisLine {
             canvas.fill(plot.lowest(1), with: Cell(glyph: "▔", style: .frame))
             plot.rows -= 1
         }
@@ -68,42 +85,51 @@ package struct TallyChart {
         }
     }
 
-    /// Draws a bar with its count above it or, in a single row, beside it.
+    /// Draws a bar of `count` blocks, with that number above it or, in a single row, beside it.
     private func drawBar(_ count: Int, isNewest: Bool, on canvas: inout Canvas, in place: Rect) {
-        let highest = counts.joined().reduce(1, max)
-        // Either all bars show their counts, or none does.
-        let hasCounts = "\(highest)".count < place.columns
-        let label = StyledText("\(count)", isNewest ? .metric : .label)
+        // If the highest count of all histograms is too wide for a bar, no bar shows its count.
+        let highestCount = counts.joined().reduce(1, max)
+        let showsCount = "\(highestCount)".count < place.columns
+        let hasRowForCount = place.rows > 1
 
-        // The bar leaves a column as a gap to the next bar, and room for its count.
+        // 1. Leave a column as a gap to the next bar, and room for the count.
         var bar = place.leftmost(max(1, place.columns - 1))
-        if place.rows > 1 {
+        if hasRowForCount {
             bar = bar.droppingRows(1)
-        } else if hasCounts {
+        } else if showsCount {
             bar.columns = 1
         }
 
-        // `peak` is the count that fills the bar's area. A block is one row high or, with fewer
-        // than four rows, an eighth of the area. It shrinks if the highest bar would not fit.
-        let peak = max(highest, bar.rows < 4 ? 8 : bar.rows)
-        // Rounding down would give several small counts the same least height.
-        let eighths = (count * bar.rows * 8 + peak - 1) / peak
-        ColumnChart(heights: [eighths], peak: bar.rows * 8, barColumns: bar.columns)
+        // 2. Draw the blocks. `capacity` blocks fill the bar's area, so blocks become lower once
+        // the highest bar outgrows the usual capacity.
+        let hasFullBlocks = bar.rows >= Self.minRowsForFullBlocks
+        let usualCapacity = hasFullBlocks ? bar.rows : Self.blocksPerLowArea
+        let capacity = max(highestCount, usualCapacity)
+        let areaEighths = bar.rows * Self.eighthsPerRow
+        // The height is rounded up. Rounding down would give several small counts the same height.
+        let barEighths = (count * areaEighths + capacity - 1) / capacity
+        ColumnChart(heights: [barEighths], peak: areaEighths, barColumns: bar.columns)
             .draw(on: &canvas, in: bar, style: .bar)
         guard let topRow = bar.rowRange.first(where: { canvas[bar.column, $0] != .blank }) else {
             return
         }
 
-        // A cell has one colour, so a block cannot stand out in a cell that it shares.
+        // 3. Highlight the newest block, which is on top. A cell has only one colour, so this is
+        // done only if no older block reaches into the top row. A block is `bar.rows / capacity`
+        // rows high; the comparison multiplies both sides by `capacity`.
+        let olderBlockCount = count - 1
         let rowsBelowTop = bar.endRow - 1 - topRow
-        let areOlderBlocksBelowTop = (count - 1) * bar.rows <= rowsBelowTop * peak
+        let areOlderBlocksBelowTop = olderBlockCount * bar.rows <= rowsBelowTop * capacity
         if isNewest, areOlderBlocksBelowTop {
             for column in bar.columnRange { canvas[column, topRow].style = .metric }
         }
 
-        guard hasCounts else { return }
-        if place.rows > 1 {
-            canvas.write(label, centeredIn: bar.line(topRow - bar.row - 1))
+        // 4. Write the count.
+        guard showsCount else { return }
+        let label = StyledText("\(count)", isNewest ? .metric : .label)
+        if hasRowForCount {
+            let lineAboveBar = bar.line(topRow - bar.row - 1)
+            canvas.write(label, centeredIn: lineAboveBar)
         } else {
             canvas.writeLine(label, in: place.droppingColumns(1))
         }

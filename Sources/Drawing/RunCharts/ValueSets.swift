@@ -1,7 +1,7 @@
 package import Engine
 import Text
 
-/// The values of all nodes, divided into the rows or columns of a `ValueSetChart`.
+/// The values of all nodes, divided into *entries*: the rows or columns of a `ValueSetChart`.
 ///
 /// Values are numbered, oldest first. The input is a list of `HeldRange`s: consecutive values that
 /// the same nodes hold. `entries(atMost:)` fits them to the chart's room, by splitting off the
@@ -19,18 +19,25 @@ package struct ValueSets {
     private let ranges: [HeldRange]
     /// The number of nodes that are not down. A value that so many nodes hold is *complete*.
     let liveCount: Int
-    /// One more than the newest value to show; nil for no limit.
+    /// One more than the newest value to show, if the user has scrolled back; otherwise nil.
     package var end: Int?
-    /// The value that the user has marked; nil for none.
+    /// The value that the user has asked to follow; nil for none.
     package var selected: ValueID?
-    /// The value that the map of the cluster follows; nil for none.
+    /// The value that the dashboard has chosen to follow, which counts only while no value is
+    /// `selected`; nil for none.
     package var focus: ValueID?
-    /// One side of a partition in two; nil if there is no such partition.
-    private var side: NodeSet?
-    /// The names of that side and of the other side.
-    private var sideNames: [String] = []
-    /// True if those names are places, such as `left`; false if they are lists of nodes.
-    private var areSidesPlaces = false
+    /// The partition by whose sides values may be gathered; nil if there is none.
+    private var partition: Partition?
+
+    /// A division of the cluster into two sides.
+    private struct Partition {
+        /// The nodes of the first side. All other nodes are on the second side.
+        let firstSide: NodeSet
+        /// The names of the first and the second side.
+        let names: [String]
+        /// True if the names are places, such as `left`; false if they are lists of nodes.
+        let areNamesPlaces: Bool
+    }
 
     /// The largest number of newest values that are split off to fill spare room.
     private static let maxSplitOff = 12
@@ -42,111 +49,135 @@ package struct ValueSets {
 
     package var isEmpty: Bool { ranges.isEmpty }
 
-    /// The number of the value that gets an entry of its own, in colour; nil for none.
+    /// The number of the followed value, which is drawn in colour; nil for none.
     private var highlighted: Int? { (selected ?? focus)?.index }
 
     /// Returns the ranges before `end`. The highlighted value and the newest value are split off
     /// into ranges of their own, and so are the next newest values until there are `count` ranges.
     private func shownRanges(filling count: Int) -> [HeldRange] {
-        let last = min(end.map { $0 - 1 } ?? .max, ranges.last?.values.upperBound ?? 0)
-        var shown = ranges.separating([highlighted ?? last, last])
-        shown.removeAll { $0.values.lowerBound > last }
+        var newest = ranges.last?.values.upperBound ?? 0
+        if let end { newest = min(end - 1, newest) }
 
-        for age in 1..<Self.maxSplitOff where shown.count < count {
-            shown = shown.separating([last - age])
+        var shown = ranges.separating([highlighted ?? newest, newest])
+        shown.removeAll { $0.values.lowerBound > newest }
+
+        for age in 1..<Self.maxSplitOff {
+            guard shown.count < count else { break }
+            shown = shown.separating([newest - age])
         }
         return shown
     }
 
     /// Returns at most `count` entries that cover all values before `end`.
     func entries(atMost count: Int) -> [Entry] {
+        // If there is room, each range gets an entry of its own.
         let shown = shownRanges(filling: count)
-        guard shown.count > count else { return shown.indices.map { Entry(shown[$0...$0]) } }
+        if shown.count <= count { return shown.indices.map { Entry(shown[$0...$0]) } }
+
+        // Otherwise ranges must share entries: by the side of a partition, or else by age.
         if let entries = entriesBySide(of: shown, atMost: count) { return entries }
-        guard count > 1 else { return count == 1 ? [Entry(shown[...])] : [] }
+        if count < 1 { return [] }
+        if count == 1 { return [Entry(shown[...])] }
         return merging(shown, into: count)
     }
 
-    /// Merges ranges so that at most `count` entries remain. They are, in this order:
+    /// Merges adjacent ranges so that at most `count` entries remain; `count` is at least 2. The
+    /// ranges fall into four parts, any of which may be empty:
     ///
-    /// 1. The first range, if it is complete.
-    /// 2. The older ranges, merged.
-    /// 3. Ranges that stay separate: the newest or, if the highlighted value would be merged, those
-    ///    from that value on.
-    /// 4. The ranges after those, merged.
+    ///     │ leading │ older     │ separate        │ newer     │
+    ///     │ 1 entry │ 1 entry   │ 1 entry a range │ 1 entry   │
+    ///
+    /// The leading part is the first range, if that is complete. The separate part is normally the
+    /// newest ranges, and no newer part follows. If the highlighted value would then be among the
+    /// older ranges, and `count` is at least 3, the separate part starts at that value instead.
     private func merging(_ shown: [HeldRange], into count: Int) -> [Entry] {
-        var olderStart = shown[0].holders.count >= liveCount ? 1 : 0
-        let separateCount = count - olderStart - 1
-        var separate = shown.count - separateCount..<shown.count
+        let isFirstRangeComplete = shown[0].holders.count >= liveCount
+        var leadingCount = isFirstRangeComplete ? 1 : 0
+        // The older part takes one entry, and the separate part all that remain.
+        let separateCount = count - leadingCount - 1
+        var separate = (shown.count - separateCount)..<shown.count
 
-        if count >= 3, let index = shown.firstIndex(where: { $0.values.lowerBound == highlighted }),
-            index >= olderStart, index < separate.lowerBound
+        let highlightedIndex = shown.firstIndex { $0.values.lowerBound == highlighted }
+        if count >= 3, let highlightedIndex,
+            (leadingCount..<separate.lowerBound).contains(highlightedIndex)
         {
-            // Part 4 now needs an entry. It is taken from part 3 or, if that has only one, from
-            // part 1: the highlighted value matters more than a complete first range.
-            if separateCount == 1 { olderStart = 0 }
-            separate = index..<index + max(1, separateCount - 1)
+            // The newer part now needs an entry. The separate part gives up one or, if it has only
+            // one, the leading part does: the highlighted value matters more.
+            if separateCount == 1 { leadingCount = 0 }
+            separate = highlightedIndex..<(highlightedIndex + max(1, separateCount - 1))
         }
 
-        var parts: [Range<Int>] = [0..<olderStart, olderStart..<separate.lowerBound]
-        parts += separate.map { $0..<$0 + 1 }
+        var parts: [Range<Int>] = [0..<leadingCount, leadingCount..<separate.lowerBound]
+        parts += separate.map { $0..<($0 + 1) }
         parts.append(separate.upperBound..<shown.count)
         return parts.filter { !$0.isEmpty }.map { Entry(shown[$0]) }
+    }
+
+    /// Returns true if `entry` consists of the highlighted value alone.
+    private func isHighlighted(_ entry: Entry) -> Bool {
+        entry.values.count == 1 && entry.values.lowerBound == highlighted
     }
 
     /// Returns the style of the nodes that hold an entry. Only the highlighted value is in colour,
     /// and other values fade once they are complete.
     func style(of entry: Entry) -> Style {
-        if entry.values.count == 1, entry.values.lowerBound == highlighted { return .focus }
+        if isHighlighted(entry) { return .focus }
+
+        // If all nodes are down, a value without holders does not count as complete.
         let isComplete = entry.ranges.allSatisfy { $0.holders.count >= max(1, liveCount) }
         return isComplete ? .faint : .label
     }
 
     /// Returns the style of an entry's label.
     func labelStyle(of entry: Entry) -> Style {
-        guard style(of: entry) == .focus else { return .label }
+        guard isHighlighted(entry) else { return .label }
         return selected == nil ? .focus : .selected
     }
 
-    /// Returns the set of `node` after `start`, such as `{0-30 32}`, in at most `rows` lines.
-    /// Presumed values, known only from messages, are faint and in parentheses. An ellipsis
-    /// replaces the middle of a long set.
+    /// Returns the values of `node` as a set, such as `{0-30 32}`, after the text `start`, in at
+    /// most `rows` lines. Presumed values, known only from messages, are faint and in parentheses.
+    /// An ellipsis replaces the middle of a long set: `{0-30 32 … 97-99}`.
     package func lines(of node: NodeID, after start: StyledText, columns: Int, rows: Int)
         -> [StyledText]
     {
+        // Each range of the node's values is one word. The last word includes the closing brace.
         let held = ranges.values(of: node, separatesPresumed: true)
         func word(_ index: Int) -> StyledText {
             let text = held[index].values.setNotation
             return held[index].isPresumed ? .faint("(\(text))") : .metric(text)
         }
-        guard let last = held.indices.last else { return [start + .label("{}")] }
-        let ending = word(last) + .label("}")
+        guard let lastIndex = held.indices.last else { return [start + .label("{}")] }
+        let lastWord = word(lastIndex) + .label("}")
 
-        var lines: [StyledText] = []
+        var finishedLines: [StyledText] = []
         var line = start + .label("{")
-        // The blank before the next word; empty at the start of a line.
-        var gap = ""
-        var isInLastRow: Bool { lines.count + 1 >= rows }
+        var lineHasWords = false
+        var isInLastRow: Bool { finishedLines.count + 1 >= rows }
         for index in held.indices {
-            let next = index == last ? ending : word(index)
-            if !gap.isEmpty, !isInLastRow, line.columns + 1 + next.columns > columns {
-                lines.append(line)
-                line = .label(" ")
-                gap = ""
-            }
+            let next = index == lastIndex ? lastWord : word(index)
 
-            // The last row keeps room for the newest range, after a blank or after ` … `.
-            if isInLastRow, index < last {
-                let reserve = ending.columns + (index == last - 1 ? 1 : 3)
-                if line.columns + gap.count + next.columns + reserve > columns {
-                    return lines + [line + .label("\(gap)… ") + ending]
+            // Wrap to a new, indented line if the word does not fit and another row is left.
+            if lineHasWords, !isInLastRow, line.columns + 1 + next.columns > columns {
+                finishedLines.append(line)
+                line = .label(" ")
+                lineHasWords = false
+            }
+            let blank = lineHasWords ? " " : ""
+
+            // In the last row, a word must leave room for the last word, and for an ellipsis if
+            // other words come between them. If it does not, the set is cut short here.
+            if isInLastRow, index < lastIndex {
+                let separatorColumns = index == lastIndex - 1 ? " ".count : " … ".count
+                let reservedColumns = separatorColumns + lastWord.columns
+                if line.columns + blank.count + next.columns + reservedColumns > columns {
+                    return finishedLines + [line + .label("\(blank)… ") + lastWord]
                 }
             }
 
-            line += .label(gap) + next
-            gap = " "
+            line += .label(blank) + next
+            lineHasWords = true
         }
-        return lines + [line]
+        return finishedLines + [line]
     }
 }
 
@@ -156,36 +187,45 @@ extension ValueSets {
     /// Gathers values by the side of a partition that holds them. `names` are those of `side` and
     /// of the other side: places such as `left` if `arePlaces`, or else lists of nodes.
     package mutating func gather(by side: NodeSet, names: [String], arePlaces: Bool) {
-        areSidesPlaces = arePlaces
-        self.side = side
-        sideNames = names
+        partition = Partition(firstSide: side, names: names, areNamesPlaces: arePlaces)
     }
 
-    /// Returns entries for the values on both sides, an entry for the values of each side and, if
-    /// there is room, one that repeats the value on the map. Nil if no side has values of its own,
-    /// or if the user is browsing the values.
-    private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
-        guard let side, end == nil, selected == nil, count >= 3 else { return nil }
+    /// The entries that gathering may need: one for each side, and one for the shared values.
+    private static let minEntriesBySide = 3
 
-        var onlyOnSide: [HeldRange] = []
-        var onlyOnOtherSide: [HeldRange] = []
+    /// Returns entries for the values on both sides, an entry for the values of each side and, if
+    /// there is room, one that repeats the highlighted value. Returns nil if there is no partition,
+    /// the user is browsing the values, `count` is too low, or no side has values of its own.
+    private func entriesBySide(of shown: [HeldRange], atMost count: Int) -> [Entry]? {
+        let isUserBrowsing = end != nil || selected != nil
+        guard let partition, !isUserBrowsing, count >= Self.minEntriesBySide else { return nil }
+
+        // 1. Sort the ranges by the side that holds them.
+        var onlyOnFirstSide: [HeldRange] = []
+        var onlyOnSecondSide: [HeldRange] = []
         var shared: [HeldRange] = []
         for range in shown {
-            switch range.holders.intersection(side).count {
-            case range.holders.count: onlyOnSide.append(range)
-            case 0: onlyOnOtherSide.append(range)
-            default: shared.append(range)
+            let holdersOnFirstSide = range.holders.intersection(partition.firstSide).count
+            if holdersOnFirstSide == range.holders.count {
+                onlyOnFirstSide.append(range)
+            } else if holdersOnFirstSide == 0 {
+                onlyOnSecondSide.append(range)
+            } else {
+                shared.append(range)
             }
         }
 
-        let sideEntries = zip([onlyOnSide, onlyOnOtherSide], sideNames).compactMap { ranges, name in
-            Entry(gathering: ranges, as: labels(ofSide: name))
+        // 2. Make the entries. The shared values get up to two if there is room.
+        let sides = zip([onlyOnFirstSide, onlyOnSecondSide], partition.names)
+        let sideEntries = sides.compactMap { ranges, name in
+            Entry(gathering: ranges, as: labels(ofSide: name, in: partition))
         }
         guard !sideEntries.isEmpty else { return nil }
+        let hasRoomForTwoShared = sideEntries.count + 2 <= count
         let entries =
-            sharedEntries(of: shared, separatesComplete: sideEntries.count + 2 <= count)
-            + sideEntries
+            sharedEntries(of: shared, separatesComplete: hasRoomForTwoShared) + sideEntries
 
+        // 3. Repeat the highlighted value, unless it already has an entry of its own.
         guard entries.count < count,
             let highlightedRange = shown.first(where: { $0.values.lowerBound == highlighted }),
             !entries.contains(where: { $0.values == highlightedRange.values })
@@ -193,27 +233,32 @@ extension ValueSets {
         return entries + [Entry([highlightedRange])]
     }
 
-    /// Returns the labels for the values that only one side holds, longest first.
-    private func labels(ofSide name: String) -> [String] {
-        // Beside the names of nodes, a bare list of nodes would not read as values.
-        let labels = areSidesPlaces ? ["\(name) only", name] : ["from \(name)", name]
-        // A narrow chart has room for "left" and "right", but not for lists of nodes.
-        let areNamesShort = sideNames.allSatisfy { $0.columns <= ValueSetChart.labelColumns }
-        return areNamesShort ? labels : labels + ["side"]
+    /// Returns the labels for the values that only the side called `name` holds, longest first.
+    private func labels(ofSide name: String, in partition: Partition) -> [String] {
+        // The chart also names nodes, so a bare list of nodes would not read as a label for values.
+        // Its long label therefore begins with "from".
+        let longLabel = partition.areNamesPlaces ? "\(name) only" : "from \(name)"
+
+        // A narrow chart has room for "left" and "right". Longer names need a last resort.
+        let areNamesShort = partition.names.allSatisfy {
+            $0.columns <= ValueSetChart.minLabelColumns
+        }
+        return areNamesShort ? [longLabel, name] : [longLabel, name, "side"]
     }
 
-    /// Returns the entries for the values that nodes on both sides hold.
+    /// Returns the entries for the values that nodes on both sides hold: one for all of them or,
+    /// with `separatesComplete`, one for the complete values and one for the rest.
     private func sharedEntries(of ranges: [HeldRange], separatesComplete: Bool) -> [Entry] {
-        let both = ["both sides", "both"]
+        let bothSidesLabels = ["both sides", "both"]
         guard separatesComplete else {
-            return [Entry(gathering: ranges, as: both)].compactMap(\.self)
+            return [Entry(gathering: ranges, as: bothSidesLabels)].compactMap(\.self)
         }
 
         let complete = ranges.filter { $0.holders.count >= liveCount }
         let partial = ranges.filter { $0.holders.count < liveCount }
         return [
             Entry(gathering: complete, as: ["all nodes", "all"]),
-            Entry(gathering: partial, as: both),
+            Entry(gathering: partial, as: bothSidesLabels),
         ].compactMap(\.self)
     }
 }
@@ -229,11 +274,10 @@ extension [HeldRange] {
             else { continue }
 
             let whole = ranges[index]
-            let parts = [
-                whole.values.lowerBound..<number, number..<number + 1,
-                number + 1..<whole.values.upperBound + 1,
-            ]
-            let pieces = parts.filter { !$0.isEmpty }.map {
+            let before = whole.values.lowerBound..<number
+            let single = number..<(number + 1)
+            let after = (number + 1)..<(whole.values.upperBound + 1)
+            let pieces = [before, single, after].filter { !$0.isEmpty }.map {
                 HeldRange(
                     values: ClosedRange($0), holders: whole.holders,
                     presumedHolders: whole.presumedHolders)

@@ -1,0 +1,132 @@
+import Engine
+import Text
+
+/// The form of the chart with a row for each node, and a column for each *entry*: a value or a
+/// range of values. If there are more nodes than rows, they continue in further *blocks*:
+///
+/// ```
+///      0-30 31 32       0-30 31 32
+///  n0  ■    ■  ·    n2  ■    ■  ■
+///  n1  ■    ·  ·    n3  ■    ·  ■
+/// ```
+extension ValueSetChart {
+    /// The least gap between headings with words, such as `left only`. With a single blank, they
+    /// would read as one phrase.
+    private static let minWordGap = 2
+    /// The widest gap between such headings, however much room there is.
+    private static let maxWordGap = 6
+
+    /// The headings above the columns of a block.
+    private struct Headings {
+        /// Element i holds the lines of the heading of entry i. All have equally many lines.
+        let lines: [[String]]
+        /// The columns before the first heading.
+        let indent: Int
+        /// The free columns between two headings.
+        var gap = 1
+    }
+
+    /// Returns the entries whose short headings fit side by side into a block.
+    func entriesThatFitBlock(blockCount: Int) -> [ValueSets.Entry] {
+        let room = max(0, blockColumns(blockCount: blockCount) - nameColumns)
+        func width(of entries: [ValueSets.Entry]) -> Int {
+            let gapCount = entries.count - 1
+            return entries.reduce(0) { $0 + $1.shortHeading.columns } + gapCount
+        }
+
+        // Start as if each heading were one digit and a gap, and merge until the headings fit.
+        var entries = sets.entries(atMost: room / 2)
+        while width(of: entries) > room { entries = sets.entries(atMost: entries.count - 1) }
+        return entries
+    }
+
+    /// Returns the width of a block, without the gap that separates it from the next.
+    private func blockColumns(blockCount: Int) -> Int {
+        let gap = blockCount > 1 ? 1 : 0
+        return area.columns / blockCount - gap
+    }
+
+    /// Draws all blocks, and returns the places of the entries in each.
+    func drawRows(blockCount: Int, on canvas: inout Canvas) -> [EntryPlace] {
+        let distance = area.columns / blockCount
+        let width = blockColumns(blockCount: blockCount)
+
+        var places: [EntryPlace] = []
+        for (number, nodes) in nodeRanges(atMost: blockCount).enumerated() {
+            let block = area.droppingColumns(number * distance).leftmost(width)
+            places += drawBlock(of: nodes, on: &canvas, in: block)
+        }
+        return places
+    }
+
+    /// Draws one block: the names of `nodes`, and a column for each entry.
+    private func drawBlock(of nodes: Range<Int>, on canvas: inout Canvas, in block: Rect)
+        -> [EntryPlace]
+    {
+        let entries = entries
+        let headings = headings(of: entries, in: block)
+        let headingRows = headings.lines.first?.count ?? 1
+        let firstNodeRow = block.row + headingRows
+
+        // The names, each with a sign if its node is down or paused.
+        let signColumn = block.column + nameColumns - Self.columnsAfterName
+        for (offset, index) in nodes.enumerated() {
+            let row = firstNodeRow + offset
+            canvas.write(names[index], column: block.column, row: row, style: nameStyle(of: index))
+            if let sign = states[index].sign(in: signs) { canvas[signColumn, row] = sign }
+        }
+        drawCornerHeading(on: &canvas, in: block.leftmost(headings.indent))
+
+        // The entries, from left to right. The symbols stand below the middle of the heading.
+        var places: [EntryPlace] = []
+        var rest = block.droppingColumns(headings.indent)
+        for (entry, lines) in zip(entries, headings.lines) {
+            let place = rest.leftmost(Self.width(ofHeading: lines))
+            canvas.write(lines.map { StyledText($0, sets.labelStyle(of: entry)) }, in: place)
+
+            let style = sets.style(of: entry)
+            for (offset, index) in nodes.enumerated() {
+                let symbol = cell(of: entry, at: index, style: style)
+                canvas[place.middle.column, firstNodeRow + offset] = symbol
+            }
+
+            places.append((place, entry.newestValue))
+            rest = rest.droppingColumns(place.columns + headings.gap)
+        }
+        return places
+    }
+
+    private func nameStyle(of index: Int) -> Style {
+        if index == selectedNode?.index { return .selected }
+        return states[index].sign(in: signs)?.style ?? .label
+    }
+
+    /// Returns the headings of `entries`. If any is labelled with words, such as `left only`, they
+    /// take the first form that fits: two lines, one full line, or the short form.
+    private func headings(of entries: [ValueSets.Entry], in block: Rect) -> Headings {
+        let short = Headings(lines: entries.map { [$0.shortHeading] }, indent: nameColumns)
+        guard entries.contains(where: \.isLabelledByHolders) else { return short }
+
+        let twoLines = Headings(lines: entries.map(\.twoLineHeading), indent: nameColumns)
+        // Headings in one line lack the word "value", so they leave room for it in the corner.
+        let oneLine = Headings(
+            lines: entries.map { [$0.label()] },
+            indent: max(nameColumns, Self.cornerHeading.columns))
+        let hasRoomForTwoLines = block.rows >= states.count + 2
+        let candidates = hasRoomForTwoLines ? [twoLines, oneLine] : [oneLine]
+
+        for var headings in candidates {
+            let usedColumns = headings.lines.reduce(headings.indent) {
+                $0 + Self.width(ofHeading: $1)
+            }
+            let gapCount = max(1, entries.count - 1)
+            headings.gap = min(Self.maxWordGap, (block.columns - usedColumns) / gapCount)
+            if headings.gap >= Self.minWordGap { return headings }
+        }
+        return short
+    }
+
+    private static func width(ofHeading lines: [String]) -> Int {
+        lines.map(\.columns).reduce(0, max)
+    }
+}
