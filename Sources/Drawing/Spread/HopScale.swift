@@ -2,10 +2,13 @@ import Engine
 import Text
 
 /// The vertical axis of a `SpreadPicture`: the line on which each hop of a tree is drawn, and the
-/// labels at the left edge. Clusters in a race share a scale, so that their hops line up.
+/// labels at the left edge. In a race, which runs several clusters side by side, all pictures share
+/// one scale, so that their hops line up.
 ///
-/// A *row* shows one hop or, if the tree is deeper than the picture is high, several hops. Its
-/// labels give the hops, the time until their last node had the value, and the number of nodes.
+/// A *line* is a line of the terminal. A *row* is a line with nodes: those of one hop or, if the
+/// tree is deeper than the picture is high, of several hops. The labels of a row give its hops, the
+/// time until its last node had the value, and the number of its nodes.
+///
 /// Below, a tree with room for two lines per hop is on the left, and a deep tree on the right:
 ///
 /// ```
@@ -19,10 +22,15 @@ package struct HopScale {
     /// successive values and topologies can be compared.
     private static let usualDepth = 8
 
-    /// The number of lines from one row to the next, 1 to 4.
+    /// The largest `pitch`.
+    private static let maxPitch = 4
+    /// The pitch that leaves one free line between two rows.
+    private static let spacedPitch = 2
+
+    /// The number of lines from one row to the next, 1 to `maxPitch`.
     private let pitch: Int
-    /// The number of hops, from the origin on, that get a free line below them although the pitch
-    /// is 1, because lines are left over.
+    /// The lines that are left over if each hop has a row and the pitch is 1; otherwise 0. The
+    /// first hops each get one of them as a free line below their row.
     private let extraLines: Int
     /// The number of hops that share a row. The origin has a row of its own.
     let hopsPerRow: Int
@@ -30,42 +38,55 @@ package struct HopScale {
     let maxNodesPerRow: Int
     /// The time until the last node of any tree.
     let longestTime: TimeSpan
-    /// False if the heading takes the place of the origin's labels.
+    /// True if the heading has a line of its own; false if it overwrites the origin's labels.
     private let hasHeadingLine: Bool
-    /// The widths of the labels: hops, milliseconds and new nodes.
-    private var widths: [Int] = []
+    /// The width of each `Label`, at the index of its raw value.
+    private let labelWidths: [Int]
 
     /// Creates the scale on which all `trees` fit into `lines`. If it can, it leaves room down to
     /// the hop `otherDepth`, where the picture marks the depth of another topology.
     package init(_ trees: [SpreadTree], lines: Int, otherDepth: Int = 0) {
+        // The origin is hop 0, so a tree has one hop more than its depth.
         let depth = (trees.map(\.hops.count).max() ?? 1) - 1
         let nodeCount = trees.map(\.nodeCount).max() ?? 1
+        let linesBelowOrigin = lines - 1
         longestTime = trees.flatMap(\.hops).map(\.latency).max() ?? .zero
 
-        // Space the rows for the reserved depth. If that leaves no free line between them, space
-        // them for the actual depth.
-        let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, nodeCount - 1))
-        let hasOnlyBars = trees.contains { $0.isLarge && !$0.showsTimes }
-        let reservedPitch = min(hasOnlyBars ? 2 : 4, (lines - 1) / reservedDepth)
-        let actualPitch = 2 * depth < lines ? 2 : 1
-        let pitch = reservedPitch >= 2 ? reservedPitch : actualPitch
-        self.pitch = pitch
+        // 1. Space the rows as if the trees had the reserved depth. If that leaves no free line
+        // between the rows, space them for the actual depth. Bars get at most one free line.
+        let deepestPossible = nodeCount - 1
+        let reservedDepth = max(1, depth, otherDepth, min(Self.usualDepth, deepestPossible))
+        let hasBars = trees.contains { $0.isLarge && !$0.showsTimes }
+        let pitchLimit = hasBars ? Self.spacedPitch : Self.maxPitch
+        let reservedPitch = min(pitchLimit, linesBelowOrigin / reservedDepth)
+        if reservedPitch >= Self.spacedPitch {
+            pitch = reservedPitch
+        } else if Self.spacedPitch * depth <= linesBelowOrigin {
+            pitch = Self.spacedPitch
+        } else {
+            pitch = 1
+        }
 
-        // Hops share rows if there are more hops than lines. The heading and the origin then take
-        // two of the lines.
+        // 2. Let hops share rows if there are too few lines. The heading then has its own line.
+        let sharesRows = depth > linesBelowOrigin
+        let linesForSharedRows = max(1, linesBelowOrigin - 1)
         let hopsPerRow =
-            depth < lines ? 1 : max(2, Self.roundStep(toFit: depth, into: max(1, lines - 2)))
+            sharesRows ? max(2, Self.roundStep(toFit: depth, into: linesForSharedRows)) : 1
         self.hopsPerRow = hopsPerRow
-        extraLines = pitch == 1 && hopsPerRow == 1 ? lines - 1 - depth : 0
+        extraLines = pitch == 1 && !sharesRows ? linesBelowOrigin - depth : 0
 
-        let hasSpareLine = pitch * depth + 1 < lines
-        let reservedDepthFillsLines = pitch * reservedDepth + 1 == lines
-        hasHeadingLine = hopsPerRow > 1 || (pitch > 1 && hasSpareLine && !reservedDepthFillsLines)
+        // 3. Above spaced rows, the heading gets a line if one is spare, unless a tree of the
+        // reserved depth would need exactly all lines.
+        let hasSpareLine = pitch * depth < linesBelowOrigin
+        let reservedDepthFillsLines = pitch * reservedDepth == linesBelowOrigin
+        hasHeadingLine = sharesRows || (pitch > 1 && hasSpareLine && !reservedDepthFillsLines)
 
+        // 4. Measure the rows and their labels.
         let rows = trees.flatMap { Self.rows(of: $0, hopsPerRow: hopsPerRow) }
         maxNodesPerRow = rows.map(\.nodeCount).max() ?? 1
-        let labels = [Self.heading] + rows.map(\.labels)
-        widths = Self.heading.indices.map { index in labels.map(\.[index].count).reduce(3, max) }
+        labelWidths = Label.allCases.map { label in
+            rows.map { $0.text(of: label).count }.reduce(Label.minWidth, max)
+        }
     }
 
     /// Returns the least round number of hops per row with which `depth` hops fit into `rowCount`.
@@ -84,21 +105,29 @@ package struct HopScale {
 
         var nodeCount: Int { hops.reduce(0) { $0 + $1.nodes.count } }
 
-        /// The texts below the `heading`, such as `["1-2", "≤200", "2"]`.
-        fileprivate var labels: [String] {
+        fileprivate func text(of label: Label) -> String {
+            switch label {
+            case .hops: hopsText
+            case .time: timeText
+            case .nodeCount: nodeCount.grouped
+            }
+        }
+
+        /// The numbers of the hops, such as `3` or `1-2`.
+        private var hopsText: String {
             let first = hops.startIndex
             let last = hops.endIndex - 1
-            let latency = hops.map(\.latency).max() ?? .zero
-            let earliest = hops.map(\.earliest).min() ?? .zero
+            return first == last ? "\(first)" : "\(first)-\(last)"
+        }
 
-            // The time is only an upper bound if the arrivals differ by more than a tenth of it,
-            // and by more than 1 ms.
-            let isUpperBound = (latency - earliest) * 10 > max(latency, .milliseconds(10))
-            return [
-                first == last ? "\(first)" : "\(first)-\(last)",
-                (isUpperBound ? "≤" : "") + latency.wholeMilliseconds,
-                nodeCount.grouped,
-            ]
+        /// The time of the row's last arrival, such as `200`. It is written `≤200` if the first
+        /// arrival was earlier by more than a tenth of that time, and by more than 1 ms.
+        private var timeText: String {
+            let latest = hops.map(\.latency).max() ?? .zero
+            let earliest = hops.map(\.earliest).min() ?? .zero
+            let difference = latest - earliest
+            let areArrivalsApart = difference * 10 > latest && difference > .milliseconds(1)
+            return (areArrivalsApart ? "≤" : "") + latest.wholeMilliseconds
         }
     }
 
@@ -106,56 +135,84 @@ package struct HopScale {
     func rows(of tree: SpreadTree) -> [Row] { Self.rows(of: tree, hopsPerRow: hopsPerRow) }
 
     private static func rows(of tree: SpreadTree, hopsPerRow: Int) -> [Row] {
-        [Row(hops: tree.hops.prefix(1))]
-            + stride(from: 1, to: tree.hops.count, by: hopsPerRow).map {
-                Row(hops: tree.hops[$0...].prefix(hopsPerRow))
-            }
+        let originRow = Row(hops: tree.hops.prefix(1))
+        let otherRows = stride(from: 1, to: tree.hops.count, by: hopsPerRow).map { firstHop in
+            Row(hops: tree.hops[firstHop...].prefix(hopsPerRow))
+        }
+        return [originRow] + otherRows
     }
 
     /// Returns the line of the row that has `hop`.
     func line(ofHop hop: Int) -> Int {
         let headingLines = hasHeadingLine ? 1 : 0
         let row = (hop + hopsPerRow - 1) / hopsPerRow
-        return headingLines + row * pitch + min(hop, extraLines)
+        let extraLinesAbove = min(hop, extraLines)
+        return headingLines + row * pitch + extraLinesAbove
     }
 
-    /// The first hop without a free line below it, so that branches start beside its nodes;
-    /// `Int.max` if the pitch leaves a free line below every hop.
+    /// The first hop without a free line below it. From this hop on, the branches to the children
+    /// must run sideways in the parents' own row. It is `Int.max` if every hop has a free line.
     var firstCompactHop: Int { pitch == 1 ? extraLines : .max }
 
     // MARK: Labels
 
-    private static let heading = ["hop", "ms", "new"]
+    /// A column of labels at the left edge.
+    fileprivate enum Label: Int, CaseIterable {
+        case hops, time, nodeCount
 
-    /// Returns the indices of the labels that a picture of this width has room for.
-    private func shownLabels(in columns: Int) -> [Int] {
-        let widthOfAll = widths.reduce(0, +) + 3
-        if 2 * widthOfAll <= columns { return [0, 1, 2] }
+        /// The least width of a column, which is that of the longest heading.
+        static let minWidth = 3
 
-        // A narrow picture omits the times, and a very narrow picture all labels.
-        return columns >= 14 ? [0, 2] : []
+        var heading: String {
+            switch self {
+            case .hops: "hop"
+            case .time: "ms"
+            case .nodeCount: "new"
+            }
+        }
+
+        /// The style of the labels below the heading.
+        var style: Style {
+            switch self {
+            case .hops: .faint
+            case .time: .label
+            case .nodeCount: .metric
+            }
+        }
+    }
+
+    /// The width of the narrowest picture that omits only the times, and not all labels.
+    private static let minColumnsForLabels = 14
+
+    /// Returns the labels that a picture of this width has room for. It shows all of them if they
+    /// take at most half of its width, each with a blank.
+    private func shownLabels(in columns: Int) -> [Label] {
+        let widthOfAll = labelWidths.reduce(0) { $0 + $1 + 1 }
+        if 2 * widthOfAll <= columns { return Label.allCases }
+        return columns >= Self.minColumnsForLabels ? [.hops, .nodeCount] : []
     }
 
     /// Returns the width of the labels in a picture of this width, with a margin on both sides.
     func labelColumns(in columns: Int) -> Int {
-        shownLabels(in: columns).reduce(1) { $0 + widths[$1] + 1 }
+        shownLabels(in: columns).reduce(1) { $0 + labelWidths[$1.rawValue] + 1 }
     }
 
     /// Writes the heading and the labels of the rows of `tree` at the left edge of `canvas`.
     func drawLabels(of tree: SpreadTree, on canvas: inout Canvas) {
         let shown = shownLabels(in: canvas.columns)
-        func write(_ labels: [String], _ styles: [Style], line: Int) {
-            let parts = shown.map {
-                StyledText(labels[$0].rightAligned(to: widths[$0]), styles[$0])
-            }
+        func aligned(_ text: String, for label: Label) -> String {
+            text.rightAligned(to: labelWidths[label.rawValue])
+        }
+        func write(_ parts: [StyledText], line: Int) {
             canvas.write(.joining(parts, by: " "), column: 1, row: line, width: canvas.columns)
         }
 
         for row in rows(of: tree) {
-            write(row.labels, [.faint, .label, .metric], line: line(ofHop: row.hops.startIndex))
+            let parts = shown.map { StyledText(aligned(row.text(of: $0), for: $0), $0.style) }
+            write(parts, line: line(ofHop: row.hops.startIndex))
         }
 
         // The heading comes last, since it may have to overwrite the origin's labels.
-        write(Self.heading, [.label, .label, .label], line: 0)
+        write(shown.map { StyledText(aligned($0.heading, for: $0), .label) }, line: 0)
     }
 }

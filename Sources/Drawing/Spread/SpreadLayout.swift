@@ -3,8 +3,9 @@ import Text
 
 /// The columns and labels of the nodes of a `SpreadTree`, in the most legible form that fits.
 ///
-/// `SpreadPicture` draws each hop of the tree as a row of nodes. This type decides where in its row
-/// each node stands, and how it is written. The less room there is, the terser a row becomes:
+/// A *hop* is a level of the tree: the nodes that are equally many messages away from its root, the
+/// origin. `SpreadPicture` draws each hop as a row. This type decides where in its row each node
+/// stands, and how it is written. The less room there is, the terser a row becomes:
 ///
 /// ```
 ///  n3    n4    n5    n6     whole names, far apart
@@ -24,12 +25,17 @@ struct SpreadLayout: Sendable {
         var column: Int
         /// The text; nil for a dot.
         let label: String?
-        /// The least number of free cells after it.
+        /// The least number of free cells after the node.
         let gap: Int
 
         var width: Int { label?.columns ?? 1 }
-        /// The column of its first cell.
+        /// The column of the node's first cell.
         var start: Int { column - (width - 1) / 2 }
+
+        /// The cells after the node that the tree's width includes, because the picture may draw up
+        /// to two marks there, such as `◦`. With a gap of 1 no cell is included, so the mark of the
+        /// rightmost node may lie just outside the available width.
+        fileprivate var markColumns: Int { min(2, max(0, gap - 1)) }
     }
 
     /// Entry i is the place of node i; nil if it is not in the tree.
@@ -52,22 +58,26 @@ struct SpreadLayout: Sendable {
     /// Returns the layout, centred in its columns; nil if not even dots fit.
     static func layout(for input: Input) -> SpreadLayout? {
         guard input.tree.nodeCount <= maxNodeCount else { return nil }
-        return cache.value(for: input) { best(for: input) }
+        return cache.value(for: input) { mostLegible(for: input) }
     }
 
     // MARK: Choosing the forms
 
     /// A way to draw the nodes of a hop.
     private struct Form {
-        /// The text of each node of the cluster; empty for dots.
-        let labels: [String]
+        /// The text of each node of the cluster; nil for dots.
+        let labels: [String]?
         /// The least number of free cells after a node.
         let gap: Int
 
-        static func dots(gap: Int) -> Form { Form(labels: [], gap: gap) }
+        static func dots(gap: Int) -> Form { Form(labels: nil, gap: gap) }
     }
 
-    private static func best(for input: Input) -> SpreadLayout? {
+    /// The gaps that are tried between padded names, widest first.
+    private static let paddedGaps = [9, 7, 5, 4, 3, minPaddedGap]
+    private static let minPaddedGap = 2
+
+    private static func mostLegible(for input: Input) -> SpreadLayout? {
         let hops = input.tree.hops
         func fits(_ forms: [Form]) -> Bool { SpreadLayout(input, forms: forms) != nil }
 
@@ -76,16 +86,18 @@ struct SpreadLayout: Sendable {
             fits(Array(repeating: .dots(gap: 0), count: hops.count))
         else { return nil }
 
-        // 2. Take the most legible candidate that fits.
+        // 2. Take the most legible candidate that fits. Names are drawn on a coloured background,
+        // which a blank on each side widens into a box.
         let paddedNames = wholeNames.map { " \($0) " }
         let candidates = candidateForms(for: input, paddedNames: paddedNames)
         guard var forms = candidates.first(where: fits) else { return nil }
 
-        // 3. The first hops have few nodes, and often room for whole names. Widen them from the
-        // origin down, until the tree no longer fits.
+        // 3. The first hops have few nodes, so they often have room for padded names even if later
+        // hops do not. Widen the hops that have a free line below them, from the origin down, for
+        // as long as the tree fits.
         for hop in hops.indices.prefix(input.firstCompactHop) {
             var wider = forms
-            wider[hop] = Form(labels: paddedNames, gap: max(2, forms[hop].gap))
+            wider[hop] = Form(labels: paddedNames, gap: max(minPaddedGap, forms[hop].gap))
             guard fits(wider) else { break }
             forms = wider
         }
@@ -100,15 +112,17 @@ struct SpreadLayout: Sendable {
         }
 
         // Whole names with a blank on each side, ever closer together.
-        var candidates = [9, 7, 5, 4, 3, 2].map { inEveryHop(paddedNames, gap: $0) }
+        var candidates = paddedGaps.map { inEveryHop(paddedNames, gap: $0) }
 
-        // Ever shorter names, first with wide gaps, and then with single cells between them.
+        // Ever shorter names without padding. Every version is tried with gaps of 3 and 2 before
+        // any is tried with a gap of 1.
         for labels in input.names {
             candidates += [inEveryHop(labels, gap: 3), inEveryHop(labels, gap: 2)]
         }
         candidates += input.names.map { inEveryHop($0, gap: 1) }
 
-        // Dots in ever more hops. Of two equally crowded hops, the later turns into dots first.
+        // Dots in ever more hops, with ever shorter names in the remaining hops. Of two equally
+        // crowded hops, the later turns into dots first.
         let mostCrowdedFirst = hops.indices.sorted {
             (hops[$0].nodes.count, $0) > (hops[$1].nodes.count, $1)
         }
@@ -140,7 +154,7 @@ struct SpreadLayout: Sendable {
             // The last node of a row needs no gap.
             var rowWidth = -form.gap
             for node in hop.nodes.sorted() {
-                let label = form.labels.isEmpty ? nil : form.labels[node.index]
+                let label = form.labels?[node.index]
                 let place = Place(column: 0, label: label, gap: form.gap)
                 places[node.index] = place
                 nodes.append(node)
@@ -149,16 +163,15 @@ struct SpreadLayout: Sendable {
             if rowWidth > input.columns { return nil }
         }
 
-        // 2. Arrange them as a tree.
+        // 2. Arrange them as a tree. A node's shape is its place while its column is still 0, so
+        // the `start` of a shape is an offset from the node's column.
         let shapes = nodes.compactMap { [places] in places[$0.index] }
         let columns = Self.tidyColumns(of: nodes, shapes: shapes, for: input)
 
-        // 3. Measure the tree. Up to two cells after a node are kept for its marks, such as `◦`.
-        // With a gap of 1 no cell is kept, so a mark may reach into the margin.
+        // 3. Measure the tree, including the room for marks.
         let starts = zip(shapes, columns).map { shape, column in column + shape.start }
         let ends = zip(shapes, starts).map { shape, start -> Int in
-            let markColumns = min(2, max(0, shape.gap - 1))
-            return start + shape.width + markColumns
+            start + shape.width + shape.markColumns
         }
         let left = starts.min() ?? 0
         let right = ends.max() ?? 0
@@ -182,10 +195,14 @@ struct SpreadLayout: Sendable {
         for (position, node) in nodes.enumerated() { positions[node.index] = position }
         let parents = nodes.map { node in tree.parent(of: node).map { positions[$0.index] } }
 
+        // Each node claims its own cells and the gap after them.
         let cells = shapes.map { shape -> ClosedRange<Int> in
             let lastCell = shape.start + shape.width - 1
             return shape.start...(lastCell + shape.gap)
         }
+
+        // From the first compact hop on, a node also claims the cells above its children, through
+        // which its branches run.
         let firstCompactNode = tree.hops.prefix(input.firstCompactHop).reduce(0) {
             $0 + $1.nodes.count
         }

@@ -1,8 +1,11 @@
 import Engine
 import Text
 
-/// The rows of a tree that is too wide or too deep for its lines: the names of a row if they fit,
-/// and otherwise a bar. Names stand in *chains*, in which a line joins a node to its first child.
+/// The rows of a spread that is too wide or too deep to be drawn as a tree. A row stands for one or
+/// more hops. It lists its nodes by name if they fit (left), and is otherwise a bar (right).
+///
+/// Names stand in *chains*: a line joins a node to its first child, if both are in the same row.
+/// The labels before them are the hops, the time in milliseconds and the number of nodes.
 ///
 /// ```
 ///  1-2 200   2  n1──n2          3 300 301 ████████
@@ -10,24 +13,28 @@ import Text
 /// ```
 extension SpreadPicture {
     /// The cells after a name: one for a mark, and one for a line.
-    private static let gap = 2
+    private static let columnsAfterName = 2
 
-    /// Returns the places of the names, each node after its parent; empty if they do not fit.
+    /// Returns the places of the nodes, with the longest version of their names that fits into
+    /// every row; empty if no version fits.
     func chainPlaces(in geometry: Geometry) -> [Place] {
         let scale = geometry.scale
         let body = geometry.body
         for labels in map.snapshot.nameVersions {
-            // The last name of a row needs no gap.
-            let width = labels.map(\.columns).reduce(1, max) + Self.gap
-            guard scale.maxNodesPerRow * width <= body.columns + Self.gap else { continue }
+            // All slots are equally wide. The last name of a row needs no cells after it.
+            let slotColumns = labels.map(\.columns).reduce(1, max) + Self.columnsAfterName
+            let widestRow = scale.maxNodesPerRow * slotColumns - Self.columnsAfterName
+            guard widestRow <= body.columns else { continue }
 
-            // Every node of the final tree has a slot, which stays empty until it is reached.
+            // Every node of the final tree, `plan`, has a slot. The slot stays empty until the node
+            // is in the tree so far, `tree`.
             var places: [Place] = []
             for row in scale.rows(of: plan) {
-                for (slot, node) in chains(in: row).enumerated() where tree.hop(of: node) != nil {
+                for (slot, node) in depthFirstNodes(of: row).enumerated() where tree.contains(node)
+                {
                     let label = labels[node.index]
                     let area = Rect(
-                        column: body.column + slot * width,
+                        column: body.column + slot * slotColumns,
                         row: scale.line(ofHop: row.hops.startIndex), columns: label.columns, rows: 1
                     )
                     places.append(Place(node: node, area: area, label: label))
@@ -38,13 +45,14 @@ extension SpreadPicture {
         return []
     }
 
-    /// Returns the nodes of a row in depth-first order.
-    private func chains(in row: HopScale.Row) -> [NodeID] {
+    /// Returns the nodes of a row in depth-first order, in which a first child follows its parent.
+    private func depthFirstNodes(of row: HopScale.Row) -> [NodeID] {
         let nodes = row.hops.flatMap(\.nodes).sorted()
         func subtree(of node: NodeID) -> [NodeID] {
             [node] + nodes.filter { plan.parent(of: $0) == node }.flatMap(subtree)
         }
-        return nodes.filter { plan.hop(of: $0) == row.hops.startIndex }.flatMap(subtree)
+        let firstHop = row.hops.startIndex
+        return nodes.filter { plan.hop(of: $0) == firstHop }.flatMap(subtree)
     }
 
     /// Joins each node to the node on its left, if that is its parent.
@@ -53,9 +61,10 @@ extension SpreadPicture {
             guard left.area.row == right.area.row, tree.parent(of: right.node) == left.node else {
                 continue
             }
-            var line = left.area.droppingColumns(left.area.columns)
-            line.columns = right.area.column - line.column
-            canvas.fill(line, with: Cell(glyph: "─", style: .label))
+            let between = Rect(
+                column: left.area.endColumn, row: left.area.row,
+                columns: right.area.column - left.area.endColumn, rows: 1)
+            canvas.fill(between, with: Cell(glyph: "─", style: .label))
         }
     }
 
@@ -63,6 +72,8 @@ extension SpreadPicture {
     func drawBars(in geometry: Geometry, on canvas: inout Canvas) {
         let scale = geometry.scale
         let body = geometry.body
+
+        // The fullest row has the longest bar, with at most two cells for each of its nodes.
         let fullCount = scale.maxNodesPerRow
         let fullLength = max(1, min(body.columns - 1, 2 * fullCount))
         let glyph = glyphs.pick("▁", "▁", "#")
@@ -70,19 +81,22 @@ extension SpreadPicture {
         for row in scale.rows(of: tree) {
             let line = scale.line(ofHop: row.hops.startIndex)
             let count = row.nodeCount
+            // The length is proportional to the count, and rounded to the nearest cell.
             let length = max(1, (count * fullLength + fullCount / 2) / fullCount)
 
             // The row's nodes are spread evenly over the bar, hop after hop. Each cell takes the
-            // colour of the node at its middle.
+            // colour of the node at its middle, which is (cell + ½) / length of the way along.
+            // `remainingHops` starts with the hop of that node, and `passedCount` is the number of
+            // nodes in the hops before it.
             var remainingHops = row.hops
             var passedCount = 0
             for cell in 0..<length {
-                let rank = (2 * cell + 1) * count / (2 * length)
-                while let hop = remainingHops.first, rank >= passedCount + hop.nodes.count {
+                let rankInRow = (2 * cell + 1) * count / (2 * length)
+                while let hop = remainingHops.first, rankInRow >= passedCount + hop.nodes.count {
                     passedCount += remainingHops.removeFirst().nodes.count
                 }
-                guard let node = remainingHops.first?.nodes[rank - passedCount] else { break }
-                canvas[body.column + cell, line] = Cell(glyph: glyph, style: fill(of: node))
+                guard let node = remainingHops.first?.nodes[rankInRow - passedCount] else { break }
+                canvas[body.column + cell, line] = Cell(glyph: glyph, style: arrivalStyle(of: node))
             }
         }
 

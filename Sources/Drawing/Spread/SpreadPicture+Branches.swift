@@ -9,20 +9,40 @@ import Engine
 ///   n3  n4
 /// ```
 extension SpreadPicture {
-    /// The styles of branches. Where branches overlap, the later style wins.
-    private static let rankedStyles: [Style] = [.link, .repair, .label, .tree]
+    /// The kinds of branches. Where branches overlap, the kind that is listed later is shown.
+    private enum BranchKind: Comparable {
+        /// The message is in flight, or no read has shown yet that its receiver has the value.
+        case unconfirmed
+        /// A repair, such as anti-entropy, brought the value.
+        case repair
+        case ordinary
+        /// The branch is on the path from the origin to the highlighted node.
+        case highlighted
+
+        var style: Style {
+            switch self {
+            case .unconfirmed: .link
+            case .repair: .repair
+            case .ordinary: .label
+            case .highlighted: .tree
+            }
+        }
+    }
 
     /// The branches that pass through one cell.
     private struct Junction {
         /// The sides by which lines leave the cell, as a set of `Direction.bit`.
         var directions: UInt8 = 0
-        /// The index of the winning style in `rankedStyles`.
-        var rank = 0
+        /// The kind that is shown.
+        var kind = BranchKind.unconfirmed
 
-        mutating func addLine(toward direction: Direction, rank: Int) {
+        mutating func addLine(toward direction: Direction, kind: BranchKind) {
             directions |= direction.bit
-            self.rank = max(self.rank, rank)
+            self.kind = max(self.kind, kind)
         }
+
+        /// The box-drawing character with lines toward all `directions`, in the style of `kind`.
+        var cell: Cell { Cell(glyph: LineWeight.light[Int(directions)], style: kind.style) }
     }
 
     /// Draws a branch for each message of the final tree, `plan`, that has left its sender.
@@ -36,43 +56,44 @@ extension SpreadPicture {
             guard let arrival = plan.arrival(at: node), let sentAt = arrival.sentAt else {
                 continue
             }
+            // A message may wait in its sender's queue before it leaves.
             let departure = sentAt + arrival.transmission.queue
             guard departure <= now else { continue }
 
             var steps = steps(to: node, in: layout, geometry)[...]
-            let isInFlight = tree.hop(of: node) == nil
+            // A node joins the tree so far, `tree`, when its message arrives.
+            let isInFlight = !tree.contains(node)
             if isInFlight {
-                // Keep the share of the steps that the message has travelled.
+                // Keep the first step, and the share of the others that the message has travelled.
+                // `elapsed` stays below `flight`, so that the arrowhead stops short of the node
+                // unless the branch has only one step.
                 let flight = max(1, (arrival.at - departure).microseconds)
                 let elapsed = min((now - departure).microseconds, flight - 1)
-                steps = steps.prefix(Int(Int64(steps.count - 1) * elapsed / flight) + 1)
+                let furtherSteps = Int(Int64(steps.count - 1) * elapsed / flight)
+                steps = steps.prefix(1 + furtherSteps)
                 if let last = steps.last { arrowheads.append((last.end, last.heading)) }
             }
 
-            let style = isInFlight ? .link : style(of: arrival, highlightedPath: highlightedPath)
-            let rank = Self.rankedStyles.firstIndex(of: style) ?? 0
+            let kind =
+                isInFlight ? .unconfirmed : kind(of: arrival, highlightedPath: highlightedPath)
             for step in steps {
-                junctions[step.start, default: Junction()].addLine(toward: step.heading, rank: rank)
+                junctions[step.start, default: Junction()].addLine(toward: step.heading, kind: kind)
                 junctions[step.end, default: Junction()]
-                    .addLine(toward: step.heading.opposite, rank: rank)
+                    .addLine(toward: step.heading.opposite, kind: kind)
             }
         }
 
-        for (cell, junction) in junctions {
-            canvas[cell] = Cell(
-                glyph: LineWeight.light[Int(junction.directions)],
-                style: Self.rankedStyles[junction.rank])
-        }
+        for (point, junction) in junctions { canvas[point] = junction.cell }
         for (cell, heading) in arrowheads {
             canvas[cell] = Cell(glyph: glyphs.head(heading), style: .useful)
         }
     }
 
-    /// Returns the style of the branch whose message has arrived.
-    private func style(of arrival: ValueArrivals.Arrival, highlightedPath: [NodeID]) -> Style {
-        if highlightedPath.contains(arrival.node) { return .tree }
-        if isPresumed(arrival.node) { return .link }
-        return marksRepairs && arrival.isByAntiEntropy ? .repair : .label
+    /// Returns the kind of a branch whose message has arrived.
+    private func kind(of arrival: ValueArrivals.Arrival, highlightedPath: [NodeID]) -> BranchKind {
+        if highlightedPath.contains(arrival.node) { return .highlighted }
+        if isPresumed(arrival.node) { return .unconfirmed }
+        return marksRepairs && arrival.isByAntiEntropy ? .repair : .ordinary
     }
 
     /// A move from one cell to the next.
@@ -85,18 +106,21 @@ extension SpreadPicture {
 
     /// Returns the way from the parent of `node` to `node`: down, across and down again.
     private func steps(to node: NodeID, in layout: SpreadLayout, _ geometry: Geometry) -> [Step] {
-        guard let parent = plan.parent(of: node), let hop = plan.hop(of: parent),
-            let from = layout.places[parent.index]?.column,
-            let to = layout.places[node.index]?.column
+        guard let parent = plan.parent(of: node), let parentHop = plan.hop(of: parent),
+            let parentColumn = layout.places[parent.index]?.column,
+            let nodeColumn = layout.places[node.index]?.column
         else { return [] }
 
-        let pitch = geometry.scale.line(ofHop: hop + 1) - geometry.scale.line(ofHop: hop)
-        var headings = [Direction](repeating: .down, count: pitch)
-        headings.insert(
-            contentsOf: repeatElement(to > from ? .right : .left, count: abs(to - from)),
-            at: pitch / 2)
+        // The branch runs across after half of the way down, rounded down. Between adjacent lines,
+        // it therefore runs across in the parent's own line.
+        let parentLine = geometry.scale.line(ofHop: parentHop)
+        let linesDown = geometry.scale.line(ofHop: parentHop + 1) - parentLine
+        let sideways: Direction = nodeColumn > parentColumn ? .right : .left
+        let across = repeatElement(sideways, count: abs(nodeColumn - parentColumn))
+        var headings = [Direction](repeating: .down, count: linesDown)
+        headings.insert(contentsOf: across, at: linesDown / 2)
 
-        var cell = Point(column: geometry.body.column + from, row: geometry.scale.line(ofHop: hop))
+        var cell = Point(column: geometry.body.column + parentColumn, row: parentLine)
         return headings.map { heading in
             let step = Step(start: cell, heading: heading)
             cell = step.end

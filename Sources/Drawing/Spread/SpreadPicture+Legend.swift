@@ -7,8 +7,10 @@ extension SpreadPicture {
     /// Returns the meaning of the marks and colours of the picture in `area`, in at most `columns`.
     package func legend(ofPictureIn area: Rect, scale: HopScale, within columns: Int) -> StyledText
     {
+        // If the nodes do not fit one by one, the picture has histograms or bars instead.
         let nodes = places(in: geometry(in: area, scale: scale)).map(\.node)
-        let showsHistograms = nodes.isEmpty && tree.showsTimes
+        let showsSingleNodes = !nodes.isEmpty
+        let showsHistograms = !showsSingleNodes && tree.showsTimes
         if showsHistograms {
             let texts = [
                 "the nodes of each hop by their arrival times, in ms", "arrival times, in ms",
@@ -18,17 +20,21 @@ extension SpreadPicture {
 
         let marks = StyledText.joining(notes(on: nodes), within: columns)
 
-        // The rows have their times, so a scale of digits in place of colours needs no legend.
-        guard map.scale == .colors, let colors = map.arrivalMap else { return marks }
-        var times = colors.legend(within: columns - marks.columns - 2, .colors)
-        // The longest form ends with the mark of a repair, which `notes` explains.
-        if times.spans.contains(where: { $0.style == .repair }) {
-            times = colors.legend(within: times.columns - 1, .colors)
-        }
-        return .joining([marks, times])
+        // The colours of the nodes stand for their arrival times. If the map shows these times as
+        // digits instead, no key is added, because the label of each row already gives its time.
+        guard map.scale == .colors, let arrivalMap = map.arrivalMap else { return marks }
+        let gapColumns = 2
+        var colorKey = arrivalMap.legend(within: columns - marks.columns - gapColumns, .colors)
+
+        // The longest version of the key ends with the mark of a repair. That mark is left to
+        // `notes`, so ask for the next shorter version.
+        let explainsRepair = colorKey.spans.contains { $0.style == .repair }
+        if explainsRepair { colorKey = arrivalMap.legend(within: colorKey.columns - 1, .colors) }
+        return .joining([marks, colorKey])
     }
 
-    /// Returns the notes on the marks. `nodes` are those that the tree shows one by one.
+    /// Returns the notes on the marks. `nodes` are the nodes that the picture shows one by one;
+    /// empty if it shows bars.
     private func notes(on nodes: [NodeID]) -> [StyledText] {
         var notes: [StyledText] = []
         func explain(_ glyph: Unicode.Scalar, _ style: Style, _ words: String) {
@@ -43,6 +49,7 @@ extension SpreadPicture {
         guard !nodes.isEmpty else { return notes }
 
         let states = map.snapshot.nodeStates
+        // A presumed holder is a real node that should have the value, though no read has shown it.
         if nodes.contains(where: isPresumed) { notes.append(.faint("no colour: not read yet")) }
         if states.contains(.down) { explain(glyphs.down, .crashed, "down") }
         if states.contains(.paused) { explain(glyphs.paused, .paused, "paused") }
@@ -53,7 +60,8 @@ extension SpreadPicture {
             let repair = map.snapshot.scenario.broadcastProtocol.repair
             explain(glyphs.repair, .repair, repair?.name ?? "repair")
         }
-        if !arrivals.redundantCounts.isEmpty {
+        let areCopiesCounted = !arrivals.redundantCounts.isEmpty
+        if areCopiesCounted {
             explain(glyphs.redundant, .redundant, "redundant copy")
         }
         return notes

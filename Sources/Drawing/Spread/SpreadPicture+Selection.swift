@@ -2,6 +2,9 @@ package import Engine
 
 /// Finding nodes with the mouse and the arrow keys. Both methods take the `area` and the `scale`
 /// with which the picture was drawn.
+///
+/// The picture has a row for each *hop*, or level, of the tree along which a value spread. The
+/// *waiting* nodes, which are not in the tree yet, are listed to the right of it.
 extension SpreadPicture {
     /// Returns the node at or beside a cell of the screen; nil if there is none.
     package func node(at point: Point, in area: Rect, scale: HopScale) -> NodeID? {
@@ -10,22 +13,23 @@ extension SpreadPicture {
         let cell = Point(column: point.column - area.column, row: point.row - area.row)
 
         let places = places(in: geometry) + waitingPlaces(in: geometry)
-        let place =
-            places.first { $0.area.contains(cell) }
-            ?? places.first { $0.area.inset(columns: -1).contains(cell) }
-        return place?.node
+        if let hit = places.first(where: { $0.area.contains(cell) }) { return hit.node }
+
+        // A negative inset widens each place by a column on both sides.
+        return places.first { $0.area.inset(columns: -1).contains(cell) }?.node
     }
 
     /// Returns the next node in a direction; `node` itself if there is none.
     ///
-    /// Up leads to the parent, and down to a child, or else to the nearest node of the next hop.
-    /// The waiting nodes, which are not in the tree yet, count as a column to the right of all
-    /// rows.
+    /// In the tree, up leads to the parent, and down to the nearest child, or else to the nearest
+    /// node of the next hop. Right leads from the end of a row to the first waiting node. Among the
+    /// waiting nodes, the keys move in the order of the node numbers, and left leads to the origin.
     package func neighbor(
         of node: NodeID, toward direction: Direction, in area: Rect, scale: HopScale
     ) -> NodeID {
-        let waiting = (0..<tree.nodeCount).lazy.map(NodeID.init).filter { tree.hop(of: $0) == nil }
+        let waiting = (0..<tree.nodeCount).lazy.map(NodeID.init).filter { !tree.contains($0) }
         guard let hop = tree.hop(of: node) else {
+            // The node is waiting.
             return switch direction {
             case .left: tree.origin
             case .up: waiting.last { $0 < node } ?? node
@@ -33,15 +37,16 @@ extension SpreadPicture {
             }
         }
 
+        // If the picture is too small for a tree, it has no layout, and the number of a node takes
+        // the place of its column.
         let layout = geometry(in: area, scale: scale).layout
-        // Without a layout, the nodes of a hop are ordered by their numbers.
-        let column = { (node: NodeID) in layout?.places[node.index]?.column ?? node.index }
-        let nearest = { (nodes: [NodeID]) in
+        func column(_ node: NodeID) -> Int { layout?.places[node.index]?.column ?? node.index }
+        func nearest(_ nodes: [NodeID]) -> NodeID? {
             nodes.min { abs(column($0) - column(node)) < abs(column($1) - column(node)) }
         }
 
         let row = tree.hops[hop].nodes
-        let below = tree.hops.dropFirst(hop + 1).first?.nodes ?? []
+        let below = hop + 1 < tree.hops.count ? tree.hops[hop + 1].nodes : []
         let next: NodeID? =
             switch direction {
             case .up: tree.parent(of: node)

@@ -2,8 +2,9 @@ import Charts
 import Engine
 import Text
 
-/// The rows of a wide tree whose hops take unequal times. Each is a histogram of its nodes' arrival
-/// times, since a node of the second hop may get the value after one of the fifth.
+/// The rows of a spread that has no room for single nodes, and whose hops take unequal times. A
+/// node two hops from the origin may then get the value after a node five hops away. So each row is
+/// drawn as a histogram of its nodes' arrival times.
 ///
 /// ```
 ///  hop   ms new 0       200     400
@@ -12,7 +13,13 @@ import Text
 ///    3 ≤559 236            ▁▂▃▅▇█▆▃▂▁
 /// ```
 extension SpreadPicture {
-    /// The horizontal axis, from the acceptance of the value to its last arrival.
+    /// The most lines that a histogram takes before it gives one up as a gap to the row above.
+    private static let maxLinesWithoutGap = 3
+    /// The columns that the axis allows for each of its labels.
+    private static let columnsPerTick = 8
+
+    /// The horizontal axis, from the moment at which the origin accepted the value to its last
+    /// arrival.
     private struct TimeAxis {
         let columns: Int
         let end: TimeSpan
@@ -44,16 +51,17 @@ extension SpreadPicture {
             return heights
         }
 
-        // The peak is that of the final tree, so that the scale stays while the value spreads.
+        // `plan` is the final tree, and `tree` the tree so far. The peak is that of `plan`, so that
+        // the heights are not rescaled while the value spreads.
         let scale = geometry.scale
         let peak = scale.rows(of: plan).flatMap { heights(of: $0, in: plan) }.max() ?? 1
 
-        // Each histogram stands on the line of its row, and reaches up to the row before it.
+        // Each histogram stands on the line of its row, and reaches up to the row before it. It
+        // takes the lines `top..<bottom`. Line 0 is left for the times.
         var top = 1
         for row in scale.rows(of: tree) {
             let bottom = scale.line(ofHop: row.hops.startIndex) + 1
-            // A free line separates high rows.
-            if bottom - top > 3 { top += 1 }
+            if bottom - top > Self.maxLinesWithoutGap { top += 1 }
             let area = geometry.body.droppingRows(top).highest(bottom - top)
             ColumnChart(heights: heights(of: row, in: tree), peak: peak)
                 .draw(on: &canvas, in: area, style: .bar)
@@ -63,8 +71,10 @@ extension SpreadPicture {
 
     /// Writes round times, in milliseconds, into the first line.
     private func drawTicks(of axis: TimeAxis, in body: Rect, on canvas: inout Canvas) {
+        // The range covers at least a microsecond, even if all arrivals are at time 0.
         let milliseconds = AxisScale(.linear, range: 0...max(0.001, axis.end.inMilliseconds))
-        for tick in milliseconds.ticks(atMost: max(2, axis.columns / 8)) {
+        let maxTickCount = max(2, axis.columns / Self.columnsPerTick)
+        for tick in milliseconds.ticks(atMost: maxTickCount) {
             let label = tick.grouped
             let start = axis.column(of: .microseconds(Int64(tick * 1_000)))
             guard start + label.columns <= axis.columns else { continue }
@@ -72,7 +82,8 @@ extension SpreadPicture {
         }
     }
 
-    /// Writes the name of the selected node in its row, at the time of its arrival.
+    /// Writes the name of the selected node in its row, at the time of its arrival. The origin,
+    /// hop 0, is not named.
     private func drawSelectedName(
         along axis: TimeAxis, in geometry: Geometry, on canvas: inout Canvas
     ) {
@@ -82,6 +93,7 @@ extension SpreadPicture {
 
         let name = StyledText(map.snapshot.names[node], .selected)
         let arrivalColumn = axis.column(of: arrival.at - arrivals.acceptedAt)
+        // Move the name to the left if it would run past the end of the axis.
         let start = max(0, min(arrivalColumn, axis.columns - name.columns))
         let line = geometry.body.line(geometry.scale.line(ofHop: hop))
         canvas.writeLine(name, in: line.droppingColumns(start))

@@ -1,7 +1,8 @@
 package import Engine
 import Text
 
-/// The spread of a value: a row for each hop, with every node below the node that told it.
+/// The spread of a value: every node is drawn below the node from which it first got the value.
+/// There is a row for each *hop*: the nodes that are equally many messages away from the origin.
 ///
 /// ```
 ///  hop  ms new                        not yet
@@ -15,6 +16,10 @@ import Text
 /// From left to right, the picture has the labels of the rows (`HopScale`), the tree
 /// (`SpreadLayout`), and the nodes that the value has not reached (`WaitingArea`). If the tree is
 /// too wide or too deep, each row is drawn as a list of names, or else as a bar or a histogram.
+///
+/// The *sign* of a node says that it is down or paused, or has lost the value. The *marks* of a
+/// node stand after it: its sign, and symbols for a repair and for redundant copies (`◦`). The
+/// arrowheads (`▼`) are messages in flight.
 package struct SpreadPicture {
     /// The map of the same cluster, which has the nodes' states and colours.
     @Indirect var map: ClusterPane
@@ -25,15 +30,19 @@ package struct SpreadPicture {
     /// The tree as it will be, or `tree` if that is not known. It decides the layout, so that
     /// nodes keep their places while the tree grows.
     package let plan: SpreadTree
-    /// The holders of the value; nil if it is too old for the snapshot.
-    let spread: ValueSpread?
-    /// False if all messages are of one kind, as with gossip alone, so that none is a repair.
+    /// The nodes that hold the value now, which may be fewer than the tree has, since a crash can
+    /// lose a value. Nil if the value is so old that the snapshot no longer tracks it.
+    private let spread: ValueSpread?
+    /// True if arrivals by a repair, such as anti-entropy, are marked. They are not marked in a
+    /// large cluster, nor if no node gets the value by dissemination, as with gossip alone.
     let marksRepairs: Bool
-    /// Another topology, with the hops that a flood from the same origin needs there; nil for none.
+    /// A topology to compare with, and the hops that a flood from the same origin needs in it; nil
+    /// for none. The picture draws a line at that depth.
     package var rival: (name: String, depth: Int)?
-    /// The node whose path is highlighted; nil for none.
+    /// The node whose path from the origin is highlighted; nil for none.
     package var highlightedNode: NodeID?
-    /// The plans of the pictures beside this one. If any is too wide for a tree, none is a tree.
+    /// The plans of all pictures that stand side by side; empty for a single picture. If a plan of
+    /// as many nodes as this one is too wide for a tree, this picture is not a tree either.
     package var otherPlans: [SpreadTree] = []
 
     /// Creates the picture of `arrivals`. If known, `expected` has these and the future arrivals.
@@ -52,7 +61,7 @@ package struct SpreadPicture {
 
     var glyphs: ClusterGlyphs { ClusterGlyphs(map.glyphs) }
 
-    /// The parts of a picture of one size, counted from its corner.
+    /// The parts of a picture of one size. Positions count from the picture's top left corner.
     struct Geometry {
         let scale: HopScale
         let waiting: WaitingArea
@@ -76,11 +85,13 @@ package struct SpreadPicture {
                     firstCompactHop: scale.firstCompactHop))
         }
 
-        // Pictures of equally large clusters are either all trees, or none is.
+        // A tree needs a row for each hop. Pictures of equally large clusters are either all trees,
+        // or none is.
         let comparable = otherPlans.filter { $0.nodeCount == plan.nodeCount }
-        let isTree = scale.hopsPerRow == 1 && comparable.allSatisfy { layout(of: $0) != nil }
+        let hasRowPerHop = scale.hopsPerRow == 1
+        let mayBeTree = hasRowPerHop && comparable.allSatisfy { layout(of: $0) != nil }
         return Geometry(
-            scale: scale, waiting: waiting, body: body, layout: isTree ? layout(of: plan) : nil)
+            scale: scale, waiting: waiting, body: body, layout: mayBeTree ? layout(of: plan) : nil)
     }
 
     /// Draws the picture into all of `area`.
@@ -91,14 +102,15 @@ package struct SpreadPicture {
         scale.drawLabels(of: tree, on: &picture)
 
         let places = places(in: geometry)
+        let showsSingleNodes = !places.isEmpty
         if let layout = geometry.layout {
             drawBranches(of: layout, in: geometry, on: &picture)
-        } else if places.isEmpty, tree.showsTimes {
-            drawTimes(in: geometry, on: &picture)
-        } else if places.isEmpty {
-            drawBars(in: geometry, on: &picture)
-        } else {
+        } else if showsSingleNodes {
             drawChains(places, on: &picture)
+        } else if tree.showsTimes {
+            drawTimes(in: geometry, on: &picture)
+        } else {
+            drawBars(in: geometry, on: &picture)
         }
 
         for place in places { draw(place, on: &picture) }
@@ -109,7 +121,7 @@ package struct SpreadPicture {
         canvas.draw(picture, column: area.column, row: area.row)
     }
 
-    /// Draws a line at the last hop of the other topology, if that is below the tree.
+    /// Draws a dashed line at the depth of the `rival`, if that leaves a free line below the tree.
     private func drawRival(in geometry: Geometry, on canvas: inout Canvas) {
         guard let (name, depth) = rival else { return }
         let body = geometry.body
@@ -134,8 +146,10 @@ package struct SpreadPicture {
         let area: Rect
         /// The text; nil for a dot.
         let label: String?
-        /// The least number of free cells after it.
+        /// The least number of free cells after the node.
         var gap = 1
+
+        var isDot: Bool { label == nil }
     }
 
     /// Returns the places of the nodes that the value has reached, hop by hop; empty for bars and
@@ -153,17 +167,20 @@ package struct SpreadPicture {
         }
     }
 
-    /// Returns the places of the other nodes; empty if they are only counted.
+    /// Returns the places of the nodes that are not in the tree; empty if they are only counted.
     func waitingPlaces(in geometry: Geometry) -> [Place] {
         guard geometry.waiting.hasPlaces else { return [] }
-        return (0..<tree.nodeCount).map(NodeID.init).filter { tree.hop(of: $0) == nil }
-            .enumerated().map { geometry.waiting.place(of: $1, rank: $0) }
+        let waitingNodes = (0..<tree.nodeCount).map(NodeID.init).filter { !tree.contains($0) }
+        return waitingNodes.enumerated().map { rank, node in
+            geometry.waiting.place(of: node, rank: rank)
+        }
     }
 
     /// Returns true if `node` has the value at this moment.
     func holds(_ node: NodeID) -> Bool {
         guard map.snapshot.nodeStates[node.index] != .down else { return false }
-        guard let spread else { return tree.arrival(at: node) != nil }
+        // For an old value, assume that a node that once got it still has it.
+        guard let spread else { return tree.hasReached(node) }
         return spread.holders.contains(node)
     }
 
@@ -171,16 +188,18 @@ package struct SpreadPicture {
     /// happens with real nodes, which are programs under test.
     func isPresumed(_ node: NodeID) -> Bool { spread?.presumedHolders.contains(node) ?? false }
 
-    /// Returns the colour of the time at which `node` got the value.
-    func fill(of node: NodeID) -> Style {
-        map.arrivalMap?.age(at: node.index).map { ArrivalMap.ground(age: $0, map.scale) } ?? .holder
+    /// Returns the style whose colour stands for the time at which `node` got the value, as on the
+    /// map; the plain style of a holder if the map has no such time.
+    func arrivalStyle(of node: NodeID) -> Style {
+        guard let age = map.arrivalMap?.age(at: node.index) else { return .holder }
+        return ArrivalMap.ground(age: age, map.scale)
     }
 
-    /// Returns the symbol of a node that is stopped, or has lost the value; nil for any other.
+    /// Returns the sign of a node that is down or paused, or has lost the value; nil for any other.
     private func sign(of node: NodeID) -> Cell? {
-        let hasLost = tree.arrival(at: node) != nil && !holds(node)
-        return map.snapshot.nodeStates[node.index].sign(in: glyphs)
-            ?? (hasLost ? Cell(glyph: glyphs.emptyNode, style: .label) : nil)
+        if let sign = map.snapshot.nodeStates[node.index].sign(in: glyphs) { return sign }
+        let hasLost = tree.hasReached(node) && !holds(node)
+        return hasLost ? Cell(glyph: glyphs.emptyNode, style: .label) : nil
     }
 
     /// Returns the single cell that stands for `node`. A name is written in the style of this cell.
@@ -188,7 +207,7 @@ package struct SpreadPicture {
         if let sign = sign(of: node) { return sign }
         guard holds(node) else { return Cell(glyph: glyphs.emptyNode, style: .faint) }
         if isPresumed(node) { return Cell(glyph: "░", style: .label) }
-        return Cell(glyph: glyphs.fullNode, style: fill(of: node))
+        return Cell(glyph: glyphs.fullNode, style: arrivalStyle(of: node))
     }
 
     private func draw(_ place: Place, on canvas: inout Canvas) {
@@ -198,7 +217,8 @@ package struct SpreadPicture {
 
         // A presumed holder has shading in place of the blanks around its name.
         var text = place.label ?? String(dot.glyph)
-        if isPresumed(node), text.hasPrefix(" ") { text = "░\(text.dropFirst().dropLast())░" }
+        let isPadded = text.hasPrefix(" ")
+        if isPadded, isPresumed(node) { text = "░\(text.dropFirst().dropLast())░" }
         canvas.write(text, column: place.area.column, row: place.area.row, style: style)
     }
 
@@ -208,32 +228,41 @@ package struct SpreadPicture {
         let node = place.node
         var marks: [Cell] = []
 
-        // A dot is itself the sign.
-        if place.label != nil, let sign = sign(of: node) { marks.append(sign) }
+        // A dot needs no mark for its sign, because the sign replaces the dot.
+        if !place.isDot, let sign = sign(of: node) { marks.append(sign) }
         if marksRepairs, tree.arrival(at: node)?.isByAntiEntropy == true {
             marks.append(Cell(glyph: glyphs.repair, style: .repair))
         }
-
-        // One or two copies have a mark each. More copies have one mark and their number.
-        let counts = arrivals.redundantCounts
-        let copyCount = counts.isEmpty ? 0 : counts[node.index]
-        let second = copyCount > 2 ? GlyphSet.digits[min(copyCount, 10)] : glyphs.redundant
-        let copies = [glyphs.redundant, second].prefix(copyCount)
-        return marks + copies.map { Cell(glyph: $0, style: .redundant) }
+        return marks + copyGlyphs(of: node).map { Cell(glyph: $0, style: .redundant) }
     }
 
-    /// Draws the first marks of a node after it or, without room, below it.
+    /// Returns the symbols for the redundant copies that `node` has received: `◦` for one, `◦◦` for
+    /// two, `◦3` to `◦9`, and `◦+` for more.
+    private func copyGlyphs(of node: NodeID) -> [Unicode.Scalar] {
+        let areCopiesCounted = !arrivals.redundantCounts.isEmpty
+        let count = areCopiesCounted ? arrivals.redundantCounts[node.index] : 0
+        guard count > 2 else { return Array(repeating: glyphs.redundant, count: count) }
+
+        let indexOfPlus = GlyphSet.digits.count - 1
+        return [glyphs.redundant, GlyphSet.digits[min(count, indexOfPlus)]]
+    }
+
+    /// Draws the first marks of a node after it or, if nodes have no gaps, below it.
     private func drawMarks(of place: Place, on canvas: inout Canvas) {
         var cell = Point(column: place.area.endColumn, row: place.area.row)
         if place.gap == 0 {
             cell = Point(column: place.area.column, row: place.area.row + 1)
             guard canvas[cell] == .blank else { return }
         } else if canvas[cell].glyph == "╮" {
+            // A branch turns down directly after the node, so the marks start after the corner.
             cell.column += 1
         }
 
+        // A second mark is drawn only if the gap has a further cell to set it off the next node.
+        let maxMarkCount = place.gap > 2 ? 2 : 1
+
         // A mark may cover a horizontal piece of a branch, but nothing else.
-        for mark in marks(of: place).prefix(place.gap > 2 ? 2 : 1) {
+        for mark in marks(of: place).prefix(maxMarkCount) {
             guard canvas[cell] == .blank || canvas[cell].glyph == "─" else { break }
             canvas[cell] = mark
             cell.column += 1
@@ -245,41 +274,46 @@ package struct SpreadPicture {
     /// Draws the nodes that the value has not reached: one by one if they have places, and
     /// otherwise as their number above a gauge.
     private func drawWaiting(in geometry: Geometry, on canvas: inout Canvas) {
-        let side = geometry.waiting.area.droppingColumns(1)
-        guard side.columns > 0 else { return }
+        // The first column of the waiting area is for a divider, and for the signs of nodes.
+        let strip = geometry.waiting.area.droppingColumns(1)
+        guard strip.columns > 0 else { return }
 
+        // 1. The nodes that have places, each with its sign before it.
         let places = waitingPlaces(in: geometry)
+        let listsNodes = !places.isEmpty
         let divider = geometry.waiting.area.leftmost(1).highest(places.count + 1)
-        if !places.isEmpty { canvas.fill(divider, with: Cell(glyph: "┊", style: .frame)) }
+        if listsNodes { canvas.fill(divider, with: Cell(glyph: "┊", style: .frame)) }
         for place in places {
             draw(place, on: &canvas)
-            if place.label != nil, let sign = sign(of: place.node) {
+            if !place.isDot, let sign = sign(of: place.node) {
                 canvas[place.area.column - 1, place.area.row] = sign
             }
         }
 
+        // 2. The heading, as long as some node that is not down still waits for the value.
         let states = map.snapshot.nodeStates
         let waitingCount = states.indices.count {
-            states[$0] != .down && tree.arrival(at: NodeID($0)) == nil
+            states[$0] != .down && !tree.hasReached(NodeID($0))
         }
         guard waitingCount > 0 else {
-            let line = side.line(geometry.scale.line(ofHop: tree.hops.count - 1))
-            if places.isEmpty { drawCompletion(on: &canvas, in: line) }
+            let lastRow = strip.line(geometry.scale.line(ofHop: tree.hops.count - 1))
+            if !listsNodes { drawCompletion(on: &canvas, in: lastRow) }
             return
         }
+        canvas.writeLine(.label(geometry.waiting.heading), in: strip)
 
-        canvas.writeLine(.label(geometry.waiting.heading), in: side)
-        guard places.isEmpty else { return }
-        canvas.writeLine(.metric(waitingCount.grouped), in: side.line(1))
-
-        // The gauge's height is the waiting share of all nodes, rounded up.
-        let gauge = side.droppingRows(2).leftmost(side.columns - 1)
+        // 3. Without places, the number of waiting nodes above a gauge. The gauge's height is their
+        // share of all nodes, rounded up.
+        guard !listsNodes else { return }
+        canvas.writeLine(.metric(waitingCount.grouped), in: strip.line(1))
+        let gauge = strip.droppingRows(2).leftmost(strip.columns - 1)
         let height = (gauge.rows * waitingCount + states.count - 1) / states.count
         canvas.fill(gauge.highest(height), with: Cell(glyph: "░", style: .faint))
     }
 
-    /// Says beside the last row that all nodes have the value, if they do.
+    /// Writes `all 25` into `area` if all 25 nodes of the cluster have the value.
     private func drawCompletion(on canvas: inout Canvas, in area: Rect) {
+        // For an old value, assume that all live nodes still have it.
         let holderCount = spread?.holderCount ?? map.snapshot.liveCount
         guard holderCount == tree.nodeCount else { return }
         let words = "all \(tree.nodeCount.grouped)"

@@ -13,22 +13,26 @@ package struct SpreadTree: Equatable, Sendable {
     package struct Hop: Equatable, Sendable {
         /// The nodes, in the order of arrival.
         package var nodes: [NodeID] = []
-        /// The time until the first of them had the value, as the screen rounds it.
+        /// The time until the first of them had the value. Like `latency`, it is a nominal time;
+        /// see `nominalTime(_:atHop:)` below.
         var earliest: TimeSpan
-        /// The time until the last of them had the value, as the screen rounds it.
+        /// The time until the last of them had the value.
         package var latency = TimeSpan.zero
     }
 
-    /// The index of a node's first arrival, and its hop; -1 where there is none.
+    /// The facts about one node. A node that has the value by an unknown path has an arrival, but
+    /// no hop.
     private struct Entry: Equatable, Sendable {
+        /// The index in `arrivals` of the node's first arrival; -1 if there is none.
         var arrival: Int32 = -1
+        /// The hop of the node; -1 if it is not in the tree.
         var hop: Int32 = -1
     }
 
     /// The hops, none of them empty. The first has only the origin.
     package private(set) var hops: [Hop] = []
-    /// The number of nodes that got the value, but not along a known path, as when only a read of a
-    /// real node shows it.
+    /// The number of nodes that got the value, but not along a known path, and so are not in the
+    /// tree. For example, a read may show the value at a real node although no message was seen.
     private(set) var untracedCount = 0
     /// True if hops take unequal times, because of a bandwidth limit or a validation time. A
     /// picture without room for the nodes then shows histograms of arrival times instead of bars.
@@ -45,27 +49,34 @@ package struct SpreadTree: Equatable, Sendable {
         entries = Array(repeating: Entry(), count: snapshot.nodeStates.count)
 
         for (index, arrival) in arrivals.enumerated() {
-            let isFirstAtNode = entries[arrival.node.index].arrival < 0
-            guard isFirstAtNode else { continue }
+            // Only the first arrival at each node counts.
+            guard !hasReached(arrival.node) else { continue }
 
-            // The first arrival is at the origin. Any other node is one hop below its sender, if
-            // the sender is known and in the tree.
-            let hop = index == 0 ? 0 : arrival.source.flatMap(hop(of:)).map { $0 + 1 }
+            // The first of all arrivals is at the origin.
+            let hop = index == 0 ? 0 : hopBelowSender(of: arrival)
             entries[arrival.node.index] = Entry(arrival: Int32(index), hop: Int32(hop ?? -1))
             guard let hop else {
                 untracedCount += 1
                 continue
             }
 
-            if hop == hops.count { hops.append(Hop(earliest: arrival.at - acceptedAt)) }
+            // Arrivals are in order of time, so the latest so far gives the hop's latency.
+            let time = arrival.at - acceptedAt
+            if hop == hops.count { hops.append(Hop(earliest: time)) }
             hops[hop].nodes.append(arrival.node)
-            hops[hop].latency = arrival.at - acceptedAt
+            hops[hop].latency = time
         }
 
         for hop in hops.indices {
             hops[hop].earliest = snapshot.nominalTime(hops[hop].earliest, atHop: hop)
             hops[hop].latency = snapshot.nominalTime(hops[hop].latency, atHop: hop)
         }
+    }
+
+    /// Returns the hop below that of the sender; nil if the sender is unknown or not in the tree.
+    private func hopBelowSender(of arrival: ValueArrivals.Arrival) -> Int? {
+        guard let sender = arrival.source, let senderHop = hop(of: sender) else { return nil }
+        return senderHop + 1
     }
 
     /// The number of nodes in the cluster, including those that are not in the tree.
@@ -75,6 +86,12 @@ package struct SpreadTree: Equatable, Sendable {
     package var isLarge: Bool { nodeCount > SpreadLayout.maxNodeCount }
 
     var origin: NodeID { hops[0].nodes[0] }
+
+    /// Returns true if `node` has got the value at some time, even if by an unknown path.
+    func hasReached(_ node: NodeID) -> Bool { entries[node.index].arrival >= 0 }
+
+    /// Returns true if `node` is in the tree: it has got the value along a known path.
+    func contains(_ node: NodeID) -> Bool { entries[node.index].hop >= 0 }
 
     /// Returns the first arrival at `node`; nil if there is none.
     func arrival(at node: NodeID) -> ValueArrivals.Arrival? {
@@ -90,7 +107,7 @@ package struct SpreadTree: Equatable, Sendable {
 
     /// Returns the node that told `node`; nil for the origin, and outside the tree.
     package func parent(of node: NodeID) -> NodeID? {
-        hop(of: node) == nil ? nil : arrival(at: node)?.source
+        contains(node) ? arrival(at: node)?.source : nil
     }
 
     /// Returns the nodes from `node` up to the origin.
@@ -98,12 +115,15 @@ package struct SpreadTree: Equatable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// Returns a `measured` time without its jitter, like `nominalTime(_:under:)`. It uses the
-    /// known length of the path, because the jitter of a long path may add up to another hop.
+    /// Returns the *nominal* time of an arrival after `hop` hops: the `measured` time without the
+    /// jitter of delivery. Six hops of 100 ms may take 603 ms, which the screen shows as 600.
     fileprivate func nominalTime(_ measured: TimeSpan, atHop hop: Int) -> TimeSpan {
-        let nominal = nominalTime(measured)
-        let counted = scenario.nominalTime(measured, hops: hop)
-        let areBothRounded = nominal != measured && counted != measured
-        return areBothRounded ? counted : nominal
+        // Both calls return `measured` itself if they do not round. The first applies the screen's
+        // rules for when to round, but guesses the number of hops from the time. On a long path,
+        // the jitter can add up to another hop, so the known number is better if both round.
+        let byGuessedHops = nominalTime(measured)
+        let byKnownHops = scenario.nominalTime(measured, hops: hop)
+        let areBothRounded = byGuessedHops != measured && byKnownHops != measured
+        return areBothRounded ? byKnownHops : byGuessedHops
     }
 }

@@ -7,48 +7,74 @@ import Text
 /// The nodes fill it column by column, as names or else as dots. If not even dots fit, the nodes
 /// have no places, and the picture only counts them.
 struct WaitingArea {
-    /// The strip, with its heading in the first line; empty in a narrow picture.
+    /// The size of the smallest picture that has a strip.
+    private static let minPictureColumns = 30
+    private static let minPictureRows = 3
+    /// The width from which a picture has room for the long heading, and for a margin after it.
+    private static let widePictureColumns = 60
+    /// The widths that the headings `not yet` and `lack` need, with the column before them.
+    private static let longHeadingColumns = 8
+    private static let shortHeadingColumns = 5
+    /// The places may take a sixth of the picture's width, or this many columns if that is more.
+    private static let guaranteedColumns = 6
+
+    /// The strip, with its heading in the first line; empty in a picture that is too small.
     let area: Rect
-    /// The text of each node; empty if nodes are dots.
+    /// The text of each node; empty if nodes are dots, or have no places.
     private let labels: [String]
-    /// The width of a place, including a cell for a sign before it; 0 if nodes have no places.
+    /// The width of a place, including a cell before the node for a sign, such as that for a crash;
+    /// 0 if nodes have no places.
     private let placeColumns: Int
 
-    /// Creates the strip in `picture`. `names` are those of `ClusterSnapshot.nameVersions`.
+    /// Creates the strip in `picture`. `names` has the names of all nodes in ever shorter versions,
+    /// as in `ClusterSnapshot.nameVersions`.
     init(in picture: Rect, names: [[String]], nodeCount: Int) {
-        let hasRoom = picture.columns >= 30 && picture.rows >= 3
-        let isWide = picture.columns >= 60
+        let hasStrip =
+            picture.columns >= Self.minPictureColumns && picture.rows >= Self.minPictureRows
+        let isWide = picture.columns >= Self.widePictureColumns
 
-        // Take the longest names with which all nodes fit below the heading. The last choice,
-        // without labels, stands for dots.
-        let maxColumns = max(6, picture.columns / 6)
+        // 1. Take the longest names with which all nodes fit below the heading, or else dots.
+        let maxColumns = max(Self.guaranteedColumns, picture.columns / 6)
         let linesBelowHeading = picture.rows - 1
         let nodesPerLine = (nodeCount + linesBelowHeading - 1) / max(1, linesBelowHeading)
         func placeWidth(for labels: [String]) -> Int {
-            labels.lazy.map(\.columns).reduce(1, max) + 1
+            // Without labels, a node is a dot of one cell.
+            let nodeColumns = labels.lazy.map(\.columns).reduce(1, max)
+            return nodeColumns + 1
         }
-        let choices = names + [[]]
-        let fitting = choices.first { hasRoom && nodesPerLine * placeWidth(for: $0) <= maxColumns }
-        labels = fitting ?? []
-        placeColumns = fitting.map(placeWidth) ?? 0
+        let dots: [String] = []
+        let choices = hasStrip ? names + [dots] : []
+        if let fitting = choices.first(where: { nodesPerLine * placeWidth(for: $0) <= maxColumns })
+        {
+            labels = fitting
+            placeColumns = placeWidth(for: fitting)
+        } else {
+            labels = []
+            placeColumns = 0
+        }
 
-        // The strip must also hold its heading, and the number of waiting nodes.
-        let minColumns = max(isWide ? 8 : 5, nodeCount.grouped.count + 1)
+        // 2. The strip must hold the places, its heading, and the number of waiting nodes.
+        let headingColumns = isWide ? Self.longHeadingColumns : Self.shortHeadingColumns
+        let countColumns = nodeCount.grouped.count + 1
+        let contentColumns = max(nodesPerLine * placeColumns, headingColumns, countColumns)
         let margin = isWide ? 1 : 0
-        let columns = hasRoom ? max(minColumns, nodesPerLine * placeColumns) + margin : 0
+        let columns = hasStrip ? contentColumns + margin : 0
         area = picture.droppingColumns(picture.columns - columns)
     }
 
     /// True if the nodes are shown one by one, and not only counted.
     var hasPlaces: Bool { placeColumns > 0 }
 
-    /// The word above the nodes.
-    var heading: String { area.columns >= 8 ? "not yet" : "lack" }
+    /// The text above the nodes.
+    var heading: String { area.columns >= Self.longHeadingColumns ? "not yet" : "lack" }
 
-    /// Returns the place of `node`, which has this rank among the waiting nodes.
+    /// Returns the place of `node`, which is number `rank` of the waiting nodes, counted from 0.
     func place(of node: NodeID, rank: Int) -> SpreadPicture.Place {
-        let (across, down) = rank.quotientAndRemainder(dividingBy: area.rows - 1)
+        let linesBelowHeading = area.rows - 1
+        let (across, down) = rank.quotientAndRemainder(dividingBy: linesBelowHeading)
         let label = labels.isEmpty ? nil : labels[node.index]
+
+        // Skip the cell for the sign, and the line of the heading.
         let cells = Rect(
             column: area.column + across * placeColumns + 1, row: area.row + 1 + down,
             columns: label?.columns ?? 1, rows: 1)
