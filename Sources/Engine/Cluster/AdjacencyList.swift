@@ -5,8 +5,9 @@
 ///     entries:  0..<1  1..<3  3..<4
 ///
 /// The list also counts the decimal digits of node numbers. A message contains the names of its
-/// sender and its receiver, so these digits determine its size. With the sums at hand, the
-/// simulation can record the size of all messages that a node floods in one step; see `tally`.
+/// sender and its receiver, so its size depends on these digits: the link from n7 to n12 has three.
+/// The digits are summed in advance for each node. The simulation can thus record the size of all
+/// messages that a node sends to its neighbours in one step; see `tally(of:excluding:)`.
 struct AdjacencyList: Sendable {
     /// The place of one node's neighbours in `targets`, and its counts of digits.
     private struct Entry {
@@ -21,12 +22,12 @@ struct AdjacencyList: Sendable {
         var linkDigitCount: Int32
     }
 
-    /// An entry for each node.
+    /// Element i is the entry of node i.
     private var entries: [Entry] = []
-    /// The nodes to which each node sends.
+    /// The neighbours of all nodes. The entry of a node says which part is its own.
     private var targets: [NodeID] = []
 
-    /// Creates an empty list, for real nodes, which track their own neighbours.
+    /// Creates a list without nodes, for use where no links are needed or known yet.
     init() {}
 
     /// Creates the links of `overlay` between `nodeCount` nodes.
@@ -68,7 +69,8 @@ struct AdjacencyList: Sendable {
         let totalDigitCount = nodes.reduce(0) { $0 + $1.rawValue.decimalDigitCount }
         targets = nodes + nodes
         entries = nodes.map { node in
-            // The node's own number is on all n - 1 links, and the total includes it once already.
+            // The node has n - 1 links. Its own number is on each of them, and every other number
+            // is on one, so the sum is own * (n - 1) + (total - own).
             let ownDigitCount = node.rawValue.decimalDigitCount
             let linkDigitCount = totalDigitCount + ownDigitCount * (nodeCount - 2)
             return Entry(
@@ -77,13 +79,14 @@ struct AdjacencyList: Sendable {
         }
     }
 
-    /// The number of entries that the lists take in memory.
+    /// The number of stored neighbours. It is the number of links, counted in each direction,
+    /// except in the compact form of a large complete graph, where it is 2n.
     var storedCount: Int { targets.count }
 
-    /// Entry i holds the neighbours of node i. O(links).
+    /// Element i holds the neighbours of node i. O(links).
     var lists: [[NodeID]] { entries.indices.map { Array(neighbors(of: NodeID($0))) } }
 
-    /// Returns the indices at which the subscript has the neighbours of `node`.
+    /// Returns the indices of the neighbours of `node`, for use with the subscript.
     @inline(__always)
     func indices(of node: NodeID) -> Range<Int> {
         let entry = entries[node.index]
@@ -98,7 +101,8 @@ struct AdjacencyList: Sendable {
     func neighbors(of node: NodeID) -> ArraySlice<NodeID> { targets[indices(of: node)] }
 
     /// Returns the number of links from `node` to neighbours other than `source`, and the total
-    /// digits in the node numbers at their ends. The digits determine the message sizes.
+    /// digits in the node numbers at their ends. These are the links over which `node` forwards a
+    /// value that it got from `source`.
     @inline(__always)
     func tally(of node: NodeID, excluding source: NodeID) -> (count: Int, digitCount: Int) {
         let indices = indices(of: node)

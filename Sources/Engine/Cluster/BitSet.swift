@@ -3,14 +3,14 @@
 /// It is the storage of `NodeSet` and `ValueSet`. Number n is bit `n & 63` (n mod 64) of word
 /// `n >> 6` (n / 64). Word 0 is `low`, and word w is `high[w - 1]`.
 ///
-/// Word 0 is stored inline, so that a million nodes with a few values each fit in memory. Like
-/// `Holdings`, the set manages its own words, because the bit set of swift-collections cannot be
-/// inlined into the event loop.
+/// Word 0 is stored inline, so a set of numbers below 64 needs no allocation. That lets a million
+/// nodes with a few values each fit in memory. The bit set of swift-collections is not used,
+/// because its methods cannot be inlined into the simulation's event loop.
 struct BitSet: Hashable, Sendable {
     /// The numbers below 64: bit i is number i.
     private var low: UInt64 = 0
-    /// The larger numbers: bit i of word w is number 64 * (w + 1) + i. The last word is not zero,
-    /// so that equal sets have equal words.
+    /// The larger numbers: bit i of `high[k]` is number 64 * (k + 1) + i. The last element is
+    /// never zero, so that equal sets have equal arrays.
     private var high: [UInt64] = []
 
     /// The bytes that the set takes on the heap.
@@ -27,8 +27,8 @@ struct BitSet: Hashable, Sendable {
 
     /// Creates the set of all numbers below `limit`.
     init(below limit: Int) {
-        let partialWord = Self.bit(limit) - 1
-        self.init(words: Array(repeating: .max, count: limit >> 6) + [partialWord])
+        let fullWordCount = limit >> 6
+        self.init(words: Array(repeating: .max, count: fullWordCount) + [Self.bits(below: limit)])
     }
 
     /// Creates the set of the numbers below 64 whose bits are set in `word`.
@@ -40,7 +40,7 @@ struct BitSet: Hashable, Sendable {
     func count(below limit: Int) -> Int {
         // Of the word that `limit` falls into, only the lower bits count.
         let word = limit >> 6
-        let partialCount = (self[word: word] & (Self.bit(limit) - 1)).nonzeroBitCount
+        let partialCount = (self[word: word] & Self.bits(below: limit)).nonzeroBitCount
         guard word > 0 else { return partialCount }
 
         // The words before it count in full.
@@ -62,12 +62,18 @@ struct BitSet: Hashable, Sendable {
         if contains(number) { return false }
         let word = number >> 6
         if word > high.count { high += repeatElement(0, count: word - high.count) }
-        if word == 0 { low |= Self.bit(number) } else { high[word - 1] |= Self.bit(number) }
+        if word == 0 {
+            low |= Self.bit(number)
+        } else {
+            high[word - 1] |= Self.bit(number)
+        }
         return true
     }
 
     mutating func remove(_ number: Int) {
         guard contains(number) else { return }
+
+        // The bit is set, so flipping it clears it.
         if number < 64 {
             low ^= Self.bit(number)
         } else {
@@ -81,7 +87,8 @@ struct BitSet: Hashable, Sendable {
     func combined(_ other: BitSet, _ operation: (UInt64, UInt64) -> UInt64) -> BitSet {
         var result = BitSet()
         result.low = operation(low, other.low)
-        result.high = (1..<max(high.count, other.high.count) + 1).map {
+        let wordCount = 1 + max(high.count, other.high.count)
+        result.high = (1..<wordCount).map {
             operation(self[word: $0], other[word: $0])
         }
         result.trim()
@@ -97,12 +104,16 @@ struct BitSet: Hashable, Sendable {
         return word > 0 && word <= high.count ? high[word - 1] : 0
     }
 
-    /// Returns the mask of `number` within its word. One less is the mask of the lower numbers.
+    /// Returns the mask of `number` within its word.
     private static func bit(_ number: Int) -> UInt64 { 1 << UInt64(number & 63) }
+
+    /// Returns the mask of the numbers that are lower than `number`, and in the same word.
+    private static func bits(below number: Int) -> UInt64 { bit(number) - 1 }
 
     /// An iterator over the numbers in ascending order.
     struct Iterator {
         private let set: BitSet
+        /// The index of the current word.
         private var word = 0
         /// The bits of the current word that are still to come.
         private var rest: UInt64
@@ -119,7 +130,7 @@ struct BitSet: Hashable, Sendable {
                 rest = set[word: word]
             }
 
-            // Return the lowest bit that is set, and clear it.
+            // Return the lowest bit that is set. `rest & (rest - 1)` is `rest` without that bit.
             defer { rest &= rest - 1 }
             return (word << 6) + rest.trailingZeroBitCount
         }

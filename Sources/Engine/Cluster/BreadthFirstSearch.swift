@@ -24,9 +24,12 @@ package struct BreadthFirstSearch {
     /// it reached them. The array has room for all nodes, and never changes its size.
     private var queue: [Int32]
     package private(set) var reachedCount = 0
-    /// Entry i is the node from which the latest search reached node i, or -1. The origin is its
-    /// own parent.
+    /// Entry i is the node from which the latest search reached node i; `noNode` if it did not
+    /// reach node i. The origin is its own parent.
     private var parents: [Int32]
+
+    /// A number that no node has.
+    private static var noNode: Int32 { -1 }
 
     /// Creates a search of the graph in which node i sends to `neighbors[i]`. O(n + links).
     package init(_ neighbors: [[NodeID]]) {
@@ -45,19 +48,20 @@ package struct BreadthFirstSearch {
     private init(starts: [Int], targets: [Int32]) {
         self.starts = starts
         self.targets = targets
-        parents = [Int32](repeating: -1, count: starts.count - 1)
-        queue = parents
+        let nodeCount = starts.count - 1
+        parents = [Int32](repeating: Self.noNode, count: nodeCount)
+        queue = [Int32](repeating: Self.noNode, count: nodeCount)
     }
 
     /// Searches from `origin`, which must be in the graph. O(n + links).
     @discardableResult
     package mutating func run(from origin: NodeID) -> Reach {
-        for node in parents.indices { parents[node] = -1 }
+        for node in parents.indices { parents[node] = Self.noNode }
         queue[0] = origin.rawValue
         parents[origin.index] = origin.rawValue
 
         // `queue[head..<tail]` holds the nodes that are reached, but whose links are still to
-        // follow.
+        // follow. The search ends when there are none, or early when all nodes are in the queue.
         var head = 0
         var tail = 1
         var hops = 0
@@ -72,7 +76,8 @@ package struct BreadthFirstSearch {
                 while index < end {
                     let other = targets[index]
                     index += 1
-                    if parents[Int(other)] >= 0 { continue }
+                    let isReached = parents[Int(other)] >= 0
+                    if isReached { continue }
                     parents[Int(other)] = node
                     queue[tail] = other
                     tail += 1
@@ -95,12 +100,12 @@ package struct BreadthFirstSearch {
     package func hasReached(_ node: NodeID) -> Bool { parents[node.index] >= 0 }
 
     /// The lowest node that the latest search did not reach; nil if it reached all. O(n).
-    var firstUnreached: NodeID? { parents.firstIndex(of: -1).map(NodeID.init) }
+    var firstUnreached: NodeID? { parents.firstIndex(of: Self.noNode).map(NodeID.init) }
 
     /// Returns the number of hops from the latest origin to `node`; nil if there is no path.
     /// O(hops).
     package func hopCount(to node: NodeID) -> Int? {
-        guard parents[node.index] >= 0 else { return nil }
+        guard hasReached(node) else { return nil }
 
         // Walk back to the origin, which is its own parent.
         var current = node.index
@@ -118,8 +123,10 @@ package struct BreadthFirstSearch {
         var count = 0
         for node in queue[..<reachedCount] {
             // The origin has the value from no node, so it sends to all its neighbours.
-            let source = node == queue[0] ? -1 : parents[Int(node)]
-            count += targets[starts[Int(node)]..<starts[Int(node) + 1]].count { $0 != source }
+            let isOrigin = node == queue[0]
+            let source = isOrigin ? Self.noNode : parents[Int(node)]
+            let neighbors = targets[starts[Int(node)]..<starts[Int(node) + 1]]
+            count += neighbors.count { $0 != source }
         }
         return count
     }

@@ -2,8 +2,9 @@ import Text
 
 /// A topology whose links follow from the index of a node and the size of the cluster.
 ///
-/// To add one, define it below and list it in `Overlay.all`. The links, the size limits, the
-/// option, the menu, the drawing and the dashboard's partition all follow from that definition.
+/// The rest of the program knows a topology as an `Overlay`, which wraps this type. To add a
+/// topology, define it below and list it in `Overlay.all`. The option `--topology`, the menu and
+/// the drawing follow from that definition.
 struct BuiltInTopology: Hashable, Sendable {
     let name: String
     /// The layout in which the nodes are drawn.
@@ -11,7 +12,8 @@ struct BuiltInTopology: Hashable, Sendable {
     let isUndirected: Bool
     /// The possible sizes of a cluster.
     let nodeCounts: ClosedRange<Int>
-    /// Returns the indices of the nodes that a node sends to, which may lie outside the cluster.
+    /// Returns the indices of the nodes that a node sends to. A definition need not check the edges
+    /// of the cluster, because `neighbors(of:nodeCount:)` drops indices such as -1.
     fileprivate let candidates: @Sendable (_ index: Int, _ nodeCount: Int) -> [Int]
 
     static func == (left: Self, right: Self) -> Bool { left.name == right.name }
@@ -42,8 +44,7 @@ extension Overlay {
     package static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
 
     /// Returns the built-in or generated topology called `name`, such as `small-world:4:0.1`. The
-    /// name may also be Maelstrom's `tree` or another common name, in any case and with any
-    /// hyphens.
+    /// name may also be one of the `synonyms`, in upper or lower case, and with or without hyphens.
     package static func named(_ name: some StringProtocol) -> Overlay? {
         let key = name.nameKey
         if let builtIn = all.first(where: { $0.name == key }) { return builtIn }
@@ -57,9 +58,10 @@ extension Overlay {
 
     /// Returns the tree that a name such as `tree10` or `tree:10` stands for; nil for other names.
     private static func tree(named key: String) -> Overlay? {
-        let digits = key.dropFirst(key.hasPrefix("tree:") ? "tree:".count : "tree".count)
-        guard key.hasPrefix("tree"), digits.allSatisfy(\.isNumber), let arity = Int(digits),
-            treeArities.contains(arity)
+        guard key.hasPrefix("tree") else { return nil }
+        let prefix = key.hasPrefix("tree:") ? "tree:" : "tree"
+        let digits = key.dropFirst(prefix.count)
+        guard digits.allSatisfy(\.isNumber), let arity = Int(digits), treeArities.contains(arity)
         else { return nil }
         return tree(arity: arity)
     }
@@ -77,24 +79,28 @@ extension Overlay {
     package static let grid = Overlay("grid", drawnAs: .square) { index, nodeCount in
         let side = gridSide(nodeCount: nodeCount)
         let column = index % side
-        // Above, left, right and below.
-        return [index - side] + (column > 0 ? [index - 1] : [])
-            + (column < side - 1 ? [index + 1] : []) + [index + side]
+        let left = column > 0 ? [index - 1] : []
+        let right = column < side - 1 ? [index + 1] : []
+        let above = index - side
+        let below = index + side
+        return [above] + left + right + [below]
     }
 
     /// Each node is linked to the previous and the next one.
     package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
 
-    /// Each node is linked to every other. A broadcast crosses all of these n² links.
+    /// Each node is linked to every other. A flood takes about n² messages, so the size is limited.
+    /// Protocols that do not flood may exceed `nodeCounts`, up to `maxImplicitNodeCount`.
     package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
         index, nodeCount in (0..<nodeCount).filter { $0 != index }
     }
 
-    /// The largest complete graph for protocols that only draw neighbours at random.
+    /// The largest size of `total` for protocols that do not flood it, but pick a few neighbours.
     package static let maxImplicitNodeCount = 20_000
 
     /// Returns true if this is `total` with more nodes than `nodeCounts` allows. The links are then
-    /// implicit: a simulation does not store them one by one, and nothing may flood it.
+    /// implicit: a simulation does not store them one by one, and a protocol that would send over
+    /// all of them is refused.
     package func isImplicitCompleteGraph(nodeCount: Int) -> Bool {
         nodeCount > nodeCounts.upperBound && self == .total
     }
@@ -108,13 +114,14 @@ extension Overlay {
         Overlay("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) { index, nodeCount in
             let parent = index == 0 ? [] : [(index - 1) / arity]
             let firstChild = arity * index + 1
-            return parent + (firstChild..<firstChild + arity).clamped(to: 0..<nodeCount)
+            let children = (firstChild..<(firstChild + arity)).clamped(to: 0..<nodeCount)
+            return parent + children
         }
     }
 
     /// A line whose ends are linked.
     package static let ring = Overlay("ring", drawnAs: .circle, nodeCounts: 2...Int.max) {
-        index, nodeCount in around(index, at: [1], nodeCount: nodeCount)
+        index, nodeCount in neighborsOnCircle(of: index, distances: [1], nodeCount: nodeCount)
     }
 
     /// `n0` is linked to every other node.
@@ -145,15 +152,19 @@ extension Overlay {
         index, nodeCount in
         var k = 1
         while 2 * k * (k + 1) + 1 < nodeCount { k += 1 }
-        return around(index, at: [k, k + 1], nodeCount: nodeCount)
+        return neighborsOnCircle(of: index, distances: [k, k + 1], nodeCount: nodeCount)
     }
 
     // MARK: Geometry
 
     /// Returns the nodes on a circle at these distances from `index`, both ways; ascending.
-    private static func around(_ index: Int, at distances: [Int], nodeCount: Int) -> [Int] {
-        let positions = distances.flatMap { distance in
-            [index + distance, index + nodeCount - distance % nodeCount].map { $0 % nodeCount }
+    private static func neighborsOnCircle(of index: Int, distances: [Int], nodeCount: Int) -> [Int]
+    {
+        let positions = distances.flatMap { distance -> [Int] in
+            let ahead = (index + distance) % nodeCount
+            // Adding a whole turn keeps the number from becoming negative.
+            let behind = (index + nodeCount - distance % nodeCount) % nodeCount
+            return [ahead, behind]
         }
 
         // On a small circle, positions may coincide with each other, or with the node itself.
@@ -165,10 +176,13 @@ extension Overlay {
     /// Returns the length of a row in a grid: the side of the smallest square that holds
     /// `nodeCount` nodes.
     package static func gridSide(nodeCount: Int) -> Int {
-        // Newton's method with integers, from above; it ends at the square root, rounded down.
+        // Newton's method with integers. It starts with a power of two that is not below the square
+        // root, and descends to the square root, rounded down.
         let bits = Int.bitWidth - nodeCount.leadingZeroBitCount
         var side = 1 << ((bits + 1) / 2)
         while nodeCount / side < side { side = (side + nodeCount / side) / 2 }
+
+        // Round up.
         return side * side < nodeCount ? side + 1 : side
     }
 }

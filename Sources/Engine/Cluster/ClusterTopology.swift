@@ -1,11 +1,13 @@
 /// The graph along which nodes disseminate values: any topology that `--topology` accepts.
 ///
-/// Later versions may add topologies, which is why this is a struct. The enum ``Topology`` has only
-/// the first nine.
+/// This is a struct, so that later versions can add topologies without breaking a `switch` in your
+/// program. The enum ``Topology`` has only nine of them, and will not grow.
 public struct ClusterTopology: Hashable, Sendable {
     /// The engine's own description of the topology, which this type wraps for the public API.
     package let overlay: Overlay
 
+    /// Wraps `overlay` without its seed. A random topology gets its seed from the scenario in which
+    /// it is used.
     package init(_ overlay: Overlay) { self.overlay = overlay.unseeded }
 
     /// The name on the command line, such as `chords`.
@@ -82,7 +84,8 @@ extension ClusterTopology {
     public static let imperfectHoneycomb = ClusterTopology(
         GraphGenerator.imperfectHoneycomb.overlay())
 
-    /// Returns a random graph in which each node has `degree` neighbours; 2...100.
+    /// Returns a random graph in which each node has `degree` neighbours. `degree` must be in
+    /// 2...100.
     public static func randomRegular(degree: Int = 4) -> ClusterTopology {
         ClusterTopology(GraphGenerator.randomRegular.overlay([Double(degree)]))
     }
@@ -93,7 +96,8 @@ extension ClusterTopology {
         ClusterTopology(GraphGenerator.smallWorld.overlay([Double(degree), probability]))
     }
 
-    /// Returns a Barabási-Albert graph, in which each new node brings `links` links; 1...50.
+    /// Returns a Barabási-Albert graph, in which each new node brings `links` links to earlier
+    /// nodes. `links` must be in 1...50.
     public static func scaleFree(links: Int = 2) -> ClusterTopology {
         ClusterTopology(GraphGenerator.scaleFree.overlay([Double(links)]))
     }
@@ -101,19 +105,22 @@ extension ClusterTopology {
     /// Returns random points in the unit square, linked within `radius`, which is in 0.0001...1.5.
     /// By default the radius depends on the number of nodes, and connects most graphs.
     public static func geometric(radius: Double? = nil) -> ClusterTopology {
-        ClusterTopology(GraphGenerator.geometric.overlay(radius.map { [$0] } ?? []))
+        let arguments: [Double] = if let radius { [radius] } else { [] }
+        return ClusterTopology(GraphGenerator.geometric.overlay(arguments))
     }
 
     /// Returns the topology in which node i sends to `neighbors[i]`. An undirected link is in both
     /// lists.
     ///
-    /// There must be at least one list, and each must name different nodes of the graph.
+    /// There must be at least one list, and a list may name only nodes of the graph, each at
+    /// most once.
     public static func graph(neighbors: [[NodeID]], name: String = "graph") -> ClusterTopology {
         for (index, list) in neighbors.enumerated() {
             let sorted = list.sorted()
+            let areInGraph = sorted.allSatisfy { neighbors.indices.contains($0.index) }
+            let areDistinct = zip(sorted, sorted.dropFirst()).allSatisfy { $0 != $1 }
             precondition(
-                sorted.allSatisfy { neighbors.indices.contains($0.index) }
-                    && zip(sorted, sorted.dropFirst()).allSatisfy { $0 != $1 },
+                areInGraph && areDistinct,
                 "n\(index) must send to different nodes below \(neighbors.count), not to \(list)")
         }
         return ClusterTopology(Overlay(TopologyGraph(neighbors: neighbors), name: name))

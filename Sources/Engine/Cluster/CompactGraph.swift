@@ -13,17 +13,19 @@ struct CompactGraph {
 
     var nodeCount: Int { starts.count - 1 }
 
-    /// Creates the graph whose links `neighbors` lists, by calling `add` for each neighbour of
-    /// `node`. Self-loops and duplicates are dropped.
+    /// Creates a graph node by node. The closure `neighbors` is called once for each `node`, and
+    /// must call `add` for each of its neighbours. Self-loops and duplicates are dropped.
     private init(nodeCount: Int, neighbors: (_ node: Int, _ add: (Int32) -> Void) -> Void) {
-        // Entry i is the latest node with a link to node i, which reveals a duplicate.
+        // Entry i is the latest node with a link to node i. If that is the current node, another
+        // link to node i is a duplicate.
         var lastSource = [Int](repeating: -1, count: nodeCount)
         var targets: [Int32] = []
         for node in 0..<nodeCount {
-            // This makes a self-loop look like a duplicate.
+            // Pretend that the node already links to itself, so that a self-loop is dropped too.
             lastSource[node] = node
             neighbors(node) { other in
-                if lastSource[Int(other)] != node { targets.append(other) }
+                let isDuplicate = lastSource[Int(other)] == node
+                if !isDuplicate { targets.append(other) }
                 lastSource[Int(other)] = node
             }
             starts.append(targets.count)
@@ -42,9 +44,11 @@ struct CompactGraph {
 
     /// The graph with every link turned around.
     var reversed: CompactGraph {
+        // The copy has arrays of the right sizes. Both are overwritten below.
         var result = self
 
-        // Count the links into each node. The running sums are the new starts.
+        // Count the links into node i in entry i + 1. Summing up from the left then turns each
+        // entry into the number of links into all earlier nodes, which is the new start.
         result.starts = [Int](repeating: 0, count: starts.count)
         for target in targets { result.starts[Int(target) + 1] += 1 }
         for node in 0..<nodeCount { result.starts[node + 1] += result.starts[node] }
@@ -60,11 +64,12 @@ struct CompactGraph {
         return result
     }
 
-    /// Returns the number of links. In a directed graph, each direction counts.
+    /// Returns the number of links. In a directed graph, each direction counts. In an undirected
+    /// graph, each link is stored twice and counts once.
     func linkCount(isDirected: Bool) -> Int { targets.count / (isDirected ? 1 : 2) }
 
-    /// Returns true if `other`, which has as many links, has a link that this graph lacks. A graph
-    /// is directed if it differs from `reversed`.
+    /// Returns true if `other`, which must have as many links, has other links than this graph. If
+    /// so, merging adds some. A graph is directed if it differs from its `reversed` form.
     func differs(from other: CompactGraph) -> Bool { merging(other).targets.count != targets.count }
 
     /// Returns the graph with the links of both graphs.

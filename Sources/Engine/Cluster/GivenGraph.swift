@@ -1,9 +1,9 @@
 /// A graph that the user has given as a topology, usually in a file. It is one of the sources of an
 /// `Overlay`, beside the built-in topologies and the generators.
 struct GivenGraph: Hashable, Sendable {
-    /// The graph, without empty labels, and after `removeDefaults()`.
+    /// The graph in a normal form: an empty label is nil, and `removeDefaults()` has been applied.
     let graph: TopologyGraph
-    /// The path of the file, or another name.
+    /// The path of the file, `-` for standard input, or another name.
     let name: String
     /// True if every link goes in both directions.
     let isUndirected: Bool
@@ -38,12 +38,14 @@ struct GivenGraph: Hashable, Sendable {
 
     /// Returns true if each node sends to exactly the nodes from which it receives.
     private static func isSymmetric(_ neighbors: [[NodeID]]) -> Bool {
+        // Entry i lists the nodes that send to node i.
         var sources = [[NodeID]](repeating: [], count: neighbors.count)
         for (index, list) in neighbors.enumerated() {
             for node in list { sources[node.index].append(NodeID(index)) }
         }
 
-        // The sources are ascending. The first comparison saves sorting a list that is too.
+        // Each list of sources is ascending. If the list of neighbours is also ascending, the first
+        // comparison can succeed without sorting it.
         return neighbors.indices.allSatisfy {
             neighbors[$0] == sources[$0] || neighbors[$0].sorted() == sources[$0]
         }
@@ -51,16 +53,19 @@ struct GivenGraph: Hashable, Sendable {
 }
 
 extension TopologyGraph {
-    /// Empties `names` if they are all the default names, and `labels` and `positions` if they are
-    /// all nil.
+    /// Empties `names` if they are all the default names (`n0`, `n1` …), and `labels` and
+    /// `positions` if they are all nil.
     mutating func removeDefaults() {
         if names.indices.allSatisfy({ names[$0] == "n\($0)" }) { names = [] }
         if labels.allSatisfy({ $0 == nil }) { labels = [] }
         if positions.allSatisfy({ $0 == nil }) { positions = [] }
     }
 
-    /// The names to show. Entry i is the label of node i if no other node has it as its label or
-    /// name, and otherwise the name. Empty if the nodes have neither.
+    /// The names to show. In a file, a node has a *name*, which identifies it, and may also have a
+    /// *label*, which need not be unique.
+    ///
+    /// Entry i is the label of node i if no other node has that text as its label or name, and
+    /// otherwise the name. Empty if the nodes have neither labels nor names.
     var displayNames: [String] {
         guard !labels.isEmpty else { return names.map(\.withoutControlCharacters) }
         var shown = names.isEmpty ? neighbors.indices.map { "n\($0)" } : names
@@ -73,7 +78,9 @@ extension TopologyGraph {
         uses.sort { $0.text < $1.text }
 
         // Show each label whose text is used only once.
-        for (index, use) in uses.enumerated() where labels[use.node] == use.text {
+        for (index, use) in uses.enumerated() {
+            let isLabel = labels[use.node] == use.text
+            guard isLabel else { continue }
             let isShared =
                 (index > 0 && uses[index - 1].text == use.text)
                 || (index + 1 < uses.count && uses[index + 1].text == use.text)

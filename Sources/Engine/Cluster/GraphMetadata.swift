@@ -1,11 +1,13 @@
-/// The facts about a graph's file that are not part of the graph. Stored runs do not have them.
+/// The facts about a graph's file that are not part of the graph. They are not saved when a
+/// run is stored.
 ///
 /// The reader of the file collects them. They serve mainly to derive the latencies of the links,
 /// from an attribute of the links or from the locations of the nodes.
 package struct GraphMetadata: Sendable {
     /// A column or an attribute of the file that gives each link a number, such as a latency.
     package struct LinkAttribute: Sendable {
-        /// The heading or key; for a column without a heading, its number from 1.
+        /// The heading of the column, or the key of the attribute. A column without a heading is
+        /// named by its number, counted from 1.
         package let name: String
         package var values: [LinkValue] = []
 
@@ -16,7 +18,9 @@ package struct GraphMetadata: Sendable {
     package struct LinkValue: Sendable {
         package var source: NodeID
         package var target: NodeID
+        /// True if the link leads only from `source` to `target`.
         package let isDirected: Bool
+        /// The value, not yet parsed as a number.
         package let text: String
 
         package init(source: NodeID, target: NodeID, isDirected: Bool, text: String) {
@@ -29,15 +33,16 @@ package struct GraphMetadata: Sendable {
 
     /// The name of the format in which the file was read; nil if there was no file.
     package var format: String?
-    /// True if the user chose the format.
+    /// True if the user named the format; false if it was detected.
     package var isFormatGiven = false
-    /// The remarks of the file's reader.
+    /// The warnings for the user that came up while the file was read.
     package var warnings: [String] = []
     package var linkAttributes: [LinkAttribute] = []
-    /// True if semicolons separate the cells, which suggests decimal commas.
+    /// True if semicolons separate the cells of the file's table. This suggests that its numbers
+    /// are written with a decimal comma, as in `1,5`.
     package var hasSemicolons = false
-    /// Entry i is the longitude (x) and latitude (y) of node i, in degrees; empty if no node has
-    /// them.
+    /// Entry i is the longitude (x) and latitude (y) of node i, in degrees; nil if the file
+    /// gives none. Empty if no node has them.
     package var locations: [TopologyGraph.Position?] = []
 
     package init() {}

@@ -26,8 +26,9 @@ package struct GraphStatistics: Hashable, Sendable {
     /// The bridges, ignoring directions; ascending.
     package private(set) var bridges: [Bridge] = []
     /// The number of messages, without acknowledgements, when a value floods from the first node
-    /// over equal latencies; nil if the graph is not connected. In an undirected graph, it is
-    /// 2E - (n - 1) from any node, for E links and n nodes.
+    /// over equal latencies; nil if the graph is not connected. In a flood, each node forwards the
+    /// value to all neighbours but the one from which it got it. In an undirected graph without
+    /// self-loops, that takes 2E - (n - 1) messages from any node, for E links and n nodes.
     package private(set) var floodMessageCount: Int?
 
     /// Two nodes, of which the first cannot reach the second.
@@ -46,6 +47,7 @@ package struct GraphStatistics: Hashable, Sendable {
         let undirected = forward.merging(backward)
 
         nodeCount = graph.nodeCount
+        // Adding the reverse of each link enlarges the graph only if some link lacks its reverse.
         isDirected = undirected.targets.count != forward.targets.count
         linkCount = forward.linkCount(isDirected: isDirected)
         degrees = (0..<nodeCount).map { forward.indices(of: $0).count }
@@ -57,19 +59,26 @@ package struct GraphStatistics: Hashable, Sendable {
         cutVertices = connectivity.cutVertices
         bridges = connectivity.bridges
 
-        // Every node reaches every other if the first node reaches all, and all reach the first.
+        // Every node reaches every other if the first node reaches all, and all reach the first. In
+        // an undirected graph, the second condition follows from the first.
         let first = NodeID(0)
-        var search = BreadthFirstSearch(forward)
-        search.run(from: first)
-        missingPath = search.firstUnreached.map { MissingPath(source: first, destination: $0) }
-        if isConnected, isDirected {
-            var back = BreadthFirstSearch(backward)
-            back.run(from: first)
-            missingPath = back.firstUnreached.map { MissingPath(source: $0, destination: first) }
+        var forwardSearch = BreadthFirstSearch(forward)
+        forwardSearch.run(from: first)
+        if let unreached = forwardSearch.firstUnreached {
+            missingPath = MissingPath(source: first, destination: unreached)
+            return
+        }
+        if isDirected {
+            var backwardSearch = BreadthFirstSearch(backward)
+            backwardSearch.run(from: first)
+            if let stranded = backwardSearch.firstUnreached {
+                missingPath = MissingPath(source: stranded, destination: first)
+                return
+            }
         }
 
         // `CompactGraph` has dropped the self-loops, each of which carries one message.
-        if isConnected { floodMessageCount = search.floodMessageCount + selfLoopCount }
+        floodMessageCount = forwardSearch.floodMessageCount + selfLoopCount
     }
 }
 
@@ -83,6 +92,7 @@ extension TopologyGraph {
         return graph.linkCount(isDirected: graph.differs(from: graph.reversed))
     }
 
+    /// The number of nodes that have a link to themselves.
     package var selfLoopCount: Int {
         neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
     }

@@ -6,11 +6,13 @@
 ///     │ n0  n1  n2  │ n0  n1  n2    │ …
 ///     │ values 0-63 │ values 64-127 │
 ///
-/// A spreading value therefore touches little memory, which keeps it in the cache. Blocks are added
-/// when a value first needs them.
+/// While a value spreads, only its block is read and written, and that compact piece of memory
+/// tends to stay in the CPU's cache. Blocks are added when a value first needs them.
+///
+/// In the code, `index >> 6` is a value's block (index / 64), and `index & 63` is its bit.
 struct Holdings: Hashable, Sendable {
     private let nodeCount: Int
-    /// Bit b of word w * `nodeCount` + i is value 64 * w + b at node i.
+    /// Node i holds value `64 * block + bit` if that bit of `words[block * nodeCount + i]` is set.
     private var words: [UInt64] = []
 
     /// Creates the table of a cluster whose nodes hold nothing.
@@ -25,23 +27,26 @@ struct Holdings: Hashable, Sendable {
         return index < words.count && words[index] & Self.bit(of: value) != 0
     }
 
-    /// The position of one value: the index of its word for node 0, and its bit in each word. A
-    /// loop that delivers one value to many nodes computes it only once.
+    /// The position of one value's row of the matrix. A loop that delivers one value to many nodes
+    /// computes it only once.
     struct Row {
+        /// The index in `words` at which the value's block starts.
         fileprivate let start: Int
+        /// The mask of the value in each word of the block.
         fileprivate let bit: UInt64
 
         /// A placeholder, for a variable that has no row yet.
         static let none = Row(start: 0, bit: 0)
     }
 
-    /// Returns the row of `value`, which some node must have held.
+    /// Returns the row of `value`. Its block may not exist yet if no node has held the value.
     @inline(__always)
     func row(of value: ValueID) -> Row {
         Row(start: index(of: value, at: NodeID(0)), bit: Self.bit(of: value))
     }
 
-    /// Adds the value of `row` to `node`; returns true if the node did not hold it.
+    /// Adds the value of `row` to `node`; returns true if the node did not hold it. This adds no
+    /// block, so some node must have held the value before.
     @inline(__always)
     mutating func insert(_ row: Row, at node: NodeID) -> Bool {
         let index = row.start + node.index
@@ -83,8 +88,9 @@ struct Holdings: Hashable, Sendable {
 
     /// Returns the values that `node` holds. O(values / 64).
     func values(at node: NodeID) -> ValueSet {
-        // With a single block, the set needs no array.
-        if words.count == nodeCount { return ValueSet(BitSet(word: words[node.index])) }
+        // The values of a single block fit into one word, for which the set needs no array.
+        let hasSingleBlock = words.count == nodeCount
+        if hasSingleBlock { return ValueSet(BitSet(word: words[node.index])) }
 
         let indices = stride(from: node.index, to: words.count, by: nodeCount)
         return ValueSet(BitSet(words: indices.map { words[$0] }))
@@ -102,8 +108,8 @@ struct Holdings: Hashable, Sendable {
     /// Adds empty blocks, up to and including that of `value`.
     @inline(never)
     private mutating func grow(to value: ValueID) {
-        let count = ((value.index >> 6) + 1) * nodeCount
-        words.append(contentsOf: repeatElement(0, count: count - words.count))
+        let blockCount = (value.index >> 6) + 1
+        words.append(contentsOf: repeatElement(0, count: blockCount * nodeCount - words.count))
     }
 
     /// Returns the index in `words` of the word that has `value` for `node`.

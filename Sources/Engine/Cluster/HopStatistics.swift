@@ -8,7 +8,7 @@ package struct HopStatistics: Hashable, Sendable {
     /// The smallest number of hops in which some node reaches all others; an upper bound unless
     /// `isExact`.
     package let radius: Int
-    /// The lowest node that reaches all others in `radius` hops.
+    /// The lowest of the origins that reaches all others in `radius` hops.
     package let center: NodeID
     /// The mean over all pairs of different nodes; an estimate unless `isExact`.
     package let meanHops: Double
@@ -26,27 +26,30 @@ package struct HopStatistics: Hashable, Sendable {
 extension TopologyGraph {
     /// A few seconds of work: enough for all pairs of 15,000 nodes of degree four.
     package static let defaultStepLimit = 1_200_000_000
+    /// The number of origins that are sampled even if their searches exceed the step limit.
+    private static let minSampleCount = 8
 
     /// Returns the lengths of the shortest paths; nil if the graph is not connected.
     ///
     /// A breadth-first search from every node takes n (n + links) steps, of a few nanoseconds each.
-    /// If these are more than `stepLimit`, the searches start from a sample of the nodes, and take
-    /// a quarter of the limit; there are at least eight, unless `sampleLimit` is lower.
+    /// If these are more than `stepLimit`, the searches start from a sample of the nodes, which is
+    /// no larger than `sampleLimit`.
     package func hopStatistics(stepLimit: Int = defaultStepLimit, sampleLimit: Int = .max)
         -> HopStatistics?
     {
         let graph = CompactGraph(self)
         let backward = graph.reversed
 
-        // The graph is connected if all nodes reach node 0, and an origin below reaches all nodes.
+        // The graph is connected if all nodes reach node 0, which is checked here, and each origin
+        // reaches all nodes, which is checked in the loop below.
         var search = BreadthFirstSearch(backward)
         guard nodeCount > 0, search.run(from: NodeID(0)).isComplete else { return nil }
 
-        let affordableCount = stepLimit / (nodeCount + graph.targets.count)
-        let originCount =
-            affordableCount >= nodeCount
-            ? nodeCount : min(nodeCount, sampleLimit, max(8, affordableCount / 4))
+        let stepsPerSearch = nodeCount + graph.targets.count
+        let originCount = originCount(
+            affordableCount: stepLimit / stepsPerSearch, sampleLimit: sampleLimit)
 
+        // From here on, the search follows the links forward.
         search = BreadthFirstSearch(graph)
         var searches: [BreadthFirstSearch.Reach] = []
         var messageCounts: [Int] = []
@@ -65,7 +68,7 @@ extension TopologyGraph {
         else { return nil }
 
         // A sample may miss the longest path, so search once more from the far end of the longest
-        // one found (a double sweep). This is exact for trees, and close for most other graphs.
+        // one found (a double sweep). In an undirected tree, this finds the exact diameter.
         let fromFarEnd = search.run(from: longest.farthest)
 
         let totalHopCount = searches.reduce(0) { $0 + $1.totalHopCount }
@@ -80,15 +83,26 @@ extension TopologyGraph {
             isExact: originCount == nodeCount)
     }
 
+    /// Returns the number of searches to run if the step limit allows `affordableCount`: one from
+    /// each node if possible, and otherwise a sample that takes a quarter of the limit.
+    private func originCount(affordableCount: Int, sampleLimit: Int) -> Int {
+        if affordableCount >= nodeCount { return nodeCount }
+        let sampleCount = max(Self.minSampleCount, affordableCount / 4)
+        return min(sampleCount, sampleLimit, nodeCount)
+    }
+
     /// Divides the nodes into `sampleCount` ranges of about equal length, and returns one node of
     /// range number `sample`.
     private func origin(ofSample sample: Int, among sampleCount: Int) -> NodeID {
         let start = sample * nodeCount / sampleCount
         let end = (sample + 1) * nodeCount / sampleCount
 
-        // A fixed offset into each range could stay in one column of a grid. So the offset advances
-        // by 40,503 / 65,536 of a range each time: 0.618, the inverse of the golden ratio.
-        let scaledFraction = (sample + 1) * 40_503 % 65_536
-        return NodeID(start + (end - start) * scaledFraction / 65_536)
+        // With the same offset into each range, all origins could lie in one column of a grid. So
+        // the offset advances by 0.618 of a range each time, and wraps around. Multiples of this
+        // number, the inverse of the golden ratio, spread evenly. Fractions are scaled to integers.
+        let wholeRange = 65_536
+        let goldenStep = 40_503
+        let offset = (sample + 1) * goldenStep % wholeRange
+        return NodeID(start + (end - start) * offset / wholeRange)
     }
 }

@@ -26,8 +26,8 @@ public struct LinkGroup: Hashable, Sendable {
         return isMutual && sources.contains(destination) && destinations.contains(source)
     }
 
-    /// True if `other` has the same two groups and directions. The ends of mutual links may be
-    /// swapped.
+    /// True if `other` has the same two groups and directions. Unlike `==`, this treats `n1|n2` and
+    /// `n2|n1` as the same.
     public func isSame(as other: LinkGroup) -> Bool {
         if self == other { return true }
         return isMutual && other == LinkGroup(from: destinations, to: sources, isMutual: true)

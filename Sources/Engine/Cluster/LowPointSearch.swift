@@ -7,7 +7,7 @@
 /// that its subtree contains, or reaches over one link outside the tree. For a node and its parent:
 ///
 /// - If the low point is not below the parent's number, the subtree reaches the rest of the graph
-///   only through the parent. The parent separates it.
+///   only through the parent. Removing the parent would cut the subtree off.
 /// - If the low point is above the parent's number, the link to the parent is also a bridge.
 struct LowPointSearch {
     /// The number of nodes in each component, in the order of their lowest nodes.
@@ -15,9 +15,10 @@ struct LowPointSearch {
     /// The bridges, ascending.
     private(set) var bridges: [GraphStatistics.Bridge] = []
 
-    /// Entry i is the number of nodes that were discovered before node i; -1 until it is
+    /// Entry i is the number that the search gave node i, counting from 0; -1 until the node is
     /// discovered.
     private var numbers: [Int]
+    /// Entry i is the low point of node i. It falls while the node's subtree is searched.
     private var lowPoints: [Int]
     private var discoveredCount = 0
     /// Entry i is the index in the graph's `targets` of the next link to follow from node i.
@@ -28,11 +29,11 @@ struct LowPointSearch {
     /// Searches `graph`, which must have each link in both directions.
     init(_ graph: CompactGraph) {
         numbers = [Int](repeating: -1, count: graph.nodeCount)
-        lowPoints = numbers
+        lowPoints = [Int](repeating: -1, count: graph.nodeCount)
         nextLinks = graph.starts
         separatedCounts = [Int](repeating: 0, count: graph.nodeCount)
 
-        for root in 0..<graph.nodeCount where numbers[root] < 0 {
+        for root in 0..<graph.nodeCount where !isDiscovered(root) {
             searchComponent(of: graph, from: root)
         }
         bridges.sort { ($0.first, $0.second) < ($1.first, $1.second) }
@@ -45,31 +46,37 @@ struct LowPointSearch {
 
     private mutating func searchComponent(of graph: CompactGraph, from root: Int) {
         discover(root)
-        // Nothing is above a root, so it is a cut vertex only if it has at least two children.
+        // Each child of the root will count as cut off. But nothing is above the root, so the first
+        // child's subtree merely takes the place of the old component. The -1 leaves it out.
         separatedCounts[root] = -1
 
         // The nodes from the root down to the current one, in place of a call stack.
         var path = [root]
         while let node = path.last {
-            let parent = path.count > 1 ? path[path.count - 2] : -1
+            let parent: Int? = path.count > 1 ? path[path.count - 2] : nil
             let hasLinksLeft = nextLinks[node] < graph.starts[node + 1]
             guard hasLinksLeft else {
                 path.removeLast()
-                if parent >= 0 { finish(node, childOf: parent) }
+                if let parent { finish(node, childOf: parent) }
                 continue
             }
 
             let other = Int(graph.targets[nextLinks[node]])
             nextLinks[node] += 1
-            if numbers[other] < 0 {
+            if !isDiscovered(other) {
                 discover(other)
                 path.append(other)
             } else if other != parent {
+                // The link leads to a known node, and is not the link over which the search came.
                 lowPoints[node] = min(lowPoints[node], numbers[other])
             }
         }
+
+        // The component consists of all nodes that were discovered from the root on.
         componentSizes.append(discoveredCount - numbers[root])
     }
+
+    private func isDiscovered(_ node: Int) -> Bool { numbers[node] >= 0 }
 
     private mutating func discover(_ node: Int) {
         numbers[node] = discoveredCount
@@ -77,7 +84,8 @@ struct LowPointSearch {
         discoveredCount += 1
     }
 
-    /// Applies the two rules to a node whose subtree has been searched.
+    /// Passes the low point of a node whose subtree has been searched on to its parent, and applies
+    /// the two rules at the top of this file.
     private mutating func finish(_ node: Int, childOf parent: Int) {
         lowPoints[parent] = min(lowPoints[parent], lowPoints[node])
         if lowPoints[node] >= numbers[parent] { separatedCounts[parent] += 1 }

@@ -55,19 +55,22 @@ extension NamedGroups {
     /// Returns `text` with each node list, such as `n0-n8`, replaced by the name of the group that
     /// has exactly those nodes. Single nodes keep their names.
     ///
-    /// Two lists joined by `|` or `>` are links (see `LinkGroup`). If `eu` is `n0-n8` of 25 nodes:
+    /// Two lists joined by `|` or `>` are links (see `LinkGroup`). Beside the name of a group, `*`
+    /// stands for all *other* nodes. Beside a list, it stands for all nodes, including those of the
+    /// list. So if `eu` is `n0-n8` of 25 nodes:
     ///
+    ///     text            result
     ///     n0-n8           eu
     ///     n0-n8|n9-n24    eu|*      (unless n9-n24 is a group too)
-    ///     n0-n8|*         n0-n8|*
+    ///     n0-n8|*         n0-n8|*   (`eu|*` would lack the links within `eu`)
     func naming(_ text: String) -> String {
-        // The links come first, because they are recognized by their node lists.
+        // Links are recognized by their node lists, so they must be named before the lists are.
         namingLists(in: namingLinksToRest(in: text))
     }
 
     /// Replaces links between a group and all other nodes by the group's name and a star.
     private func namingLinksToRest(in text: String) -> String {
-        // A node list, a sign for the direction, and another node list.
+        // The pattern is a node list, a sign for the direction, and another node list.
         text.replacing(#/\b(n[-,n\d]*\d)([|>])(n[-,n\d]*\d)\b/#) { match in
             let (whole, left, sign, right) = match.output
             switch (group(ofNodes: left), group(ofNodes: right)) {
@@ -82,11 +85,12 @@ extension NamedGroups {
 
     /// Replaces each node list that is a group by the group's name, unless it is linked to a star.
     private func namingLists(in text: String) -> String {
-        // A node list, with any `*|` or `*>` before it, and any `|*` or `>*` after it.
+        // The pattern is a node list, with an optional `*|` or `*>` before it, and an optional `|*`
+        // or `>*` after it.
         text.replacing(#/(\*[|>])?\b(n[-,n\d]*\d)\b([|>]\*)?/#) { match in
             let (whole, starBefore, list, starAfter) = match.output
-            // In `n0-n8|*`, the star includes these nodes. In `eu|*`, it would not.
-            guard starBefore == nil, starAfter == nil, let group = group(ofNodes: list) else {
+            let isLinkedToStar = starBefore != nil || starAfter != nil
+            guard !isLinkedToStar, let group = group(ofNodes: list) else {
                 return String(whole)
             }
             return names[group]
@@ -112,7 +116,8 @@ extension NamedGroups {
             && nodes.allSatisfy { groupOfNode[$0] != group }
     }
 
-    /// Returns the numbers of the nodes in a list such as `n0-n3,n8`; nil if the list is malformed.
+    /// Returns the numbers of the nodes in a list such as `n0-n3,n8`; nil if the list is malformed,
+    /// or names a node outside the cluster.
     private func numbers(in list: Substring) -> [Int]? {
         var numbers: [Int] = []
         for range in list.split(separator: ",", omittingEmptySubsequences: false) {

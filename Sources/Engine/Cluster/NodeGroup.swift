@@ -18,12 +18,12 @@ public enum NodeGroup: Hashable, Sendable {
         if case .nodes(let nodes) = self { nodes.isEmpty } else { false }
     }
 
-    /// Returns the nodes of the group in a cluster of `nodeCount` nodes, which must contain all of
-    /// them.
+    /// Returns the nodes of the group in a cluster of `nodeCount` nodes. The group must not name a
+    /// node outside that cluster.
     package func nodes(nodeCount: Int) -> NodeSet {
         switch self {
         case .everyone:
-            return NodeSet().complement(nodeCount: nodeCount)
+            return NodeSet(BitSet(below: nodeCount))
         case .nodes(let nodes):
             let unknown = nodes.filter { $0.index >= nodeCount }
             precondition(unknown.isEmpty, "\(unknown) are not in a cluster of \(nodeCount) nodes")

@@ -9,7 +9,7 @@ public struct NodeNames: Hashable, Sendable {
     /// `n0`, `n1` ….
     private let given: [String]
 
-    /// The number of nodes that have names in `given`.
+    /// The number of names in `given` that belong to nodes, and not to services.
     private let nodeCount: Int
 
     /// The named groups of nodes; nil for none.
@@ -32,6 +32,7 @@ public struct NodeNames: Hashable, Sendable {
     /// Returns `text` with the default names `n0`, `n1` … replaced by the names of the nodes and
     /// groups.
     public func naming(_ text: String) -> String {
+        // Groups come first, because they are recognized by the default names of their nodes.
         let text = groups?.naming(text) ?? text
         guard !given.isEmpty else { return text }
 

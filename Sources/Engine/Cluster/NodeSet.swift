@@ -41,14 +41,15 @@ public struct NodeSet: Hashable, Sendable, Sequence {
     /// Returns the nodes that are in this set and in `other`.
     public func intersection(_ other: NodeSet) -> NodeSet { NodeSet(bits.combined(other.bits, &)) }
 
-    /// Returns the nodes that are not in `other`.
+    /// Returns the nodes that are in this set, but not in `other`.
     package func subtracting(_ other: NodeSet) -> NodeSet {
         NodeSet(bits.combined(other.bits) { $0 & ~$1 })
     }
 
     /// Returns the nodes 0..<`nodeCount` that are not in this set.
     public func complement(nodeCount: Int) -> NodeSet {
-        NodeSet(BitSet(below: nodeCount).combined(bits) { $0 & ~$1 })
+        let allNodes = NodeSet(BitSet(below: nodeCount))
+        return allNodes.subtracting(self)
     }
 
     /// Returns an iterator over the nodes in ascending order.

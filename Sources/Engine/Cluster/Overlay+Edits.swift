@@ -1,7 +1,8 @@
 /// Adding edits to a topology, and finding out what they amount to.
 ///
-/// Edits refer to nodes by edit numbers, which do not change when a node is removed. The `NodeID`s
-/// of the cluster close the gap. After node 1 is removed from four nodes:
+/// An edit adds or removes a link or a node of the `base`, the unedited topology. Edits refer to
+/// nodes by *edit numbers*, which do not change when a node is removed. The `NodeID`s of the
+/// cluster, in contrast, close the gap. After node 1 is removed from four nodes:
 ///
 ///     edit number:   0  1  2  3
 ///     NodeID:        0  -  1  2
@@ -10,12 +11,13 @@ extension Overlay {
     /// the cluster before them.
     package func appending(_ new: [TopologyEdit], nodeCount: Int) -> Overlay {
         // The first edit that adds or removes a node fixes the size of the base.
-        let count = baseNodeCount ?? (new.contains(where: \.changesNodes) ? nodeCount : nil)
-        return Overlay(source: source, edits: edits + new, baseNodeCount: count, seed: seed)
+        var baseNodeCount = baseNodeCount
+        if !hasFixedSize, new.contains(where: \.changesNodes) { baseNodeCount = nodeCount }
+        return Overlay(source: source, edits: edits + new, baseNodeCount: baseNodeCount, seed: seed)
     }
 
-    /// Returns the topology after `edit`. An edit that undoes an earlier one cancels it, so that
-    /// the name stays short.
+    /// Returns the topology after `edit`. In an undirected topology, an edit that undoes an earlier
+    /// one cancels it instead of being appended, so that the name stays short.
     package func editing(_ edit: TopologyEdit, nodeCount: Int) -> Overlay {
         guard isUndirected, let undoneIndex = edits.lastIndex(where: { $0 == edit.inverse }) else {
             return appending([edit], nodeCount: nodeCount)
@@ -25,8 +27,9 @@ extension Overlay {
         let cancelled = Overlay(
             source: source, edits: remaining, baseNodeCount: baseNodeCount, seed: seed)
 
-        // The earlier edit may have had no effect, for example with another seed. Cancelling it
-        // would then not give the links that `edit` asks for.
+        // The earlier edit may have had no effect: it may add a link that a random graph, with the
+        // present seed, has anyway. Cancelling it would then leave the link that `edit` is meant to
+        // remove. So cancel only if that gives the same links as appending.
         let appended = appending([edit], nodeCount: nodeCount)
         let haveSameLinks = zip(
             cancelled.neighbors(nodeCount: nodeCount), appended.neighbors(nodeCount: nodeCount)
@@ -38,7 +41,10 @@ extension Overlay {
     /// removed does not appear.
     var netEdits: [TopologyEdit] {
         let removed = removedNumbers
-        let removedFromBase = removed.filter { $0 < (baseNodeCount ?? 0) }
+        // Added nodes are numbered after those of the base. Without a fixed size, and so without a
+        // `baseNodeCount`, no node has been added or removed.
+        let firstAddedNumber = baseNodeCount ?? 0
+        let removedFromBase = removed.filter { $0 < firstAddedNumber }
         let addedAndRemovedCount = removed.count - removedFromBase.count
         let addedCount = edits.count { $0 == .addNode } - addedAndRemovedCount
 
@@ -54,7 +60,8 @@ extension Overlay {
         for edit in edits.map(\.normalized) where !edit.changesNodes {
             if edit.numbers.contains(where: removed.contains) { continue }
 
-            // In a directed graph, a link that is removed and added again may gain a direction.
+            // In a directed graph, a removed link may have led only one way. Adding it again in
+            // both directions then does not restore the graph, so the two edits do not cancel.
             let mayGainDirection = edit.addsLink && !edit.isOneWay && !source.isUndirected
             if !mayGainDirection, let inverse = edit.inverse,
                 let index = net.firstIndex(of: inverse)
@@ -68,14 +75,16 @@ extension Overlay {
     }
 
     /// Returns the edits of links that change nothing in a cluster of `nodeCount` nodes. Each comes
-    /// with the numbers of the nodes to which its first node sends at that point. O(links).
+    /// with the edit numbers of the nodes to which the link's first node sends when the edit is
+    /// applied. O(links).
     package func ineffectiveEdits(nodeCount: Int) -> [(edit: TopologyEdit, neighbors: [Int])] {
         guard !edits.isEmpty else { return [] }
 
         // Replay the edits one by one on the unedited graph.
         var graph = base.graph(nodeCount: baseNodeCount ?? nodeCount)
         return edits.compactMap { edit in
-            // Nodes are not removed, so that the others keep their numbers.
+            // Additions of nodes are replayed, but removals are skipped, so that the indices in
+            // `graph` remain edit numbers.
             if edit == .addNode { graph.apply([edit]) }
             guard !edit.changesNodes, edit.highestNumber < graph.nodeCount else { return nil }
 
@@ -84,14 +93,16 @@ extension Overlay {
             graph.apply([edit])
             let listsAfter = edit.numbers.map { graph.neighbors[$0] }
             guard listsAfter == listsBefore else { return nil }
-            return (edit, listsBefore[0].map(\.index))
+            let neighborsOfFirstNode = listsBefore[0]
+            return (edit, neighborsOfFirstNode.map(\.index))
         }
     }
 
     /// Returns the number by which edits refer to `node`. Numbers below `baseNodeCount` are the
     /// nodes of `base`.
     package func editNumber(of node: NodeID) -> Int {
-        // Skip each removed number on the way up to the node.
+        // Each removed node before this one has lowered its index by one, so add one for each. The
+        // removed numbers are ascending, and each is compared with the number as corrected so far.
         var number = node.index
         for removed in removedNumbers where removed <= number { number += 1 }
         return number

@@ -1,13 +1,16 @@
 /// Recognizing a topology from its links.
 ///
 /// Nodes may choose their own links instead of those that they were given. These functions find an
-/// `Overlay` for such links. In both, `linked[i]` is the set of nodes that share a link with node
-/// i, in either direction.
+/// `Overlay` for such links, so that the map can draw them in a fitting layout. In both functions,
+/// `linked[i]` is the set of nodes that share a link with node i, in either direction.
 extension Overlay {
-    /// Returns the built-in topology that has exactly these links; nil if there is none.
+    /// Returns the built-in topology that has these links, ignoring directions; nil if there is
+    /// none.
     static func formed(by linked: [NodeSet]) -> Overlay? {
         let nodeCount = linked.count
-        // `all` has only a few trees. In any other, the root's degree is the number of children.
+
+        // `all` lists only the trees with two to four children per node. If the links form another
+        // tree, its root `n0` has one link for each child, which tells which tree to try.
         var candidates = all
         if let root = linked.first, let tree = named("tree\(root.count)") {
             candidates.append(tree)
@@ -16,7 +19,8 @@ extension Overlay {
         return candidates.first { overlay in
             guard overlay.nodeCounts.contains(nodeCount) else { return false }
 
-            // Most candidates fail at the first node, without their graph being built.
+            // Check node 0 first, which can rule a candidate out without building its whole graph.
+            // A self-loop is ignored, since `linked` has none.
             let fitsFirstNode = overlay.neighbors(of: 0, nodeCount: nodeCount).allSatisfy {
                 $0.index == 0 || linked[0].contains($0)
             }
@@ -26,7 +30,8 @@ extension Overlay {
 
     /// Returns the graph of `linked` if it is a spanning tree; otherwise nil.
     static func spanningTree(_ linked: [NodeSet]) -> Overlay? {
-        // A graph is a tree if it has n - 1 links and is connected.
+        // A graph is a tree if it has n - 1 links and is connected. `linked` lists each link at
+        // both of its ends.
         let linkEndCount = linked.reduce(0) { $0 + $1.count }
         guard linkEndCount == 2 * (linked.count - 1) else { return nil }
 

@@ -11,13 +11,13 @@
 /// It is immutable and compared by value, and a class only so that a `Scenario`, the settings of a
 /// run, stays small.
 ///
-/// An overlay is only a description, from which the simulation builds the links. A sweep over
-/// settings holds thousands of scenarios, and `Engine` has no shared cache in which their links
-/// could be kept.
+/// An overlay describes its links, and does not store those of a built-in or generated topology.
+/// `graph(nodeCount:)` builds them anew on each call. A sweep, which runs many combinations of
+/// settings, can thus hold thousands of scenarios without holding thousands of graphs.
 ///
-/// An edited topology keeps its base and a list of edits, so that it is drawn in the base's layout
-/// and has a short name. Editing a link of a running cluster is thus an ordinary change of
-/// topology, which rewinding, traces, statistics and real nodes handle like any other.
+/// An edited topology keeps its *base*, the topology without edits, and the list of edits, so that
+/// it can be drawn in the base's layout and has a short name. Editing a link of a running cluster
+/// is thus an ordinary change of topology, and needs no mechanism of its own.
 package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The layout in which the nodes are drawn.
     package enum Outline: Hashable, Sendable {
@@ -47,16 +47,18 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     let source: Source
     /// The changes to the links and nodes of `base`, in order.
     package let edits: [TopologyEdit]
-    /// The number of nodes of `base`; nil if it is that of the cluster. It is set if nodes are
-    /// added or removed, and for a given graph.
+    /// The number of nodes before the edits, if the topology `hasFixedSize`; otherwise nil, and the
+    /// links are built for whatever size the cluster has.
     package let baseNodeCount: Int?
     /// The seed of a random generator. A scenario sets it to its own seed.
     let seed: UInt64
     /// The possible sizes of a cluster.
     package let nodeCounts: ClosedRange<Int>
-    /// Entry i is the unique name of node i; empty if the nodes are called `n0`, `n1` ….
+    /// Entry i is the unique name that identifies node i; empty if the nodes are called `n0`,
+    /// `n1` ….
     package let names: [String]
-    /// The names that are shown: a node's label if that is unique, and otherwise its name.
+    /// The names that are shown to the user. They differ from `names` where a graph's file gives a
+    /// node a unique label.
     package let nodeNames: NodeNames
 
     init(
@@ -70,15 +72,16 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
         self.baseNodeCount = given?.graph.nodeCount ?? baseNodeCount
 
         if let count = self.baseNodeCount {
-            // The size is fixed. Adding and removing the nodes gives their number and their names.
+            // The size is fixed. To find the number and the names of the nodes, apply the edits
+            // that add or remove nodes. Links do not matter for this, so none are built.
             var nodes = given?.graph ?? TopologyGraph(neighbors: Array(repeating: [], count: count))
             nodes.apply(edits.filter(\.changesNodes))
             nodeCounts = nodes.nodeCount...nodes.nodeCount
             names = nodes.names
             nodeNames = NodeNames(nodes.displayNames)
         } else {
-            // The cluster may have any size that the source allows, and that includes the nodes
-            // which the edits name.
+            // The cluster may have any size that the source allows, but must be large enough to
+            // contain every node that an edit names.
             let neededByEdits = edits.reduce(0) { max($0, $1.highestNumber + 1) }
             let allowed = source.nodeCounts
             let smallest = min(max(neededByEdits, allowed.lowerBound), allowed.upperBound)
@@ -115,8 +118,12 @@ package final class Overlay: Hashable, Sendable, CustomStringConvertible {
     /// The facts that came up when the graph's file was read; empty without a file.
     package var metadata: GraphMetadata { source.given?.metadata ?? GraphMetadata() }
 
-    /// The only possible size of a cluster; nil if there are several.
-    package var fixedNodeCount: Int? { baseNodeCount == nil ? nil : nodeCounts.lowerBound }
+    /// True if the topology dictates the size of the cluster, as a given graph does, and a topology
+    /// whose edits add or remove nodes.
+    var hasFixedSize: Bool { baseNodeCount != nil }
+
+    /// The size of the cluster, after the edits, if the topology `hasFixedSize`; otherwise nil.
+    package var fixedNodeCount: Int? { hasFixedSize ? nodeCounts.lowerBound : nil }
 
     /// True if the links depend on the seed.
     package var isRandom: Bool {
@@ -143,9 +150,12 @@ extension Overlay {
 
     /// The end of `name` that has the edits, such as `+n0-n24` or `=25~n7`.
     package var editSuffix: String {
-        // A given graph implies its size, so its name need not state it.
-        let size = source.given == nil ? baseNodeCount.map { "=\($0)" } : nil
-        return (size ?? "") + edits.map(\.description).joined()
+        let editTexts = edits.map(\.description).joined()
+
+        // A fixed size comes before the edits, except for a given graph, which implies its size.
+        let isGivenGraph = source.given != nil
+        guard let baseNodeCount, !isGivenGraph else { return editTexts }
+        return "=\(baseNodeCount)" + editTexts
     }
 
     private var baseName: String {
@@ -184,8 +194,8 @@ extension Overlay {
             graph = TopologyGraph(
                 neighbors: (0..<count).map { topology.neighbors(of: $0, nodeCount: count) })
         case .generator(let generator, let arguments):
-            // The random streams of the nodes have the indices from 0, so -1 gives the graph its
-            // own.
+            // Node i draws its random numbers from the stream with index i. No node has the index
+            // -1, so the graph gets a stream of its own.
             var random = RandomStream(seed: seed, purpose: .node, index: -1)
             graph = generator.generate(count, arguments, &random)
         case .graph(let given): graph = given.graph
@@ -202,8 +212,8 @@ extension Overlay {
     /// Returns the nodes that node `index` of `nodeCount` sends to. This builds the whole graph
     /// unless it is an unedited built-in, so use `neighbors(nodeCount:)` for several nodes.
     package func neighbors(of index: Int, nodeCount: Int) -> [NodeID] {
-        formula?.neighbors(of: index, nodeCount: nodeCount)
-            ?? neighbors(nodeCount: nodeCount)[index]
+        if let formula { return formula.neighbors(of: index, nodeCount: nodeCount) }
+        return neighbors(nodeCount: nodeCount)[index]
     }
 
     /// The definition that gives each node's neighbours directly; nil unless this is a built-in
@@ -212,11 +222,13 @@ extension Overlay {
         if case .builtIn(let topology) = source, edits.isEmpty { topology } else { nil }
     }
 
-    /// True if every link goes in both directions.
+    /// True if neither the source nor an edit is directed, so that every link goes both ways.
     package var isUndirected: Bool { source.isUndirected && !edits.contains(where: \.isOneWay) }
 
-    /// True if the topology is built in, and has exactly one path between any two nodes.
+    /// True if this is an unedited line, star or tree, which has exactly one path between any two
+    /// nodes. Other topologies are not examined, and count as false.
     package var isTree: Bool {
+        // `heap` is drawn as a tree too, but its links are directed, and form cycles.
         switch outline {
         case .line, .star, .tree: isUndirected && edits.isEmpty
         case .square, .circle, .free: false
