@@ -84,7 +84,7 @@ import Testing
 
     @Test func keys() throws {
         let parts = KeyBinding.Group.allCases.flatMap { group -> [String] in
-            let rows = KeyTable.watching.filter { $0.group == group }.map {
+            let rows = KeyTable.mainScreen.filter { $0.group == group }.map {
                 ["`\($0.label)`", "`\($0.name ?? "")`", $0.summary]
             }
             return rows.isEmpty

@@ -7,8 +7,8 @@ import Engine
 /// that a fault has made late (orange). The longer versions begin with a heading, such as
 /// `reached after`.
 ///
-/// An "age" is the index of a colour in `Style.heard`, and also the digit that replaces the colour
-/// where a terminal cannot show it. Ages 0 to 5 are blue, and 6 to 9 orange.
+/// A colour index selects a colour in `Style.heard`, and is also the digit that replaces the colour
+/// where a terminal cannot show it. Indices 0 to 5 are blue, and 6 to 9 orange.
 extension ArrivalMap {
     private struct LegendParts {
         var onTime: StyledText
@@ -85,7 +85,8 @@ extension ArrivalMap {
             .faint("+4: reached after about \(time)"), .faint("+4: after \(time)"), shortest,
         ]
         let lateSign: StyledText =
-            form == .digits ? .faint("++") : .sign(" ", Self.ground(age: Self.blueCount, form))
+            form == .digits
+            ? .faint("++") : .sign(" ", Self.ground(colorIndex: Self.blueCount, form))
         let late = hasLateArrivals ? lateSign + .faint(" late") : .empty
         return onTime.map { .joining([$0, late]) } + [shortest]
     }
@@ -128,14 +129,14 @@ extension ArrivalMap {
     /// Returns the times for which some of the digits stand. An empty `heading` asks for the brief
     /// version, which explains only the first of the digits for late arrivals.
     private func digitKey(_ heading: String, _ form: ArrivalScale) -> LegendParts {
-        func entry(age: Int, _ time: String) -> StyledText {
-            let cell = Self.cell(age: age, form)
+        func entry(colorIndex: Int, _ time: String) -> StyledText {
+            let cell = Self.cell(colorIndex: colorIndex, form)
             return .sign(cell.glyph, cell.style) + .faint(" = \(time)")
         }
 
         // The digits 0 to 3 count units of `markUnit`, so one example explains them all. The digits
         // 4 and 5 stand for wider ranges, and the legend only says that they mean more.
-        let example = entry(age: 3, "\((markUnit * 3).brief), 4-5 more")
+        let example = entry(colorIndex: 3, "\((markUnit * 3).brief), 4-5 more")
         var parts = LegendParts(onTime: .faint(heading) + example)
         if let hops {
             // In a large tree, the digits stand for hops, with letters from hop 10 on.
@@ -144,9 +145,9 @@ extension ArrivalMap {
         }
         guard let lateTimes else { return parts }
 
-        let lastAge = Self.blueCount + Self.orangeBounds.count
-        let first = entry(age: Self.blueCount, lateTimes.lowerBound.brief)
-        let last = entry(age: lastAge, "over \(lateTimes.upperBound.brief)")
+        let lastColorIndex = Self.blueCount + Self.orangeBounds.count
+        let first = entry(colorIndex: Self.blueCount, lateTimes.lowerBound.brief)
+        let last = entry(colorIndex: lastColorIndex, "over \(lateTimes.upperBound.brief)")
         parts.late = heading.isEmpty ? first : .faint("late: ") + first + .faint(", ") + last
         return parts
     }

@@ -15,13 +15,13 @@ package enum ArrivalScale: Hashable, Sendable {
 /// held the value up on its way. Late arrivals are orange and the others blue, both from bright
 /// (early) to dark.
 ///
-/// A colour is given as an "age", which is an index into `ArrivalColor.all`. Pictures without
-/// colours show it as a digit. If the value is expected to reach all nodes in 1.6 s, and the first
-/// late arrival is after 5 s, the ages begin at these times:
+/// A colour is given as its `colorIndex`, which is an index into `ArrivalColor.all`. Pictures
+/// without colours show it as a digit. If the value is expected to reach all nodes in 1.6 s, and
+/// the first late arrival is after 5 s, the colours begin at these times:
 ///
 /// ```
 ///        blue                          orange (late)
-/// age    0   1    2    3    4    5     6   7    8    9
+/// index  0   1    2    3    4    5     6   7    8    9
 /// from   0   0.1  0.3  0.5  0.7  1.1   5   5.2  5.6  6.4 s
 /// ```
 ///
@@ -64,7 +64,7 @@ package struct ArrivalMap: Hashable, Sendable {
     /// The upper bounds of all but the last orange colour, measured from `firstLateTime`. The
     /// ranges widen, because a value may be late by a hop or by minutes.
     static let orangeBounds: [Int64] = [2, 6, 14]
-    /// The number of blue colours, which is also the age of the first orange colour.
+    /// The number of blue colours, which is also the index of the first orange colour.
     static var blueCount: Int { blueBounds.count }
 
     /// The character for each hop; `+` stands for 36 and more.
@@ -150,7 +150,7 @@ package struct ArrivalMap: Hashable, Sendable {
 
     /// Returns the arrival time at a node as an index into `ArrivalColor.all`; nil if the value has
     /// not arrived.
-    func age(at node: Int) -> Int? {
+    func colorIndex(at node: Int) -> Int? {
         guard let time = times[node] else { return nil }
 
         if let firstLateTime, isLate(at: node) {
@@ -161,39 +161,41 @@ package struct ArrivalMap: Hashable, Sendable {
             let lastOrange = Self.orangeBounds.count
             return Self.blueCount + (orange ?? lastOrange)
         }
-        if let hops { return hops.age(ofHop: hops.hop(of: node)) }
+        if let hops { return hops.colorIndex(ofHop: hops.hop(of: node)) }
 
         let blue = Self.blueBounds.firstIndex { Self.isBelow(time, bound: $0, of: blueSpan) }
         let lastBlue = Self.blueCount - 1
         return blue ?? lastBlue
     }
 
-    /// Returns the digit that stands for the colour `age` of a node. If hops decide the colours, a
+    /// Returns the digit that stands for the `colorIndex` of a node. If hops decide the colours, a
     /// node that is not late shows its hop instead, with letters from 10 on.
-    func digit(at node: Int, age: Int) -> Unicode.Scalar {
-        guard let hops, !isLate(at: node) else { return GlyphSet.digits[age] }
+    func digit(at node: Int, colorIndex: Int) -> Unicode.Scalar {
+        guard let hops, !isLate(at: node) else { return GlyphSet.digits[colorIndex] }
         return Self.hopDigits[min(hops.hop(of: node), Self.hopDigits.count - 1)]
     }
 
-    /// Returns one cell that stands for many `nodes`. It shows the highest age among those of them
-    /// that are `holders` of the value; nil if the value has arrived at none of those.
+    /// Returns one cell that stands for many `nodes`. It shows the latest colour among those of
+    /// them that are `holders` of the value; nil if the value has arrived at none of those.
     func cell(
         forLatestOf nodes: ArraySlice<Range<Int>>, among holders: NodeSet, _ form: ArrivalScale
     ) -> Cell? {
-        let noAge = -1
-        var latestAge = noAge
+        let noColor = -1
+        var latestColorIndex = noColor
         var latestNode = 0
         for range in nodes {
             for node in range where holders.contains(NodeID(node)) {
-                guard let age = age(at: node), age > latestAge else { continue }
-                latestAge = age
+                guard let colorIndex = colorIndex(at: node), colorIndex > latestColorIndex else {
+                    continue
+                }
+                latestColorIndex = colorIndex
                 latestNode = node
             }
         }
-        guard latestAge != noAge else { return nil }
+        guard latestColorIndex != noColor else { return nil }
 
-        var cell = Self.cell(age: latestAge, form)
-        if form != .colors { cell.glyph = digit(at: latestNode, age: latestAge) }
+        var cell = Self.cell(colorIndex: latestColorIndex, form)
+        if form != .colors { cell.glyph = digit(at: latestNode, colorIndex: latestColorIndex) }
         return cell
     }
 
@@ -215,20 +217,20 @@ package struct ArrivalMap: Hashable, Sendable {
 
     // MARK: Cells
 
-    /// Returns a cell with the colour or digit for `age`. Without colours, late cells are in
+    /// Returns a cell with the colour or digit for `colorIndex`. Without colours, late cells are in
     /// reverse video, so that they stand out as a region.
-    static func cell(age: Int, _ form: ArrivalScale) -> Cell {
-        if form == .colors { return Cell(glyph: " ", style: Style.heard[age]) }
-        let isPlainDigit = form == .digits && age < blueCount
-        let style = isPlainDigit ? .label : ground(age: age, form)
-        return Cell(glyph: GlyphSet.digits[age], style: style)
+    static func cell(colorIndex: Int, _ form: ArrivalScale) -> Cell {
+        if form == .colors { return Cell(glyph: " ", style: Style.heard[colorIndex]) }
+        let isPlainDigit = form == .digits && colorIndex < blueCount
+        let style = isPlainDigit ? .label : ground(colorIndex: colorIndex, form)
+        return Cell(glyph: GlyphSet.digits[colorIndex], style: style)
     }
 
-    /// Returns the style whose background shows `age`, as behind the name of a node. `Style.heard`
-    /// has a style for each age.
-    static func ground(age: Int, _ form: ArrivalScale) -> Style {
-        guard form == .digitsOnColors else { return Style.heard[age] }
+    /// Returns the style whose background shows `colorIndex`, as behind the name of a node.
+    /// `Style.heard` has a style for each colour.
+    static func ground(colorIndex: Int, _ form: ArrivalScale) -> Style {
+        guard form == .digitsOnColors else { return Style.heard[colorIndex] }
         // This form has only the first blue and the first orange colour.
-        return Style.heard[age < blueCount ? 0 : blueCount]
+        return Style.heard[colorIndex < blueCount ? 0 : blueCount]
     }
 }

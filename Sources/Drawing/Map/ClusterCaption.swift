@@ -25,7 +25,7 @@ package struct ClusterCaption {
     package var nextValueTime: Instant?
     /// True if the caption may say that the value cannot reach all nodes. It is false while the
     /// user is asked to predict the result, and the caption then only counts the nodes.
-    package var tellsFate = true
+    package var explainsObstacle = true
     /// True if the value finished spreading before the latest change of settings.
     package var isFromEarlierSettings = false
 
@@ -126,7 +126,8 @@ package struct ClusterCaption {
         if focus.holderCount >= live {
             return completion(of: focus, live: live, noun: noun, isDetailed: isDetailed)
         }
-        if tellsFate, let obstacle = obstacle(to: focus, live: live, isDetailed: isDetailed) {
+        if explainsObstacle, let obstacle = obstacle(to: focus, live: live, isDetailed: isDetailed)
+        {
             return obstacle
         }
         guard focus.holderCount > 0 else {

@@ -99,8 +99,7 @@ extension ClusterPane {
 
         // Real nodes can run other workloads than broadcast, for which a snapshot has `answers`.
         // Those nodes may talk only to services, or to nobody. Name the services, not `0 links`.
-        let isBroadcastWorkload = snapshot.answers == nil
-        if arcs == 0 && !isBroadcastWorkload {
+        if arcs == 0 && !snapshot.hasSpreadingWorkload {
             let services = snapshot.services.map { snapshot.names[$0.service] }
             return ([nodesPhrase] + services).joined(separator: " and ")
         }

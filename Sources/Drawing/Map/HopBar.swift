@@ -33,15 +33,14 @@ struct HopBar {
     init(_ hops: HopCounts, nodeCount: Int, scale: ArrivalScale) {
         self.nodeCount = nodeCount
         var parts = hops.newNodeCounts.enumerated().map { index, count in
-            // An "age" is the index of a colour, and `ground` returns that colour as a background.
             let hop = index + 1
-            let style = ArrivalMap.ground(age: hops.age(ofHop: hop), scale)
+            let style = ArrivalMap.ground(colorIndex: hops.colorIndex(ofHop: hop), scale)
             return Part(count: count, label: count.compact, style: style, name: "hop \(hop)")
         }
         if hops.lateCount > 0 {
             // The colours for late arrivals follow the usual ones.
-            let firstLateAge = ArrivalColor.usual.count
-            let style = ArrivalMap.ground(age: firstLateAge, scale)
+            let firstLateColorIndex = ArrivalColor.usual.count
+            let style = ArrivalMap.ground(colorIndex: firstLateColorIndex, scale)
             parts.append(
                 Part(count: hops.lateCount, label: "\(hops.lateCount.compact) late", style: style))
         }

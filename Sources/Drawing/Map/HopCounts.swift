@@ -44,9 +44,8 @@ struct HopCounts: Hashable, Sendable {
 
     func hop(of node: Int) -> Int { Int(hops[node]) }
 
-    /// Returns the colour of a hop as an index into `ArrivalColor.usual`. `ArrivalMap` calls such
-    /// an index an "age".
-    func age(ofHop hop: Int) -> Int {
+    /// Returns the colour of a hop as an index into `ArrivalColor.usual`.
+    func colorIndex(ofHop hop: Int) -> Int {
         min(max(hop, coloredHops.lowerBound), coloredHops.upperBound) - coloredHops.lowerBound
     }
 }
@@ -72,8 +71,7 @@ extension ClusterSnapshot {
         guard neighbors.count >= Self.smallestLargeTree, treeArity != nil else { return false }
 
         // Real nodes have `answers` only in other workloads than broadcast.
-        let isBroadcastWorkload = answers == nil
-        guard isBroadcastWorkload, scenario.network.latencyMap == nil else { return false }
+        guard hasSpreadingWorkload, scenario.network.latencyMap == nil else { return false }
 
         // A protocol with a goal, such as push-sum, computes a result and spreads no values.
         return scenario.broadcastProtocol.traits.goal == nil

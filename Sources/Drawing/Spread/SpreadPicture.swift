@@ -191,8 +191,8 @@ package struct SpreadPicture {
     /// Returns the style whose colour stands for the time at which `node` got the value, as on the
     /// map; the plain style of a holder if the map has no such time.
     func arrivalStyle(of node: NodeID) -> Style {
-        guard let age = map.arrivalMap?.age(at: node.index) else { return .holder }
-        return ArrivalMap.ground(age: age, map.scale)
+        guard let colorIndex = map.arrivalMap?.colorIndex(at: node.index) else { return .holder }
+        return ArrivalMap.ground(colorIndex: colorIndex, map.scale)
     }
 
     /// Returns the sign of a node that is down or paused, or has lost the value; nil for any other.

@@ -64,6 +64,8 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// counter. Nil for a simulated cluster, and also for real nodes that spread values, such as
     /// broadcast nodes.
     public var answers: NodeAnswers?
+    /// True if the workload spreads values from node to node, as the broadcast workload does.
+    package var hasSpreadingWorkload: Bool { answers == nil }
     /// True if real nodes have passed on a *hidden* value: one that cannot be recognized in their
     /// messages. Only reads then show its arrival, so the true latencies are unknown.
     package var hasHiddenValues = false

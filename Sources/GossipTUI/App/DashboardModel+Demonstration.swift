@@ -64,8 +64,7 @@ extension DashboardModel {
     /// that wants it, a speed that the eye can follow, and an unfinished run that has values.
     func demonstratesCommands(in snapshot: ClusterSnapshot) -> Bool {
         // Real nodes under a workload without values report their answers to clients instead.
-        let isBroadcastWorkload = snapshot.answers == nil
-        let spreadsValues = isBroadcastWorkload && snapshot.protocolState.hasValues
+        let spreadsValues = snapshot.hasSpreadingWorkload && snapshot.protocolState.hasValues
         return state.run.mode.traits.demonstratesCommands && state.run.clock.speed.isWatchable
             && spreadsValues && !clusters.isOver
     }

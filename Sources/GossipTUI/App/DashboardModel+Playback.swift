@@ -31,7 +31,8 @@ extension DashboardModel {
         }
 
         // The screen moves on with the new events only if it runs at the same speed as the nodes.
-        let isRealTime = state.run.clock.playback == .playing && state.run.clock.speed.isReal
+        let isRealTime =
+            state.run.clock.playback == .playing && state.run.clock.speed.isAtLeastRealTime
         let mistakes = clusters.first.refresh(isFollowing: isPaced || isRealTime)
 
         // If the nodes have failed and the tracing of their processes may be to blame, `repeated`
@@ -92,7 +93,7 @@ extension DashboardModel {
         if clusters.first.isFollowingNodes {
             let progress = max(.zero, clusters.now - before)
             speedMeter.note(wanted: clusterTime(of: elapsed), got: progress, in: elapsed)
-            let showsSpeed = clusters.now > .zero && state.run.clock.speed.isReal
+            let showsSpeed = clusters.now > .zero && state.run.clock.speed.isAtLeastRealTime
             state.run.clock.actualSpeed = showsSpeed ? speedMeter.actualSpeed : nil
         } else {
             play(for: elapsed)
@@ -171,7 +172,7 @@ extension DashboardModel {
         speedMeter = SpeedMeter()
 
         let isBeforeFirstValue = state.run.cluster.snapshot.valueCount == 0
-        guard !speed.isReal, isBeforeFirstValue, state.notice.text == nil else { return }
+        guard !speed.isAtLeastRealTime, isBeforeFirstValue, state.notice.text == nil else { return }
         let faster = state.keys.label(for: .time(.faster))
         let slower = state.keys.label(for: .time(.slower))
         let advice = "\(faster) or \(slower) sets a fixed speed"

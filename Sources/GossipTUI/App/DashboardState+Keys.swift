@@ -1,7 +1,7 @@
 /// The meaning of keys, which depends on the part of the screen that receives them.
 ///
-/// `keys.watching` has the bindings of the main screen. The notice, the view, the mode and an open
-/// popup may each give a key another meaning.
+/// `keys.mainScreen` has the bindings of the main screen. The notice, the view, the mode and an
+/// open popup may each give a key another meaning.
 extension DashboardState {
     /// The number of rows by which Page Up and Page Down move in the settings menu.
     private static let menuPageRows = 8
@@ -23,7 +23,7 @@ extension DashboardState {
     func action(for key: Key) -> Action? {
         // The key that repaints the screen works even in a popup. It must be a control key for
         // that, because the user may want to type any other key as text.
-        if case .control = key, KeyMap.action(for: key, in: keys.watching) == .display(.redraw) {
+        if case .control = key, KeyMap.action(for: key, in: keys.mainScreen) == .display(.redraw) {
             return .display(.redraw)
         }
 
@@ -42,7 +42,7 @@ extension DashboardState {
     /// come next, whatever is open. The key that quits comes before the keys of each popup.
     private func boundAction(for key: Key) -> Action? {
         // The key's meaning apart from popups, modes and views. Popups fall back on it.
-        let global = KeyMap.action(for: key, in: notice.offeredKeys + keys.watching)
+        let global = KeyMap.action(for: key, in: notice.offeredKeys + keys.mainScreen)
         let isSearchingHelp = input.popup.helpBrowser?.search != nil
 
         return switch (input.popup, key) {
@@ -63,7 +63,7 @@ extension DashboardState {
     func usualAction(for key: Key) -> Action? {
         KeyMap.action(for: key, in: notice.offeredKeys)
             ?? run.views.current.definition.action(for: key, in: self)
-            ?? KeyMap.action(for: key, in: keys.watching)
+            ?? KeyMap.action(for: key, in: keys.mainScreen)
     }
 
     // MARK: While the model is busy

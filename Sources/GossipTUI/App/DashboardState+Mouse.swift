@@ -132,7 +132,7 @@ extension DashboardState {
         if let source = drag.node, let node {
             // Drop a link that the user may have begun with the keyboard.
             run.selection.linkStart = nil
-            return clusterCommands.join(source, node)
+            return clusterCommands.drag(from: source, to: node)
         }
 
         guard hasMoved else { return .done }

@@ -25,7 +25,7 @@ struct Speed: Hashable {
     }
 
     /// True if the speed is real time or faster, and false in slow motion.
-    var isReal: Bool { thousandths >= Self.real.thousandths }
+    var isAtLeastRealTime: Bool { thousandths >= Self.real.thousandths }
 
     /// True if the eye can follow a value, which it can up to twice real time.
     var isWatchable: Bool { thousandths <= 2 * Self.real.thousandths }
@@ -34,7 +34,7 @@ struct Speed: Hashable {
     /// quick to be seen in flight, because it took less than a frame.
     var trailTimes: TrailTimes {
         // By default there are 25 frames per second, but in slow motion there may be only 10.
-        let frameOnScreen = TimeSpan.milliseconds(isReal ? 40 : 100)
+        let frameOnScreen = TimeSpan.milliseconds(isAtLeastRealTime ? 40 : 100)
         // A trail must outlast such a frame, or it could come and go without being drawn.
         let trailOnScreen = TimeSpan.milliseconds(250)
         return TrailTimes(

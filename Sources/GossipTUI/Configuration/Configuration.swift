@@ -129,9 +129,8 @@ extension Configuration {
     /// Replaces the keys of an action with the keys in `line`, such as `pause = "p"`.
     private mutating func bind(_ line: ConfigurationLine) throws {
         let name = line.actionName
-        // `watching` holds the key bindings of the main screen.
-        guard let action = keys.watching.first(where: { $0.name == name })?.action else {
-            let all = keys.watching.compactMap(\.name)
+        guard let action = keys.mainScreen.first(where: { $0.name == name })?.action else {
+            let all = keys.mainScreen.compactMap(\.name)
             let advice =
                 name.nearest(among: all).map { "did you mean '\($0)'?" }
                 ?? "there are \(all.joined(separator: ", "))"

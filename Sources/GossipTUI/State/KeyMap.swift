@@ -11,7 +11,7 @@ struct KeyMap: Hashable {
 
     /// The rows of the main screen, on which the user watches the cluster, in the order of the help
     /// and the footer.
-    private(set) var watching = KeyTable.watching
+    private(set) var mainScreen = KeyTable.mainScreen
     /// The names of the rows whose keys the user has set.
     private var customizedNames: Set<String> = []
     /// The keys of the partition menu, in the order of its entries. The last one closes it.
@@ -23,19 +23,21 @@ struct KeyMap: Hashable {
     }
 
     /// The label of the keys for `action` on the main screen; empty if there are none.
-    func label(for action: Action) -> String { watching.first { $0.action == action }?.label ?? "" }
+    func label(for action: Action) -> String {
+        mainScreen.first { $0.action == action }?.label ?? ""
+    }
 
     /// Gives `keys`, which must not be empty, to the row called `name`. Other rows lose these keys,
     /// unless the user has set them too; `conflict` then reports the clash.
     mutating func bind(_ name: String, to keys: [Key]) {
         customizedNames.insert(name)
-        for index in watching.indices {
+        for index in mainScreen.indices {
             // A row without a name cannot be rebound.
-            guard let rowName = watching[index].name else { continue }
+            guard let rowName = mainScreen[index].name else { continue }
             if rowName == name {
                 replaceKeys(ofRow: index, with: keys)
             } else if !customizedNames.contains(rowName) {
-                watching[index].unbind(keys)
+                mainScreen[index].unbind(keys)
             }
         }
     }
@@ -43,13 +45,13 @@ struct KeyMap: Hashable {
     private mutating func replaceKeys(ofRow index: Int, with keys: [Key]) {
         var distinctKeys: [Key] = []
         for key in keys where !distinctKeys.contains(key) { distinctKeys.append(key) }
-        watching[index].keys = distinctKeys
+        mainScreen[index].keys = distinctKeys
 
         // Aliases are further keys that the help does not show. The default aliases go, but the
         // action keeps its fixed keys as aliases: Ctrl-C still quits.
-        let action = watching[index].action
+        let action = mainScreen[index].action
         let fixedKeys = Self.fixed.filter { $0.action == action }.map(\.key)
-        watching[index].aliases = fixedKeys.filter { !keys.contains($0) }
+        mainScreen[index].aliases = fixedKeys.filter { !keys.contains($0) }
 
         // The key that opens the partition menu closes it too.
         if action == .cluster(.openPartitionMenu) {
@@ -62,7 +64,7 @@ struct KeyMap: Hashable {
     /// conflict.
     var conflict: (key: Key, names: [String])? {
         var owners: [Key: KeyBinding] = [:]
-        for binding in watching {
+        for binding in mainScreen {
             for key in binding.allKeys {
                 if let owner = owners[key] {
                     return (key, [owner, binding].compactMap(\.name))

@@ -18,7 +18,7 @@ import Engine
 enum KeyTable {
     /// The keys of the main screen, on which the user watches the cluster, in the order of the help
     /// and the footer.
-    static let watching = leading + ofViews + trailing
+    static let mainScreen = leading + ofViews + trailing
 
     /// The rows that views define for themselves, in their `definition`.
     static let ofViews = ViewKind.allCases.flatMap { $0.definition.keys }

@@ -35,7 +35,7 @@ struct Pacing {
     mutating func plan(for state: DashboardState) {
         // Fast-forward only out of a slow motion that the dashboard has chosen. A speed that the
         // user has chosen is left alone.
-        let isSlowerThanRealTime = !state.run.clock.speed.isReal
+        let isSlowerThanRealTime = !state.run.clock.speed.isAtLeastRealTime
         let isAutomaticSlowMotion = state.preferences.hasAutomaticSpeed && isSlowerThanRealTime
         let followsRepair = state.run.cluster.demonstration?.isBeingRepaired ?? false
         if isAutomaticSlowMotion, followsRepair {

@@ -67,7 +67,7 @@ enum TourStep: CaseIterable, Hashable {
     /// Returns true if a key of the main screen performs the step. The user's configuration may
     /// have given the usual key to another action.
     private func hasKey(in keyMap: KeyMap) -> Bool {
-        guard let binding = keyMap.watching.first(where: { $0.action == action }) else {
+        guard let binding = keyMap.mainScreen.first(where: { $0.action == action }) else {
             return false
         }
         return !binding.keys.isEmpty

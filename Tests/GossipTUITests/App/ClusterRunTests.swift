@@ -151,7 +151,7 @@ extension ClusterRun {
 
     @Test func aButtonThatComesUpWhereItsNodeIsGoneDoesNothing() {
         let state = Scene.state(Scene.quiet(nodeCount: 5), columns: 120, rows: 40)
-        #expect(state.clusterCommands.join(NodeID(20), NodeID(0)) == .done)
+        #expect(state.clusterCommands.drag(from: NodeID(20), to: NodeID(0)) == .done)
     }
 
     @Test func lostValuesAreNamed() {

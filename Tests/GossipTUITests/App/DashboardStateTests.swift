@@ -13,14 +13,14 @@ struct DashboardStateTests {
 
     @Test func everyKeyOfTheTableDoesWhatItsLineSays() {
         let state = state()
-        for binding in KeyTable.watching {
+        for binding in KeyTable.mainScreen {
             for key in binding.allKeys { #expect(state.action(for: key) == binding.action) }
         }
         #expect(state.action(for: "§") == nil)
     }
 
     @Test func noKeyHasTwoMeanings() {
-        for table in [KeyTable.watching, KeyTable.partitionMenu] {
+        for table in [KeyTable.mainScreen, KeyTable.partitionMenu] {
             let keys = table.flatMap(\.allKeys)
             #expect(Set(keys).count == keys.count)
         }

@@ -18,7 +18,7 @@ struct DemonstrationTests {
         _ = player.clusters.advance(to: Waypoint(limit: .zero + .seconds(6))) { true }
         player.state.updateState(from: player.clusters)
         let ages = (0..<nodeCount).compactMap {
-            player.state.run.shownValue.arrivalMaps[0]?.age(at: $0)
+            player.state.run.shownValue.arrivalMaps[0]?.colorIndex(at: $0)
         }
         #expect(ages.count * 4 > nodeCount * 3 && ages.allSatisfy((0..<6).contains), "\(ages)")
     }

@@ -31,12 +31,12 @@ struct ArrivalMapTests {
             rivals: rival.map { [arrivals($0)] } ?? [])
     }
 
-    private func ages(_ map: ArrivalMap) -> [Int] { (0..<25).compactMap { map.age(at: $0) } }
+    private func ages(_ map: ArrivalMap) -> [Int] { (0..<25).compactMap { map.colorIndex(at: $0) } }
 
     @Test func `Each of the first hops has a colour, and messages may be a little late`() {
         #expect(
             ages(map([0, 102, 203, 304, 405, 506, 607, 708, 809])) == [0, 1, 2, 3, 4, 4, 5, 5, 5])
-        #expect(map([0]).age(at: 1) == nil)
+        #expect(map([0]).colorIndex(at: 1) == nil)
     }
 
     @Test func `The first late arrival always has the first late colour`() {
@@ -89,17 +89,17 @@ struct ArrivalMapTests {
                 ValueArrivals.Arrival(node: node, at: start + .seconds(2)),
             ])
         // The scale doubles twice, to 3.2 s.
-        #expect(state.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 4)
+        #expect(state.run.shownValue.arrivalMaps[0]?.colorIndex(at: node.index) == 4)
         // The same is true of the other cluster in a race.
         var race = state
         race.race = Race(names: ["grid", "batches"])
         race.run.cluster.rivals = [state.run.cluster.snapshot]
         race.run.cluster.rivals[0].scenario.broadcastProtocol.batching = .every(
             .milliseconds(500), sendsEmpty: false)
-        #expect(race.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 5)
+        #expect(race.run.shownValue.arrivalMaps[0]?.colorIndex(at: node.index) == 5)
         state.run.cluster.snapshot.scenario.broadcastProtocol.batching = .every(
             .milliseconds(500), sendsEmpty: false)
-        #expect(state.run.shownValue.arrivalMaps[0]?.age(at: node.index) == 5)
+        #expect(state.run.shownValue.arrivalMaps[0]?.colorIndex(at: node.index) == 5)
     }
 
     @Test(arguments: [24, 40])

@@ -11,7 +11,7 @@ struct ConfigurationKeysTests {
 
     @Test func `A key of the file takes the place of the usual ones`() throws {
         let keys = try keys("faster = \"f\"", "slower = [\"s\", \"Left\"]", "select-left = \"h\"")
-        let action = { KeyMap.action(for: $0, in: keys.watching) }
+        let action = { KeyMap.action(for: $0, in: keys.mainScreen) }
         #expect(action("f") == .time(.faster))
         #expect(action("+") == nil)
         #expect(action("=") == nil)
@@ -19,7 +19,7 @@ struct ConfigurationKeysTests {
         #expect(action(.left) == .time(.slower))
         #expect(action("h") == .selection(.move(.left)))
         #expect(action("t") == .cluster(.nextTopology))
-        #expect(keys.watching.map(\.action) == KeyTable.watching.map(\.action))
+        #expect(keys.mainScreen.map(\.action) == KeyTable.mainScreen.map(\.action))
     }
 
     @Test(arguments: [
@@ -46,24 +46,24 @@ struct ConfigurationKeysTests {
     }
 
     @Test func `Every action has a name of its own`() {
-        let names = KeyTable.watching.compactMap(\.name)
-        #expect(names.count == KeyTable.watching.count)
+        let names = KeyTable.mainScreen.compactMap(\.name)
+        #expect(names.count == KeyTable.mainScreen.count)
         #expect(Set(names).count == names.count)
         #expect(names.allSatisfy { !$0.contains { !"abcdefghijklmnopqrstuvwxyz-".contains($0) } })
     }
 
     @Test func `Every action can have another key`() throws {
-        for name in KeyTable.watching.compactMap(\.name) {
+        for name in KeyTable.mainScreen.compactMap(\.name) {
             let keys = try keys("\(name) = \"§\"")
-            let binding = try #require(keys.watching.first { $0.name == name })
+            let binding = try #require(keys.mainScreen.first { $0.name == name })
             #expect(binding.label == "§")
-            #expect(KeyMap.action(for: "§", in: keys.watching) == binding.action)
+            #expect(KeyMap.action(for: "§", in: keys.mainScreen) == binding.action)
         }
     }
 
     @Test func `Ctrl-C quits and Esc closes whatever the file says`() throws {
         let keys = try keys("quit = \"X\"", "close = \"Backspace\"")
-        let action = { KeyMap.action(for: $0, in: keys.watching) }
+        let action = { KeyMap.action(for: $0, in: keys.mainScreen) }
         #expect(action(.control("c")) == .quit)
         #expect(action("X") == .quit)
         #expect(action("q") == nil)
@@ -80,7 +80,7 @@ struct ConfigurationKeysTests {
         (
             "jump = \"p\"",
             "there is no action 'jump': there are "
-                + KeyTable.watching.compactMap(\.name).joined(separator: ", ")
+                + KeyTable.mainScreen.compactMap(\.name).joined(separator: ", ")
         ),
         (
             "pause = []",
@@ -106,10 +106,10 @@ struct ConfigurationKeysTests {
 
     @Test func `A key that the file gives away is missing where it was before`() throws {
         let keys = try keys("pause = \"p\"", "next-theme = \"Space\"")
-        #expect(KeyMap.action(for: "p", in: keys.watching) == .time(.togglePause))
-        #expect(KeyMap.action(for: " ", in: keys.watching) == .display(.theme(nil)))
+        #expect(KeyMap.action(for: "p", in: keys.mainScreen) == .time(.togglePause))
+        #expect(KeyMap.action(for: " ", in: keys.mainScreen) == .display(.theme(nil)))
         #expect(keys.label(for: .cluster(.toggleCut)).isEmpty)
-        #expect(KeyMap.action(for: .escape, in: keys.watching) == .close)
+        #expect(KeyMap.action(for: .escape, in: keys.mainScreen) == .close)
         var state = Scene.state(Scene.busy(), columns: 160, rows: 60)
         state.preferences.keys = keys
         #expect(!render(state).text.contains("partition "))

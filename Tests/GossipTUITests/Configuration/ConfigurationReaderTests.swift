@@ -155,7 +155,7 @@ struct ConfigurationReaderTests {
         ),
         (
             "[keys]\npause = [\n\"p\",\n]\nfps = 3",
-            "5: there is no action 'fps': there are \(KeyMap.standard.watching.compactMap(\.name).joined(separator: ", "))"
+            "5: there is no action 'fps': there are \(KeyMap.standard.mainScreen.compactMap(\.name).joined(separator: ", "))"
         ),
     ]
 

@@ -112,7 +112,7 @@ import Text
         let lines = pages.flatMap { $0.split(separator: "\n").map(String.init) }
         // Some keys are for real nodes only.
         let idle = Scene.state(Scene.busy(), columns: 80, rows: 24).context.inapplicableActions
-        for binding in KeyTable.watching + KeyTable.partitionMenu
+        for binding in KeyTable.mainScreen + KeyTable.partitionMenu
         where !idle.contains(binding.action) {
             let words = binding.summary.wrapped(to: 20)[0]
             #expect(

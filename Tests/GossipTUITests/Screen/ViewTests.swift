@@ -66,7 +66,7 @@ import Text
     @Test func `The first page of the help has the keys that matter`() {
         var state = state
         _ = state.perform(.help(.toggle))
-        let essential = KeyTable.watching.filter { $0.group == .essential }
+        let essential = KeyTable.mainScreen.filter { $0.group == .essential }
         #expect(essential.count == 14)
         let labels = Set(essential.map(\.label))
         #expect(labels.isSuperset(of: ["t", "p", "b", "i", "r", "a", "o", "d", "Y"]))

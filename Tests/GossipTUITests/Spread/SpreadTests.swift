@@ -104,7 +104,7 @@ import Testing
 
     @Test func `A configuration may give the key to another action`() throws {
         let keys = try configuration("[keys]\npause = \"Y\"").keys
-        #expect(KeyMap.action(for: "Y", in: keys.watching) == .time(.togglePause))
+        #expect(KeyMap.action(for: "Y", in: keys.mainScreen) == .time(.togglePause))
         #expect(keys.conflict == nil)
     }
 

@@ -20,7 +20,7 @@ extension ClusterLayout {
         package init(_ snapshot: ClusterSnapshot, hasOnlyNames: Bool = false) {
             self.hasOnlyNames = hasOnlyNames
             nameColumns = min(Self.maxNameColumns, snapshot.names.list.map(\.columns).max() ?? 0)
-            hasValues = snapshot.nodesHoldValues
+            hasValues = snapshot.hasSpreadingWorkload
         }
 
         /// Returns the possible sizes of the nodes, best first.
@@ -76,16 +76,10 @@ extension ClusterLayout {
             latencyMap = snapshot.scenario.network.latencyMap
             serviceCount = snapshot.services.count
             ignoresLinks = snapshot.ignoresLinks
-            hasValues = snapshot.nodesHoldValues
+            hasValues = snapshot.hasSpreadingWorkload
             self.bounds = bounds
         }
     }
 
     static let cache = Cache<Key, ClusterLayout>()
-}
-
-extension ClusterSnapshot {
-    /// True for the broadcast workload. Real nodes can also run workloads without values, for which
-    /// the snapshot has their `answers` to clients.
-    fileprivate var nodesHoldValues: Bool { answers == nil }
 }

@@ -147,11 +147,11 @@ extension ClusterPicture {
 
     /// Fills the cells of one node, and puts its sign, if any, into the middle one.
     private mutating func drawPatch(of index: Int, _ appearance: NodeAppearance) {
-        // The `age` stands for the time at which the value arrived. Where that is unknown, a node
-        // is stippled if it is only presumed to have the value.
+        // The `colorIndex` stands for the time at which the value arrived. Where that is unknown, a
+        // node is stippled if it is only presumed to have the value.
         let fill =
-            if let age = appearance.age {
-                ArrivalMap.cell(age: age, scale)
+            if let colorIndex = appearance.colorIndex {
+                ArrivalMap.cell(colorIndex: colorIndex, scale)
             } else {
                 Cell(glyph: appearance.isPresumed ? "░" : "█", style: appearance.lineStyle)
             }

@@ -181,8 +181,9 @@ extension ClusterPicture {
             case .batch(let values) where values.count == 1: values[0]
             default: nil
             }
-        let isBroadcastWorkload = snapshot.answers == nil
-        guard isBroadcastWorkload, let value, value.index < snapshot.valueCount else { return nil }
+        guard snapshot.hasSpreadingWorkload, let value, value.index < snapshot.valueCount else {
+            return nil
+        }
         return value
     }
 

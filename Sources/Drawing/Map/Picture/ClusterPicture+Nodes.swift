@@ -38,7 +38,7 @@ extension ClusterPicture {
     private mutating func drawDot(of index: Int, _ appearance: NodeAppearance) {
         let filled = appearance.digit ?? glyphs.fullNode
         let sign = appearance.sign ?? (appearance.isFilled ? filled : glyphs.emptyNode)
-        let hasArrivalColor = appearance.isFilled && appearance.age != nil
+        let hasArrivalColor = appearance.isFilled && appearance.colorIndex != nil
         let style = hasArrivalColor ? appearance.fillStyle : appearance.lineStyle
         canvas[layout.positions[index]] = Cell(
             glyph: sign, style: index == pane.selectedNode?.index ? .selected : style)
@@ -50,8 +50,8 @@ extension ClusterPicture {
         let margin = layout.hasTileMargins ? 1 : 0
         let area = layout.area(of: index).droppingRows(margin).inset(columns: margin)
         // A node that is only presumed to have the value has no fill behind its text, unless its
-        // time of arrival (`age`) is known.
-        let isPresumedWithoutTime = appearance.isPresumed && appearance.age == nil
+        // time of arrival (`colorIndex`) is known.
+        let isPresumedWithoutTime = appearance.isPresumed && appearance.colorIndex == nil
         let isTextOnFill = appearance.isFilled && !isPresumedWithoutTime
         let style = isTextOnFill ? appearance.fillStyle : appearance.textStyle
         canvas.fill(area, with: background(appearance))
@@ -93,7 +93,7 @@ extension ClusterPicture {
         if appearance.isPresumed {
             return Cell(
                 glyph: "░",
-                style: appearance.age == nil ? appearance.lineStyle : appearance.fillStyle)
+                style: appearance.colorIndex == nil ? appearance.lineStyle : appearance.fillStyle)
         }
         if appearance.isFilled { return Cell(glyph: " ", style: appearance.fillStyle) }
         let hasGreyTile = appearance.textStyle == .tile

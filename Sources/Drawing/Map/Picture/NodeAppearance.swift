@@ -19,10 +19,10 @@ struct NodeAppearance {
     let isPresumed: Bool
     /// The colour for the time at which the value arrived, as an index into `ArrivalColor.all`; nil
     /// if the node shows no arrival time.
-    var age: Int?
+    var colorIndex: Int?
     /// The arrival time as a digit, in a terminal that has too few colours for it; otherwise nil.
     var digit: Unicode.Scalar?
-    /// The style of a filled tile, and of a filled dot that has an `age`.
+    /// The style of a filled tile, and of a filled dot that has an `colorIndex`.
     var fillStyle = Style.holder
     /// The style of other dots, and of a `sign` that stands outside its tile.
     var lineStyle: Style
@@ -53,7 +53,7 @@ struct NodeAppearance {
         // 2. A mistake, whose colour replaces that of the arrival time.
         if picture.pane.misbehaving.contains(node) {
             fillStyle = .outdated
-            age = nil
+            colorIndex = nil
             markFault(with: picture.glyphs.mistake, style: .fail)
         }
 
@@ -75,11 +75,11 @@ struct NodeAppearance {
 
     /// Shows when the value arrived at the node, if that is known, and whether a repair brought it.
     private mutating func showArrival(at node: NodeID, in picture: ClusterPicture) {
-        guard let age = picture.pane.arrivalMap?.age(at: node.index) else { return }
-        self.age = age
-        fillStyle = ArrivalMap.ground(age: age, picture.scale)
+        guard let colorIndex = picture.pane.arrivalMap?.colorIndex(at: node.index) else { return }
+        self.colorIndex = colorIndex
+        fillStyle = ArrivalMap.ground(colorIndex: colorIndex, picture.scale)
         if !picture.hasAllColors {
-            digit = picture.pane.arrivalMap?.digit(at: node.index, age: age)
+            digit = picture.pane.arrivalMap?.digit(at: node.index, colorIndex: colorIndex)
         }
 
         // After a partition has healed, the picture shows the message that took the value across.

@@ -115,8 +115,7 @@ extension ClusterPane {
     /// Returns the texts for the tiles of `layout`; nil if the tiles show no values.
     func tileValues(in layout: ClusterLayout) -> TileValues? {
         // Only real nodes whose workload broadcasts no values, such as a counter, have `answers`.
-        let isBroadcastWorkload = snapshot.answers == nil
-        guard layout.hasRoomForValueSets, isBroadcastWorkload, valueForm != .hidden else {
+        guard layout.hasRoomForValueSets, snapshot.hasSpreadingWorkload, valueForm != .hidden else {
             return nil
         }
 

@@ -120,7 +120,7 @@ extension ChangeDetector {
     /// Playback pauses on the finished flood, because the next topology will be compared with it.
     private var openingDemonstration: Demonstration? {
         let scenario = run.scenario
-        let isSlowMotion = !state.clock.speed.isReal
+        let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion else { return nil }
 
         // The `openingBroadcast` differs from the usual `firstBroadcast` only in a grid, where it

@@ -31,8 +31,7 @@ struct ChangeDetector {
     /// The table of topologies in `state` must already include those of `cluster`.
     init?(of cluster: ClusterRun, at snapshot: ClusterSnapshot, for state: RunState) {
         let isRace = !state.cluster.rivals.isEmpty
-        let isBroadcastWorkload = snapshot.answers == nil
-        guard !isRace, isBroadcastWorkload, !snapshot.hasHiddenValues else { return nil }
+        guard !isRace, snapshot.hasSpreadingWorkload, !snapshot.hasHiddenValues else { return nil }
 
         self.cluster = cluster
         self.snapshot = snapshot

@@ -10,7 +10,7 @@ import Formats
 struct ActionContext {
     let mode: Mode
     let cluster: ClusterState
-    /// The key bindings; `keys.watching` has those of the main screen.
+    /// The key bindings; `keys.mainScreen` has those of the main screen.
     let keys: KeyMap
 
     /// Returns the reason why `feature` is missing now; nil if it is there.
@@ -33,7 +33,7 @@ struct ActionContext {
     /// The keys that the footer may offer: those that are not refused. Once the run is over, it
     /// also leaves out the pause and the keys that change the cluster.
     var activeBindings: [KeyBinding] {
-        keys.watching.filter { binding in
+        keys.mainScreen.filter { binding in
             let changesCluster = if case .cluster = binding.action { true } else { false }
             let needsRunningCluster = changesCluster || binding.action == .time(.togglePause)
             if needsRunningCluster && cluster.isOver { return false }
@@ -44,7 +44,7 @@ struct ActionContext {
     /// The actions whose keys the help leaves out: those that need a missing feature, unless the
     /// help lists the keys of that feature in any case.
     var inapplicableActions: [Action] {
-        keys.watching.map(\.action).filter { action in
+        keys.mainScreen.map(\.action).filter { action in
             action.features.contains { !$0.isAlwaysInHelp && refusal(of: $0) != nil }
         }
     }

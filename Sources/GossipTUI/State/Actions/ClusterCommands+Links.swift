@@ -34,7 +34,7 @@ extension ClusterCommands {
     /// Handles a drag between two nodes. In the playground, it cuts or heals a link of the original
     /// topology, and adds or removes any other link. In modes whose `ModeTraits.Drag` is not
     /// `cutOrLink`, it does what `toggleLink` does.
-    func join(_ source: NodeID, _ destination: NodeID) -> ActionResult {
+    func drag(from source: NodeID, to destination: NodeID) -> ActionResult {
         let bothNodesExist = max(source, destination).index < snapshot.neighbors.count
         guard bothNodesExist else { return .done }
         if let reason = context.refusal(of: .clusterSettings) { return .notice(reason) }

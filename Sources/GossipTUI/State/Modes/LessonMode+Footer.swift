@@ -179,6 +179,6 @@ extension LessonMode {
 
     /// Returns the first key that is bound to `action` on the main screen; nil if there is none.
     private func boundKey(for action: Action, in state: DashboardState) -> Key? {
-        state.keys.watching.first { $0.action == action }?.keys.first
+        state.keys.mainScreen.first { $0.action == action }?.keys.first
     }
 }

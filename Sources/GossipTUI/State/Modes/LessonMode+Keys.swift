@@ -4,7 +4,7 @@ import Lessons
 /// The keys of a chapter, of a puzzle and of the list of courses.
 ///
 /// A lesson has fixed keys of its own. Only the key for the spread view and a puzzle's moves come
-/// from the main screen's key bindings, `state.keys.watching`. (The *spread* is a
+/// from the main screen's key bindings, `state.keys.mainScreen`. (The *spread* is a
 /// value's broadcast tree.)
 ///
 /// `shown` is the chapter on the screen. Its run stops at *still frames*, whose stages are
@@ -82,7 +82,7 @@ extension LessonMode {
             return question.choices.indices.contains(index) ? .lesson(.answer(index)) : nil
 
         default:
-            let usual = KeyMap.action(for: key, in: state.keys.watching)
+            let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
             return usual == .view(.toggleSpread) ? usual : nil
         }
     }
@@ -102,7 +102,7 @@ extension LessonMode {
         // ← and → turn pages, as in any chapter, until the user selects nodes with the keyboard.
         if key == .left || key == .right, !shown.selectsWithArrows { return nil }
 
-        let usual = KeyMap.action(for: key, in: state.keys.watching)
+        let usual = KeyMap.action(for: key, in: state.keys.mainScreen)
         if let usual, let move = move(for: usual, at: puzzle, in: state) { return move }
 
         let hasSelection = isChoosingLink(in: state) || state.run.selectedMessage != nil

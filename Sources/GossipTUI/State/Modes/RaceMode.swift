@@ -136,7 +136,7 @@ struct RaceMode: ModeBehavior, Hashable {
         raceActions += [.view(.toggleStatistics), .cluster(.toggleCut)]
 
         // The most important actions come first. A word names what the key leads to.
-        let allBoundActions = state.keys.watching.map(\.action)
+        let allBoundActions = state.keys.mainScreen.map(\.action)
         var footer = FooterKeys(
             actions: FooterKeys.first + raceActions + FooterKeys.experiments + allBoundActions,
             words: [

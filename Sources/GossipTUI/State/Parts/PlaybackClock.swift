@@ -149,7 +149,7 @@ struct PlaybackClock: Hashable {
         guard let realNodes else { return }
 
         let canSlowDown = realNodes.isRecording || realNodes.isPaced
-        let isSlowerThanRealTime = !speed.isReal
+        let isSlowerThanRealTime = !speed.isAtLeastRealTime
         if !canSlowDown && isSlowerThanRealTime { speed = .real }
     }
 

@@ -43,7 +43,7 @@ struct RunState: Hashable {
     /// True if a simulation plays in slow motion and no value is moving. The main loop then draws
     /// fewer frames.
     var isIdle: Bool {
-        let isSlowMotion = !clock.speed.isReal && clock.pacing != .fastForward
+        let isSlowMotion = !clock.speed.isAtLeastRealTime && clock.pacing != .fastForward
         let isSimulated = cluster.realNodes == nil
         guard isSlowMotion, isSimulated else { return false }
 

@@ -94,11 +94,10 @@ struct LogPane: Pane {
 extension LogPane {
     init(_ cluster: ClusterState, _ log: LogBrowser, _ preferences: Preferences) {
         // A snapshot has `answers` only if its workload broadcasts no values.
-        let broadcastsValues = cluster.snapshot.answers == nil
         self.init(
             entries: cluster.details.entries, filter: log.filter, offset: log.offset,
             glyphs: preferences.glyphs, keys: preferences.keys, names: cluster.snapshot.names,
-            hasValues: broadcastsValues, answers: cluster.details.answers,
+            hasValues: cluster.snapshot.hasSpreadingWorkload, answers: cluster.details.answers,
             messages: cluster.details.messages, printed: cluster.fileStatus.printed)
     }
 }

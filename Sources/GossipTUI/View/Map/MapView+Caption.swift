@@ -70,7 +70,7 @@ extension MapView {
         let precedesChange = lastArrival < snapshot.statistics.since
         let isHistogramEmpty = snapshot.statistics.deliveries.count == 0
         caption.isFromEarlierSettings = precedesChange && (isChosenByUser || isHistogramEmpty)
-        caption.tellsFate = !traits.withholdsAnswer
+        caption.explainsObstacle = !traits.withholdsAnswer
 
         // Outside a lesson, count down to the next value once this value has stopped moving.
         let isMoving = value.map { snapshot.valueStates.state(of: $0).isMoving } ?? false

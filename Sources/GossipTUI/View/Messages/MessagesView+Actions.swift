@@ -61,7 +61,7 @@ extension MessagesView {
     /// messages, those of the selected node, those in flight. If the workload broadcasts no values,
     /// the first filter already shows all messages, so the second is skipped.
     private static func nextScope(in run: RunState) -> MessageBrowser.Scope {
-        let broadcastsValues = run.cluster.snapshot.answers == nil
+        let broadcastsValues = run.cluster.snapshot.hasSpreadingWorkload
         return switch run.views.messages.scope {
         case .followedValue where broadcastsValues: .all
         case .followedValue, .all: .nodes(NodeSet([run.selection.node]))

@@ -8,10 +8,10 @@ extension HelpOverlay {
     var firstSteps: [Section] { [nodesAndMouse, exampleCommands] }
 
     private var nodesAndMouse: Section {
-        // The keys that move the selection, usually `←↑↓→`. `keys.watching` has the bindings of the
-        // main screen, which the user may have changed.
+        // The keys that move the selection, usually `←↑↓→`. `keys.mainScreen` has the bindings of
+        // the main screen, which the user may have changed.
         let arrows = [Direction.left, .up, .down, .right].compactMap { direction in
-            let binding = state.keys.watching.first { $0.action == .selection(.move(direction)) }
+            let binding = state.keys.mainScreen.first { $0.action == .selection(.move(direction)) }
             return binding?.keys.first?.label
         }
         let clickBroadcasts = state.context.refusal(of: .broadcasts) == nil

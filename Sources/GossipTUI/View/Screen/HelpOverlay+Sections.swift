@@ -27,8 +27,7 @@ extension HelpOverlay {
     /// A section for each group of key bindings, with the keys that currently apply.
     private var keySections: [Section] {
         let inapplicableActions = state.context.inapplicableActions
-        // `watching` has the keys of the main screen.
-        let bindings = (keys.watching + keys.partitionMenu).filter {
+        let bindings = (keys.mainScreen + keys.partitionMenu).filter {
             !inapplicableActions.contains($0.action) && !$0.keys.isEmpty
         }
         return KeyBinding.Group.allCases.map { group in

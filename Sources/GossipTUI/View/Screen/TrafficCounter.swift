@@ -16,8 +16,7 @@ struct TrafficCounter {
     /// The cost in messages, and what it is counted per; nil if there is none, or none yet.
     private var cost: (number: String, unit: String)? {
         // A snapshot has `answers` only if its nodes are real programs that broadcast no values.
-        let broadcastsValues = snapshot.answers == nil
-        guard broadcastsValues else { return nil }
+        guard snapshot.hasSpreadingWorkload else { return nil }
 
         // The Fly.io challenges limit the messages per client operation, so their runs count those.
         let isChallenge = ChallengeLimits.areMeant(for: snapshot.scenario)
