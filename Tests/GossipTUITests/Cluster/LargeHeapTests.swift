@@ -117,7 +117,7 @@ struct LargeHeapTests {
     @Test func `Each of the last hops has its own colour`() throws {
         let player = try finished(1_000, from: 0)
         let map = try #require(MapView.map(of: player.state).arrivalMap)
-        #expect([31, 63, 127, 255, 511].map(map.age) == [0, 1, 2, 3, 4])
+        #expect([31, 63, 127, 255, 511].map(map.colorIndex) == [0, 1, 2, 3, 4])
     }
 
     @Test func `Arrow keys and clicks select nodes in the levels`() throws {
