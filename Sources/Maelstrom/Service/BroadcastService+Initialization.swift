@@ -4,14 +4,16 @@ import Engine
 ///
 ///     {"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1","n2"]}
 extension BroadcastService {
-    /// The time after `init` for which the node waits for a request, before it starts or announces
-    /// a restart by itself. Restarted nodes in the simulation wait just as long.
+    /// The time after `init` at which a restarted node acts without being asked: it starts if it
+    /// has stored values, and it announces its restart if its protocol does that. Restarted nodes
+    /// in the simulation wait just as long.
     private static let dormancy = TimeSpan.seconds(2)
 
     /// Creates the protocol's node, as the node called `name` in the cluster of `names`.
     mutating func initialize(
         _ name: String, among names: [String], at now: Instant
     ) throws(RequestError) {
+        // `host.member`, the node's name and cluster, is set by the first `init`.
         if let member = host.member {
             throw .malformed(
                 "init: the node is already \(member.name); init must be sent only once")
@@ -26,13 +28,18 @@ extension BroadcastService {
 
         // These two steps may fail too, so the node is created only after them.
         let neighbors = try firstNeighbors(of: id, among: nodeNames)
-        try openStore(of: name, at: now)
+        try loadStoredValues(of: name)
 
         host.neighbors = neighbors[...]
+        // Probes for failed nodes are switched off: they need TCP streams, which Maelstrom lacks.
         node = HostedNode(
             id: id, nodeCount: nodeNames.count, protocol: settings.broadcastProtocol.withoutProbes,
             random: RandomStream(seed: settings.seed, purpose: .node, index: id.index))
         host.member = ClusterMember(name: name, names: nodeNames)
+
+        if !host.storedValues.isEmpty { startDeadline = now + Self.dormancy }
+        // The node cannot tell yet whether this is a restart. At the start of a test, a `topology`
+        // request follows, and cancels the announcement.
         if settings.broadcastProtocol.announcesRestarts { restartDeadline = now + Self.dormancy }
     }
 
@@ -40,33 +47,37 @@ extension BroadcastService {
     private func firstNeighbors(
         of id: NodeID, among names: NodeNames
     ) throws(RequestError) -> [NodeID] {
-        // Maelstrom does not resend the topology to a restarted node. Other nodes may depend on
-        // this node for their values, so it sends to all nodes until it is told its neighbours.
+        // If the settings name no topology (`overlay`), the node sends to all nodes until Maelstrom
+        // tells it its neighbours. A restarted node is never told, and if it sent to nobody, the
+        // nodes that depend on it would miss values.
         let overlay = settings.overlay ?? .total
+
+        // A topology such as a grid or a tree is built for a cluster of any size.
         guard let fixedCount = overlay.fixedNodeCount else {
             return overlay.neighbors(of: id.index, nodeCount: names.count)
         }
 
-        // The topology is a given graph, whose size does not adapt to the cluster.
+        // This topology is a graph with a fixed number of nodes, such as a graph from a file.
         guard fixedCount == names.count else {
             throw .malformed(
                 "init: node_ids must have the \(fixedCount) nodes of the topology, "
                     + "not \(names.count)")
         }
 
-        // A graph's nodes are matched by name if all names agree, and otherwise by their order.
-        // `clusterIDs[i]` is the node of the cluster that plays node i of the graph.
+        // Match the graph's nodes with the cluster's: by name if the cluster has all the graph's
+        // names, and otherwise in order. `clusterIDs[i]` is the cluster's node for graph node i.
         let matchedByName = overlay.names.compactMap(names.number(of:))
-        let clusterIDs =
-            matchedByName.count == fixedCount ? matchedByName : (0..<fixedCount).map(NodeID.init)
+        let doAllNamesMatch = matchedByName.count == fixedCount
+        let clusterIDs = doAllNamesMatch ? matchedByName : (0..<fixedCount).map(NodeID.init)
+
         let indexInGraph = clusterIDs.firstIndex(of: id) ?? id.index
         return overlay.neighbors(of: indexInGraph, nodeCount: fixedCount)
             .map { clusterIDs[$0.index] }
     }
 
-    /// Reads the values that the node called `name` stored before a restart, if it is durable
-    /// (if it has a `ValueStore`).
-    private mutating func openStore(of name: String, at now: Instant) throws(RequestError) {
+    /// Opens the `ValueStore` of the node called `name`, and reads the values that it stored before
+    /// a restart. Does nothing if the node has no store.
+    private mutating func loadStoredValues(of name: String) throws(RequestError) {
         do throws(ValueStore.Failure) {
             if let warning = try host.valueStore?.open(for: name, &host.interner) {
                 host.output.report(warning)
@@ -75,7 +86,5 @@ extension BroadcastService {
             host.output.report("not started: \(error)")
             throw RequestError(code: .temporarilyUnavailable, text: "init: \(error)")
         }
-
-        if !host.storedValues.isEmpty { startDeadline = now + Self.dormancy }
     }
 }

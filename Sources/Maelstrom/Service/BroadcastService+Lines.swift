@@ -6,13 +6,17 @@ public import Engine
 ///
 /// takes one of two paths, which have the same result:
 ///
-///     fast, for the usual lines:   PlainRequest       -> serve -> broadcast, read or take
-///     general, for any line:       Packet -> Request  -> serve -> the same, init or topology
+/// - The fast path reads the usual broadcasts, reads and gossip into a `PlainRequest`.
+/// - The general path parses any line into a `Packet` (sender, receiver and JSON body), and the
+///   body into a `Request`. It also handles `init`, `topology`, fragments and all errors.
+///
+/// Both use `host.member`, the node's name and cluster, which is nil before `init`, and
+/// `host.interner`, which gives each JSON value the number by which the node knows it.
 extension BroadcastService {
     /// Handles one line, given without its line break. `now` must not decrease from call to call.
     public mutating func receive(_ line: ArraySlice<UInt8>, at now: Instant) {
         if let request = PlainRequest(parsing: line),
-            serve(request, lineLength: line.count, at: now)
+            serveIfPossible(request, lineLength: line.count, at: now)
         {
             return
         }
@@ -27,11 +31,12 @@ extension BroadcastService {
         } catch {
             return host.output.report("line skipped: \(error)")
         }
+        // The node waits for no replies, so it ignores them.
         if packet.isReply { return }
 
         do throws(RequestError) {
-            // Only nodes of the cluster may send fragments. From others, they are an unknown
-            // request.
+            // A fragment is a piece of a line that was too long to be sent whole. Only nodes of the
+            // cluster may send fragments. For any other sender, `serve` reports an unknown request.
             if packet.body["type"] == Fragment.type,
                 let source = host.member?.names.number(of: packet.source)
             {
@@ -41,8 +46,9 @@ extension BroadcastService {
             let reply = try serve(packet, lineLength: line.count, at: now)
             if let reply { host.reply(reply, to: packet) }
         } catch {
-            // Without a `msg_id`, `reply` sends nothing, so the error goes to the log.
-            if packet.messageID == nil {
+            // If the sender expects no reply, `host.reply` sends nothing, so the error is logged.
+            let expectsReply = packet.messageID != nil
+            if !expectsReply {
                 let source = JSONValue.string(packet.source).summary
                 host.output.report("request from \(source) skipped: \(error)")
             }
@@ -55,7 +61,10 @@ extension BroadcastService {
     /// The fast path: carries out a request that was read without building JSON values.
     ///
     /// Returns false, and changes nothing, if the request needs the general path.
-    private mutating func serve(_ request: PlainRequest, lineLength: Int, at now: Instant) -> Bool {
+    private mutating func serveIfPossible(_ request: PlainRequest, lineLength: Int, at now: Instant)
+        -> Bool
+    {
+        // The general path reports a missing `init`, and checks the values of a very long line.
         guard let member = host.member, lineLength <= member.messageSizeLimit else { return false }
 
         switch request.content {
@@ -65,11 +74,12 @@ extension BroadcastService {
         case .read:
             read(for: request.sender, at: now)
         case .gossip(let integers, let isRepair):
+            // Gossip from outside the cluster needs the general path.
             guard let source = member.names.number(of: request.source) else { return false }
             let values = integers.map { host.interner.number(of: $0) }
             let message = Message.Content(
                 kind: isRepair ? .repair : .dissemination, payload: .batch(values))
-            take(message, from: source, at: now)
+            deliver(message, from: source, at: now)
             host.reply(.gossipOK, to: request.sender, after: member.lineStart)
         }
         return true
@@ -78,7 +88,8 @@ extension BroadcastService {
     /// Carries out the request in `packet`, whose line has `lineLength` bytes. If it throws,
     /// nothing has changed.
     ///
-    /// Returns the reply, or nil if the protocol's node has replied itself.
+    /// Returns the reply that the caller must send. It is nil for a broadcast or a read, because
+    /// `broadcast` and `read` see to their own replies.
     mutating func serve(
         _ packet: Packet, lineLength: Int, at now: Instant
     ) throws(RequestError) -> Reply? {
@@ -94,8 +105,8 @@ extension BroadcastService {
                 text: "the node is not initialized yet: send init first, then try again")
         }
 
-        // A value must fit in a line between nodes. No value is longer than the line it came in, so
-        // only long lines need the check.
+        // Refuse a value that is too long to be passed on in a line of gossip. No value is longer
+        // than the line that it came in, so only long lines need the check.
         if lineLength > member.messageSizeLimit {
             try request.checkValues(sizeLimit: member.messageSizeLimit)
         }
@@ -107,10 +118,11 @@ extension BroadcastService {
         case .topology(let lists):
             let neighbors = try member.neighbors(in: lists)
             // A topology in the node's own settings overrides Maelstrom's suggestion.
-            if settings.overlay == nil { host.neighbors = neighbors[...] }
+            let hasOwnTopology = settings.overlay != nil
+            if !hasOwnTopology { host.neighbors = neighbors[...] }
             // This request comes only at the start of a test, so there is no restart to announce.
             restartDeadline = nil
-            start(at: now)
+            advanceAndStartIfNeeded(to: now)
             return .topologyOK
         case .broadcast(let message):
             let value = host.interner.number(of: message)
@@ -141,13 +153,14 @@ extension BroadcastService {
         } catch {
             throw .malformed("fragment: the whole line is \(error)")
         }
+        // Gossip that arrives in fragments is not acknowledged, so the reply is discarded.
         _ = try serve(packet, lineLength: line.count, at: now)
     }
 
     /// Passes gossip on to the node.
     ///
-    /// Values from a node outside the cluster are treated as a client's broadcasts, so that none is
-    /// lost. That node gets no values in return.
+    /// If the sender is not a node of the cluster, its values are treated as a client's broadcasts,
+    /// so that none is lost. Such a sender gets no values in return, even if it asks for them.
     private mutating func receive(_ gossip: Gossip, from source: String, at now: Instant) {
         let message = gossip.message(&host.interner)
         guard let sourceID = host.member?.names.number(of: source) else {
@@ -158,6 +171,6 @@ extension BroadcastService {
             for value in message.values { broadcast(value, for: nil, at: now) }
             return
         }
-        take(message, from: sourceID, at: now)
+        deliver(message, from: sourceID, at: now)
     }
 }

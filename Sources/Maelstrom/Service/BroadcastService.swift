@@ -1,30 +1,32 @@
 public import Engine
 
-/// A node of Maelstrom's broadcast workload that does no I/O itself: it is given lines and the
-/// time, and produces lines.
+/// A node for the broadcast test of Maelstrom, a test harness that talks to nodes in lines of JSON.
+/// The service does no I/O itself: it is given lines and the time, and produces lines.
 ///
-/// It runs the same `HostedNode` as the simulator, and adds names, requests and replies. An
-/// invalid request changes nothing: its sender gets an error if it asked for a reply; otherwise the
-/// error goes to `ServiceOutput.report(_:)`.
+/// It runs the same `HostedNode` as the simulator, and adds the names of nodes, requests and
+/// replies. An invalid request changes nothing: its sender gets an error if it asked for a reply;
+/// otherwise the error goes to `ServiceOutput.report(_:)`.
 ///
 /// The caller passes each line to `receive(_:at:)`, calls `fireTimers(at:)` when `nextDeadline` has
 /// come, and calls `flush()` before it waits for more input. The service goes through three stages:
 ///
 /// 1. It waits for `init`, which creates `node` (see `BroadcastService+Initialization.swift`).
-/// 2. It sends nothing to other nodes until `start(at:)`, usually at the next request.
+/// 2. It sends nothing to other nodes until it is started, usually by the next request.
 /// 3. It runs: it serves requests (see `BroadcastService+Lines.swift`) and fires timers.
 public struct BroadcastService: Sendable {
     let settings: NodeSettings
     /// The protocol's node; nil before `init`.
     var node: HostedNode?
     private var hasStarted = false
-    /// The time at which a node with stored values starts if no request arrives earlier; nil for
+    /// The time at which a node that has found stored values starts without a request; nil for
     /// other nodes, and once it has started.
     var startDeadline: Instant?
-    /// The time at which the node concludes that it has restarted, unless a `topology` request
-    /// arrives earlier. Maelstrom sends that request only at the start of a test.
+    /// The time at which the node tells the others that it has restarted; nil if no announcement is
+    /// pending. Maelstrom sends a `topology` request only at the start of a test, so a node that
+    /// gets none by this time concludes that it was restarted. That request clears the deadline.
     var restartDeadline: Instant?
-    /// The fragments of each other node's unfinished lines.
+    /// For each other node, the pieces received so far of the lines that were too long to be sent
+    /// whole.
     var fragments: [NodeID: ReassemblyBuffer] = [:]
     /// The node's values, timers and unwritten lines.
     var host: ServiceHost
@@ -35,11 +37,12 @@ public struct BroadcastService: Sendable {
     }
 
     /// Creates a node that waits for its `init` request and writes to `output`. Unless `storage` is
-    /// nil, it keeps the values of its clients there, and has them again after a restart.
+    /// nil, it stores the values of its clients there, and loads them after a restart.
     public init(
         settings: NodeSettings, output: any ServiceOutput, storage: (any ServiceStorage)?
     ) {
         self.settings = settings
+        // A protocol with version vectors needs each stored value's sequence number as well.
         let valueStore = storage.map {
             ValueStore($0, numbersValues: settings.broadcastProtocol.usesVectors)
         }
@@ -71,41 +74,44 @@ public struct BroadcastService: Sendable {
 
     /// The time at which `fireTimers` must be called; nil if no timer is set.
     public var nextDeadline: Instant? {
-        let next = startDeadline ?? host.deadlines.earliest
-        guard let restartDeadline else { return next }
-        guard let next else { return restartDeadline }
-        return min(restartDeadline, next)
+        // `startDeadline` is set only before the start, when the node has no timers yet.
+        let startOrTimer = startDeadline ?? host.deadlines.earliest
+        guard let restartDeadline else { return startOrTimer }
+        guard let startOrTimer else { return restartDeadline }
+        return min(restartDeadline, startOrTimer)
     }
 
     /// Fires the timers that are due at `now`, the earliest deadline first. `now` must not decrease
     /// from call to call.
     public mutating func fireTimers(at now: Instant) {
-        if let startDeadline, startDeadline <= now { start(at: now) }
+        if let startDeadline, startDeadline <= now { advanceAndStartIfNeeded(to: now) }
 
         if let deadline = restartDeadline, deadline <= now {
             restartDeadline = nil
-            start(at: now)
+            advanceAndStartIfNeeded(to: now)
             node?.announceRestart(on: &host)
         }
 
-        // The node's own timers. The loop avoids `nextDeadline`, which would copy the whole service
-        // for every line.
+        // The node's own timers. The loop reads `host.deadlines` directly: this method runs for
+        // every line, and a call of `nextDeadline` would copy the whole service.
         while let deadline = host.deadlines.earliest, deadline <= now,
             let timer = host.deadlines.firstIndex(of: deadline)
         {
             host.deadlines[timer] = nil
-            start(at: now)
+            advanceAndStartIfNeeded(to: now)
             node?.fire(timer, on: &host)
         }
     }
 
-    /// Tells the node the time, and starts it and its timers unless they are running.
+    /// Sets the node's clock to `now`, and starts the node unless it is running already.
     ///
-    /// The first request after `init` starts them, not `init` itself. Maelstrom starts all nodes at
-    /// the same time, and stops reading from a node that sends to a peer too early. Requests arrive
-    /// only when all nodes are up. A node with stored values does not wait forever, since it may
-    /// have their only copy.
-    mutating func start(at now: Instant) {
+    /// The node starts at the first request after `init`, and not at `init` itself. Maelstrom
+    /// launches all nodes at the same time, and stops reading from a node that sends to a peer too
+    /// early. Requests arrive only when all nodes are up.
+    ///
+    /// A node with stored values also starts at `startDeadline`, without a request. It may hold the
+    /// only copy of those values, which would otherwise never spread.
+    mutating func advanceAndStartIfNeeded(to now: Instant) {
         host.now = now
         if hasStarted { return }
 
@@ -116,22 +122,25 @@ public struct BroadcastService: Sendable {
 
     // MARK: Requests
 
-    /// Gives the node a value from `client`, which is nil if no reply is expected.
+    // In these methods, `client` is nil if no reply is expected, as for a request without `msg_id`.
+    // `host.register` turns the client into the request ID to which the reply is addressed.
+
+    /// Gives the node a value from `client`. The node sends the reply.
     mutating func broadcast(_ value: ValueID, for client: Packet.Sender?, at now: Instant) {
-        start(at: now)
+        advanceAndStartIfNeeded(to: now)
         node?.broadcast(value, host.register(client), on: &host)
     }
 
     /// Replies to `client` with all values that the node holds.
     mutating func read(for client: Packet.Sender?, at now: Instant) {
-        start(at: now)
+        advanceAndStartIfNeeded(to: now)
         if client == nil { host.output.report("read skipped: it needs a msg_id to get a reply") }
         host.answer(host.register(client))
     }
 
     /// Gives the node a message from another node.
-    mutating func take(_ message: Message.Content, from source: NodeID, at now: Instant) {
-        start(at: now)
+    mutating func deliver(_ message: Message.Content, from source: NodeID, at now: Instant) {
+        advanceAndStartIfNeeded(to: now)
         node?.receive(message, from: source, on: &host)
     }
 }
