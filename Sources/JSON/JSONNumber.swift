@@ -24,14 +24,18 @@ public struct JSONNumber: Hashable, Sendable {
 
     /// The number as an `Int`; nil if it has a fraction or an exponent, or does not fit.
     public var integer: Int? {
-        // `Int(text)` is generic, and takes several times as long. The digits are added up as a
-        // negative number, because `Int.min` has no positive counterpart.
+        // The digits are converted by hand, because `Int(text)` takes several times as long.
+        //
+        // The loop skips the sign, and builds the negative of the digits: -1, -12, -123 for `123`.
+        // Building the positive number would overflow for `Int.min`, whose magnitude is greater
+        // than `Int.max`.
         var negated = 0
         for byte in text.utf8 where byte != UInt8(ascii: "-") {
-            // Any other byte, such as `.` or `e`, gives 10 or more.
+            // The subtraction wraps around, so a byte such as `.` or `e` gives 10 or more.
             let digit = Int(byte &- UInt8(ascii: "0"))
             guard digit < 10 else { return nil }
 
+            // This is `negated * 10 - digit`, with checks for overflow.
             let (shifted, didShiftOverflow) = negated.multipliedReportingOverflow(by: 10)
             let (next, didDigitOverflow) = shifted.subtractingReportingOverflow(digit)
             if didShiftOverflow || didDigitOverflow { return nil }
@@ -39,6 +43,7 @@ public struct JSONNumber: Hashable, Sendable {
         }
 
         if text.utf8.first == UInt8(ascii: "-") { return negated }
+        // The number is positive. The negative of `Int.min` does not fit in an `Int`.
         return negated == .min ? nil : -negated
     }
 

@@ -27,6 +27,7 @@ public struct JSONObject: Sendable {
     /// Setting a value replaces that of the last member with this key, or appends a new member.
     /// Setting nil removes all members with this key.
     public subscript(key: String) -> JSONValue? {
+        // `isName` is a fast comparison of strings, which is exact if `key` is ASCII.
         get { members.last { $0.key.isName(key) }?.value }
         set {
             guard let newValue else { return members.removeAll { $0.key.isName(key) } }

@@ -5,18 +5,19 @@
 ///     depth 2   {"src":"n1","body":{"type":"read_ok","messages":[]}}
 ///     depth 1   {"src":"n1","body":{}}
 ///
-/// Long strings are truncated too. The outline of a valid text is valid. Omitted parts are only
-/// checked for balanced brackets.
+/// Long strings are truncated too. The outline of a valid text is valid JSON. The omitted parts are
+/// not validated: only their brackets and strings are followed, to find where they end.
 package struct JSONOutline: Sendable {
-    /// The maximum length of a string, in bytes. A character at the limit is kept whole.
+    /// The number of bytes after which a string is truncated. A character or an escape that begins
+    /// before the limit is kept whole.
     package static let stringLimit = 1_000
 
     /// The outline so far.
     package private(set) var text: [UInt8] = []
 
-    /// The number of levels whose values are kept. The text is copied while `level <= depth`.
-    private let depth: Int
-    /// The number of open arrays and objects.
+    /// The number of nesting levels that are kept. Text is copied while `level <= keptLevels`.
+    private let keptLevels: Int
+    /// The current nesting level: the number of arrays and objects that have not been closed yet.
     private var level = 0
     private var isInString = false
     /// The number of bytes left in the current escape sequence.
@@ -26,25 +27,26 @@ package struct JSONOutline: Sendable {
     /// True if the rest of the string is left out.
     private var isTruncated = false
 
-    /// Creates the outline of an empty text.
+    /// Creates an empty outline, which will keep the outermost `keptLevels` levels of nesting.
     package init(depth: Int) {
-        self.depth = depth
+        keptLevels = depth
     }
 
     /// Adds the next piece of the text.
     package mutating func append(_ piece: ArraySlice<UInt8>) {
         var position = piece.startIndex
         while position < piece.endIndex {
-            if level > depth, !isInString {
-                // The fast path, which covers nearly all of a long text.
+            if level > keptLevels, !isInString {
+                // Omitted text is skipped in a tight loop. A string in it may contain brackets, so
+                // the loop stops there, and `handleByteInString` finds the end of the string.
                 position = skipOmittedText(in: piece, from: position)
                 if position == piece.endIndex { return }
             }
 
             if isInString {
-                appendToString(piece[position])
+                handleByteInString(piece[position])
             } else {
-                appendOutsideStrings(piece[position])
+                handleByteOutsideStrings(piece[position])
             }
             position += 1
         }
@@ -53,6 +55,7 @@ package struct JSONOutline: Sendable {
     /// Skips omitted text, and counts its brackets in `level`. Returns the position of the next
     /// quotation mark or of the bracket that ends the omitted part, or else the end of `piece`.
     private mutating func skipOmittedText(in piece: ArraySlice<UInt8>, from start: Int) -> Int {
+        // The loop counts in a local variable, which is stored on return.
         var level = level
         defer { self.level = level }
 
@@ -61,35 +64,39 @@ package struct JSONOutline: Sendable {
             // Setting this bit turns `[` into `{` and `]` into `}`, so that one test finds both.
             let asBrace = byte | 0x20
             let isClosing = asBrace == UInt8(ascii: "}")
-            if byte == UInt8(ascii: "\"") || (isClosing && level == depth + 1) { return position }
+            // The outermost omitted level is `keptLevels + 1`. Its closing bracket ends the part.
+            if byte == UInt8(ascii: "\"") || (isClosing && level == keptLevels + 1) {
+                return position
+            }
+            // An opening bracket adds a level, and a closing bracket removes a level.
             level += (asBrace == UInt8(ascii: "{") ? 1 : 0) - (isClosing ? 1 : 0)
         }
         return piece.endIndex
     }
 
     /// Handles a byte between strings. The brackets around an omitted part are kept.
-    private mutating func appendOutsideStrings(_ byte: UInt8) {
+    private mutating func handleByteOutsideStrings(_ byte: UInt8) {
         switch byte {
         case UInt8(ascii: "["), UInt8(ascii: "{"):
-            if level <= depth { text.append(byte) }
+            if level <= keptLevels { text.append(byte) }
             level += 1
         case UInt8(ascii: "]"), UInt8(ascii: "}"):
             level -= 1
-            if level <= depth { text.append(byte) }
+            if level <= keptLevels { text.append(byte) }
         case UInt8(ascii: "\""):
             isInString = true
             stringLength = 0
             fallthrough
         default:
-            if level <= depth { text.append(byte) }
+            if level <= keptLevels { text.append(byte) }
         }
     }
 
     /// Handles a byte of a string, or its closing quotation mark. A string is truncated only where
     /// a character begins: never within an escape or a UTF-8 sequence.
-    private mutating func appendToString(_ byte: UInt8) {
+    private mutating func handleByteInString(_ byte: UInt8) {
         if escapeBytesLeft > 0 {
-            // The escape \u has four digits.
+            // An escape has one byte after the backslash. If that byte is `u`, four digits follow.
             escapeBytesLeft = byte == UInt8(ascii: "u") ? 4 : escapeBytesLeft - 1
         } else if byte == UInt8(ascii: "\"") {
             isInString = false
@@ -100,6 +107,6 @@ package struct JSONOutline: Sendable {
         }
 
         stringLength += 1
-        if level <= depth, !isTruncated { text.append(byte) }
+        if level <= keptLevels, !isTruncated { text.append(byte) }
     }
 }

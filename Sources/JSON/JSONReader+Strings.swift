@@ -4,14 +4,16 @@
 ///
 /// A `\u` escape is a UTF-16 code unit. A character above U+FFFF takes two such escapes, a high and
 /// a low surrogate, as in the last example. A surrogate without its partner is called lone, and is
-/// an error unless `isLenient` is true.
+/// an error unless `isLenient` is true. A lenient reader also accepts control characters, but it
+/// limits the number of combining marks (such as accents) in a row.
 extension JSONReader {
     /// Reads the string that starts with the quotation mark at `position`.
     mutating func readString() throws(JSONSyntaxError) -> String {
         let start = position
         let text = try readQuotedText()
 
-        // A mark takes at least two bytes, so a shorter string need not be searched.
+        // A combining mark takes at least two bytes. A string of at most `2 * markLimit` bytes thus
+        // cannot have too many marks, and is not searched.
         if isLenient, text.utf8.count > 2 * Self.markLimit, Self.hasTooManyMarks(text) {
             position = start
             throw unexpected("a string with at most \(Self.markLimit) combining marks in a row")
@@ -26,7 +28,8 @@ extension JSONReader {
     private static func hasTooManyMarks(_ text: String) -> Bool {
         var marksInRow = 0
         for scalar in text.unicodeScalars {
-            // The first combining mark is U+0300.
+            // No scalar below U+0300 is a mark, so the lookups are skipped for those. A mark is a
+            // scalar that extends the character before it, or that normalization may reorder.
             let isMark =
                 scalar.value >= 0x300
                 && (scalar.properties.isGraphemeExtend
@@ -39,12 +42,13 @@ extension JSONReader {
 
     /// Reads a string with both its quotation marks, and returns its content.
     private mutating func readQuotedText() throws(JSONSyntaxError) -> String {
+        // Skip the opening quotation mark.
         position += 1
         let start = position
         skipPlainCharacters()
 
         // A string without escapes is decoded in one piece.
-        if next == UInt8(ascii: "\"") {
+        if nextByte == UInt8(ascii: "\"") {
             defer { position += 1 }
             return try decode(start..<position)
         }
@@ -75,7 +79,7 @@ extension JSONReader {
     /// Skips plain characters: everything but a quotation mark, a backslash and, unless the reader
     /// is lenient, a control character.
     private mutating func skipPlainCharacters() {
-        while let byte = next,
+        while let byte = nextByte,
             byte >= 0x20 || isLenient, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
         {
             position += 1
@@ -90,22 +94,23 @@ extension JSONReader {
         }
 
         guard let text = String(validating: bytes[range], as: UTF8.self) else {
+            // An error reports `position`. This method cannot change that, so it uses a copy.
             var reader = self
-            reader.position = firstInvalidOffset(in: range)
+            reader.position = firstInvalidPosition(in: range)
             throw reader.unexpected("valid UTF-8")
         }
         return text
     }
 
     /// Returns the position of the first invalid byte in `range`, which is not valid UTF-8.
-    private func firstInvalidOffset(in range: Range<Int>) -> Int {
+    private func firstInvalidPosition(in range: Range<Int>) -> Int {
         var parser = UTF8.ForwardParser()
         var iterator = bytes[range].makeIterator()
-        var offset = range.lowerBound
+        var index = range.lowerBound
         while case .valid(let scalar) = parser.parseScalar(from: &iterator) {
-            offset += scalar.count
+            index += scalar.count
         }
-        return offset
+        return index
     }
 
     // MARK: Escapes
@@ -115,7 +120,7 @@ extension JSONReader {
         if take("u") { return try readEscapedScalar() }
 
         let scalar: Unicode.Scalar? =
-            switch next {
+            switch nextByte {
             case UInt8(ascii: "\""): "\""
             case UInt8(ascii: "\\"): "\\"
             case UInt8(ascii: "/"): "/"
@@ -138,10 +143,12 @@ extension JSONReader {
         let unit = try readHexDigits()
         if let scalar = Unicode.Scalar(unit) { return scalar }
 
-        // Only a surrogate is not a scalar by itself.
+        // `unit` is a surrogate, because any other code unit is a scalar by itself.
         if isLenient {
             return takeLowSurrogate(after: unit) ?? Self.standIn(forLoneSurrogate: unit)
         }
+
+        // A strict reader needs a high ("lead") surrogate, and then a low ("trail") surrogate.
         guard UTF16.isLeadSurrogate(unit) else {
             position = firstDigits
             throw unexpected("no low surrogate without a high one before it")
@@ -169,6 +176,7 @@ extension JSONReader {
     }
 
     /// Returns the private-use character for a lone surrogate, which a Swift string cannot contain.
+    /// U+D800 becomes U+10D800, for example. All results are valid, so U+FFFD is never returned.
     private static func standIn(forLoneSurrogate unit: UInt16) -> Unicode.Scalar {
         Unicode.Scalar(0x10_0000 + UInt32(unit)) ?? "\u{FFFD}"
     }
@@ -177,7 +185,8 @@ extension JSONReader {
     private mutating func readHexDigits() throws(JSONSyntaxError) -> UInt16 {
         var unit: UInt16 = 0
         for _ in 0..<4 {
-            guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
+            guard let byte = nextByte, let digit = Character(Unicode.Scalar(byte)).hexDigitValue
+            else {
                 throw unexpected("four hexadecimal digits after '\\u'")
             }
             unit = (unit << 4) | UInt16(digit)

@@ -13,10 +13,13 @@ extension JSONValue {
 
     /// Returns the first value in `bytes`, and the text after it without leading whitespace.
     ///
-    /// As in Maelstrom, strings may contain control characters and lone surrogates such as
-    /// `\ud800`. Each lone surrogate maps to its own private-use character, so that different
-    /// strings stay different. A character may have at most 100 combining marks, because comparing
-    /// or hashing a `String` takes quadratic time in their number.
+    /// Strings follow other rules than in `init(parsing:)`:
+    ///
+    /// - As in Maelstrom, they may contain control characters and lone surrogates (half of a UTF-16
+    ///   pair, such as `\ud800`). A Swift string cannot hold a lone surrogate, so each becomes a
+    ///   private-use character, and different surrogates become different characters.
+    /// - They may have at most 100 combining marks in a row, because comparing or hashing a
+    ///   `String` takes quadratic time in the number of such marks.
     package static func first(
         in bytes: ArraySlice<UInt8>
     ) throws(JSONSyntaxError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
@@ -64,8 +67,9 @@ struct JSONReader {
 
     /// Reads the value at `position`.
     ///
-    /// The enclosing containers wait in an array. Recursion would need over 1 MB of stack at the
-    /// depth limit in a debug build, and a thread on macOS has 512 kB.
+    /// `container` is the innermost array or object that is being read, and `parents` holds the
+    /// containers around it. This stack replaces recursion, which in a debug build would need over
+    /// 1 MB of call stack at the depth limit. A secondary thread on macOS has only 512 kB.
     private mutating func readValue() throws(JSONSyntaxError) -> JSONValue {
         guard isAtContainer else { return try readScalar() }
         var container = try openContainer(depth: 1)
@@ -74,6 +78,7 @@ struct JSONReader {
         while true {
             try readScalars(into: &container)
 
+            // `readScalars` has stopped at a nested container, or else at the closing bracket.
             if isAtContainer {
                 // Descend into a nested container.
                 parents.append(container)
@@ -91,7 +96,7 @@ struct JSONReader {
 
     /// True if an array or an object begins at `position`.
     private var isAtContainer: Bool {
-        guard let byte = next else { return false }
+        guard let byte = nextByte else { return false }
         return byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{")
     }
 
@@ -101,26 +106,26 @@ struct JSONReader {
             throw unexpected("at most \(JSONValue.depthLimit) levels of nesting")
         }
         defer { position += 1 }
-        return OpenContainer(isObject: next == UInt8(ascii: "{"))
+        return OpenContainer(isObject: nextByte == UInt8(ascii: "{"))
     }
 
     /// Reads values into `container`, and stops before its closing bracket or a nested container.
     ///
     ///     {"type":"gossip","messages":[1,2]}
-    ///      ^ from here                ^ to here, with "messages" in `container.key`
+    ///      ^ from here                ^ to here, with "messages" in `container.pendingKey`
     private mutating func readScalars(
         into container: inout OpenContainer
     ) throws(JSONSyntaxError) {
         let closing = container.isObject ? UInt8(ascii: "}") : UInt8(ascii: "]")
         while true {
             skipWhitespace()
-            if next == closing { return }
+            if nextByte == closing { return }
 
             if !container.isEmpty {
                 guard take(",") else { throw unexpected("',' or '\(Unicode.Scalar(closing))'") }
                 skipWhitespace()
             }
-            if container.isObject { container.key = try readKey(isFirst: container.isEmpty) }
+            if container.isObject { container.pendingKey = try readKey(isFirst: container.isEmpty) }
 
             if isAtContainer { return }
             container.append(try readScalar())
@@ -128,8 +133,9 @@ struct JSONReader {
     }
 
     /// Reads the key of a member, with the colon and the whitespace after it: `"msg_id": `.
+    /// `isFirst` only affects the error message: in place of its first key, an object may end.
     private mutating func readKey(isFirst: Bool) throws(JSONSyntaxError) -> String {
-        guard next == UInt8(ascii: "\"") else {
+        guard nextByte == UInt8(ascii: "\"") else {
             throw unexpected(isFirst ? "a key or '}'" : "a key")
         }
         let key = try readString()
@@ -141,7 +147,7 @@ struct JSONReader {
 
     /// Reads a value that is not a container: `"n1"`, `-1.5`, `true`, `false` or `null`.
     private mutating func readScalar() throws(JSONSyntaxError) -> JSONValue {
-        guard let byte = next else { throw unexpected("a value") }
+        guard let byte = nextByte else { throw unexpected("a value") }
         switch byte {
         case UInt8(ascii: "\""): return .string(try readString())
         case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"):
@@ -158,7 +164,7 @@ struct JSONReader {
         _ name: StaticString, as value: JSONValue
     ) throws(JSONSyntaxError) -> JSONValue {
         for letter in name.description.utf8 {
-            guard next == letter else { throw unexpected("the name \(name)") }
+            guard nextByte == letter else { throw unexpected("the name \(name)") }
             position += 1
         }
         return value
@@ -166,7 +172,7 @@ struct JSONReader {
 
     /// Skips spaces, line feeds, carriage returns and tabs.
     private mutating func skipWhitespace() {
-        while let byte = next, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
+        while let byte = nextByte, byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 {
             position += 1
         }
     }
@@ -174,19 +180,20 @@ struct JSONReader {
     // MARK: Bytes
 
     /// The byte at `position`; nil at the end.
-    var next: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
+    var nextByte: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
 
     /// Skips `character` if it comes next. Returns true if it did.
     mutating func take(_ character: Unicode.Scalar) -> Bool {
-        guard next == UInt8(ascii: character) else { return false }
+        guard nextByte == UInt8(ascii: character) else { return false }
         position += 1
         return true
     }
 
-    /// Returns the error that `position` does not hold what was `expected`.
+    /// Returns the error that `position` does not hold what was `expected`. The error shows a
+    /// visible ASCII character in quotes, and any other byte as two hexadecimal digits.
     func unexpected(_ expected: String) -> JSONSyntaxError {
         let found =
-            switch next {
+            switch nextByte {
             case nil: "the end"
             case .some(let byte) where (UInt8(ascii: "!")...UInt8(ascii: "~")).contains(byte):
                 "'\(Unicode.Scalar(byte))'"
@@ -202,7 +209,7 @@ extension JSONReader {
     mutating func readNumber() throws(JSONSyntaxError) -> JSONNumber {
         let start = position
 
-        // The whole part. No digit may follow a leading zero.
+        // The whole part: an optional minus, and then a single 0, or digits that begin with 1 to 9.
         _ = take("-")
         if !take("0") { try skipDigits() }
 
@@ -219,7 +226,7 @@ extension JSONReader {
     /// Skips one or more digits.
     private mutating func skipDigits() throws(JSONSyntaxError) {
         let start = position
-        while let byte = next, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) {
+        while let byte = nextByte, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) {
             position += 1
         }
         guard position > start else { throw unexpected("a digit") }
@@ -230,7 +237,7 @@ extension JSONReader {
 private struct OpenContainer {
     let isObject: Bool
     /// In an object, the key of the value that is being read.
-    var key = ""
+    var pendingKey = ""
     private(set) var isEmpty = true
     /// The contents so far: `object` if `isObject` is true, and otherwise `elements`.
     private var object = JSONObject()
@@ -244,7 +251,7 @@ private struct OpenContainer {
 
     mutating func append(_ value: consuming JSONValue) {
         if isEmpty { reserveCapacity() }
-        if isObject { object.append(key, value) } else { elements.append(value) }
+        if isObject { object.append(pendingKey, value) } else { elements.append(value) }
         isEmpty = false
     }
 

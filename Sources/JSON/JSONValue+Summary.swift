@@ -23,11 +23,12 @@ extension JSONValue {
         }
     }
 
-    /// The number of Unicode scalars of a number or a string that a summary shows.
+    /// The most Unicode scalars that a summary shows of a number or a string.
     private static let summaryLength = 40
 
+    /// Returns `text` if it is short enough, and otherwise its beginning and `…`.
     private static func shorten(_ text: String) -> String {
-        let start = text.unicodeScalars.prefix(summaryLength)
-        return start.endIndex == text.endIndex ? text : String(start) + "…"
+        let beginning = text.unicodeScalars.prefix(summaryLength)
+        return beginning.endIndex == text.endIndex ? text : String(beginning) + "…"
     }
 }

@@ -7,8 +7,8 @@
 ///     body.description  // {"type":"broadcast","message":7}
 ///
 /// Equality ignores whitespace, the spelling of escapes and the order of an object's members.
-/// Numbers are compared by their text, so 1 and 1.0 differ; strings by their Unicode scalars, so a
-/// composed and a decomposed é differ.
+/// Numbers are compared by their text, so 1 and 1.0 differ; strings by their Unicode scalars, so é
+/// as one scalar differs from an e with a combining accent.
 public enum JSONValue: Sendable {
     case null
     case bool(Bool)
@@ -28,7 +28,7 @@ public enum JSONValue: Sendable {
     }
 
     /// Creates a number; null if the argument is nil or not finite.
-    package init(_ figure: Double?) { self = figure.map { JSONValue($0) } ?? .null }
+    package init(_ double: Double?) { self = double.map { JSONValue($0) } ?? .null }
 
     /// Creates an object with `members` in their order.
     package init(members: some Sequence<(String, JSONValue)>) {
@@ -39,7 +39,8 @@ public enum JSONValue: Sendable {
     public var depth: Int {
         guard isContainer else { return 0 }
 
-        // Going level by level needs no recursion, which could overflow a small stack.
+        // Recursion could overflow a small stack, so go down level by level. `containers` holds the
+        // arrays and objects that are one level deeper than `depth`.
         var depth = 1
         var containers = innerContainers
         while !containers.isEmpty {
@@ -76,13 +77,16 @@ extension JSONValue: Hashable {
         case (.number(let left), .number(let right)): left == right
         case (.string(let left), .string(let right)): left.hasSameScalars(as: right)
         case (.array(let left), .array(let right)): areEqual(left, right)
+        // The canonical text has its members sorted by key, so their order makes no difference.
         case (.object, .object): left.canonicalText == right.canonicalText
         default: false
         }
     }
 
-    /// Compares two arrays element by element. Pairs of nested arrays wait in `pending`, because
-    /// `==` on them would recurse, which could overflow a small stack.
+    /// Compares two arrays element by element.
+    ///
+    /// Calling `==` on nested arrays would recurse, which could overflow a small stack. So a pair
+    /// of nested arrays is put in `pending`, and compared in a later turn of the loop.
     private static func areEqual(_ left: [JSONValue], _ right: [JSONValue]) -> Bool {
         var pair = (left: left, right: right)
         var pending: [(left: [JSONValue], right: [JSONValue])] = []
@@ -98,6 +102,8 @@ extension JSONValue: Hashable {
             guard let next = pending.popLast() else { return true }
             pair = next
         }
+
+        // The loop has ended at two arrays of different lengths.
         return false
     }
 

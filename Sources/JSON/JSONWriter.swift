@@ -2,7 +2,8 @@ extension JSONValue {
     /// Appends the value's text to `bytes`, on one line, without whitespace and with only the
     /// escapes that JSON requires: `{"type":"gossip","messages":[1,2]}`.
     public func write(into bytes: inout [UInt8]) {
-        // The writer becomes the array's only owner, so that appending does not copy it.
+        // Lend the array to the writer. While `bytes` is empty, the writer has the only reference
+        // to the array, so appending does not trigger a copy (copy-on-write).
         var writer = JSONWriter(bytes: bytes)
         bytes = []
         writer.write(self)
@@ -18,9 +19,9 @@ extension JSONValue {
     }
 
     /// The value's text on several lines, indented by two spaces per level, without a final line
-    /// break. Arrays and objects below 16 levels are on one line.
+    /// break. An array or object that is nested more than 16 levels deep stays on one line.
     public var prettyDescription: String {
-        // The indentation of deeper values would be many times as long as the values.
+        // Without the limit, the text of a deeply nested value would be mostly indentation.
         var writer = JSONWriter(bytes: [], indentedLevels: 16)
         writer.write(self)
         return String(decoding: writer.bytes, as: UTF8.self)
@@ -56,8 +57,9 @@ private struct JSONWriter {
         }
 
         let items: Items
-        /// The number of items that have been begun.
-        var begunCount = 0
+        /// The number of items that are written or being written, which is also the index of the
+        /// next item.
+        var startedItemCount = 0
     }
 
     var bytes: [UInt8]
@@ -73,10 +75,12 @@ private struct JSONWriter {
         var parents: [OpenContainer] = []
 
         while true {
-            if let child = resume(&container, depth: parents.count + 1) {
+            if let child = writeItems(of: &container, depth: parents.count + 1) {
+                // Descend into a nested container.
                 parents.append(container)
                 container = child
             } else if let parent = parents.popLast() {
+                // The container is closed, so go on with the rest of its parent.
                 container = parent
             } else {
                 return
@@ -84,8 +88,8 @@ private struct JSONWriter {
         }
     }
 
-    /// Writes a scalar and returns nil, or writes the opening bracket of a container and returns
-    /// the container.
+    /// Begins to write `value`. A scalar is written whole, and the result is nil. Of an array or an
+    /// object, only the opening bracket is written, and the result is the open container.
     private mutating func begin(_ value: JSONValue) -> OpenContainer? {
         switch value {
         case .null: bytes.append(contentsOf: "null".utf8)
@@ -103,18 +107,21 @@ private struct JSONWriter {
         return nil
     }
 
-    /// Writes the rest of `container` and returns nil, or stops after the opening bracket of a
-    /// nested container and returns the nested container.
-    private mutating func resume(_ container: inout OpenContainer, depth: Int) -> OpenContainer? {
+    /// Writes the remaining items of `container`. If an item is itself a container, it stops after
+    /// that item's opening bracket, and returns the item. Otherwise it closes `container`, and
+    /// returns nil.
+    private mutating func writeItems(
+        of container: inout OpenContainer, depth: Int
+    ) -> OpenContainer? {
         switch container.items {
         case .elements(let elements):
-            for index in container.begunCount..<elements.count {
+            for index in container.startedItemCount..<elements.count {
                 beginItem(&container, depth: depth)
                 if let child = begin(elements[index]) { return child }
             }
             close(container, with: "]", depth: depth)
         case .members(let members):
-            for index in container.begunCount..<members.count {
+            for index in container.startedItemCount..<members.count {
                 beginItem(&container, depth: depth)
                 bytes.append(json: members[index].key)
                 append(":")
@@ -128,9 +135,9 @@ private struct JSONWriter {
 
     /// Writes the comma and the line break before the next item, and counts the item.
     private mutating func beginItem(_ container: inout OpenContainer, depth: Int) {
-        if container.begunCount > 0 { append(",") }
+        if container.startedItemCount > 0 { append(",") }
         if depth <= indentedLevels { breakLine(indentation: depth) }
-        container.begunCount += 1
+        container.startedItemCount += 1
     }
 
     /// Writes the closing bracket. In indented text it gets its own line, unless the container is
@@ -138,10 +145,13 @@ private struct JSONWriter {
     private mutating func close(
         _ container: OpenContainer, with bracket: Unicode.Scalar, depth: Int
     ) {
-        if depth <= indentedLevels, container.begunCount > 0 { breakLine(indentation: depth - 1) }
+        if depth <= indentedLevels, container.startedItemCount > 0 {
+            breakLine(indentation: depth - 1)
+        }
         append(bracket)
     }
 
+    /// Begins a new line, with two spaces for each level of `indentation`.
     private mutating func breakLine(indentation: Int) {
         append("\n")
         bytes.append(contentsOf: repeatElement(UInt8(ascii: " "), count: 2 * indentation))
@@ -166,7 +176,7 @@ extension [UInt8] {
             rest /= 10
         } while rest > 0
 
-        // The digits were appended in reverse order.
+        // The loop has appended the lowest digit first, so reverse the digits.
         var last = count - 1
         while first < last {
             swapAt(first, last)
@@ -180,16 +190,17 @@ extension [UInt8] {
         append(UInt8(ascii: "\""))
         let start = count
         self += string.utf8
-        // Copy first and escape afterwards: searching an array is several times as fast as
-        // searching a string.
+        // The string was copied unescaped, and the copy is now searched for bytes to escape. That
+        // is several times as fast as searching the string itself.
         if let first = self[start...].firstIndex(where: Self.needsEscape) {
             escapeBytes(from: first)
         }
         append(UInt8(ascii: "\""))
     }
 
-    /// Escapes the bytes from `start` on that need it, and copies the runs between them whole.
+    /// Replaces the text from `start` on with its escaped form.
     private mutating func escapeBytes(from start: Int) {
+        // Take the text out, and append it again: a run of plain bytes, an escape, and so on.
         var rest = Array(self[start...])[...]
         removeSubrange(start...)
         while let index = rest.firstIndex(where: Self.needsEscape) {
@@ -200,6 +211,7 @@ extension [UInt8] {
         self += rest
     }
 
+    /// Returns true for a control character, a quotation mark or a backslash.
     private static func needsEscape(_ byte: UInt8) -> Bool {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
@@ -214,6 +226,7 @@ extension [UInt8] {
         case 0x0C: append(UInt8(ascii: "f"))
         case 0x0D: append(UInt8(ascii: "r"))
         case ..<0x20:
+            // Any other control character is `\u` and four hexadecimal digits.
             self += (byte < 0x10 ? "u000" : "u00").utf8
             self += String(byte, radix: 16).utf8
         default: append(byte)

@@ -1,5 +1,7 @@
-/// Comparison and hashing of strings by their Unicode scalars, as `JSONValue` needs it: a composed
-/// and a decomposed é are different JSON strings, although `==` equates them.
+/// Comparison and hashing of strings by their Unicode scalars, as `JSONValue` needs it.
+///
+/// The letter é can be one scalar, or an e followed by a combining accent. Swift's `==` equates
+/// such canonically equivalent spellings, but they are different JSON strings.
 extension String {
     /// Returns true if both strings have the same Unicode scalars.
     ///
@@ -11,8 +13,9 @@ extension String {
 
     /// Returns true if the string is `name`, which must be short and ASCII.
     ///
-    /// Several times as fast as `hasSameScalars`. It may use `==` because any other string that
-    /// `==` equates with an ASCII string has more bytes.
+    /// The result is that of `hasSameScalars`, but this is several times as fast. A few non-ASCII
+    /// characters equal ASCII characters under `==`, as the Kelvin sign equals K. They take more
+    /// than one byte, so comparing the lengths first rules them out.
     package func isName(_ name: String) -> Bool {
         utf8.count == name.utf8.count && self == name
     }
