@@ -1,9 +1,11 @@
 /// Searches in long texts, such as the search for the end of a line in `LineSplitter`.
 ///
-/// Each search first skips whole blocks, and then looks at single bytes. The loop over a block has
-/// no early exit, so the compiler vectorizes it (SIMD). That is over ten times as fast as
-/// `firstIndex(of:)`.
+/// Each search first skips the blocks that cannot contain the answer, and then goes on byte by
+/// byte. The loop over a block has no early exit, so the compiler can make it handle many bytes per
+/// instruction (SIMD). In a long text, that is over ten times as fast as `firstIndex(of:)`.
 extension Array where Element == UInt8 {
+    /// The number of bytes that are tested together. Longer blocks mean fewer tests, but leave more
+    /// bytes for the slow search at the end.
     private static var blockLength: Int { 256 }
 
     /// Returns the first index of `byte` from `start` on; nil if there is none.

@@ -1,14 +1,19 @@
-/// A piece of a line that is too long for its receiver, and whose message cannot be split into
-/// smaller messages. It travels as the body of a packet:
+/// A piece of the text of an overlong line between two nodes.
+///
+/// A node refuses lines that are longer than `Packet.lineLimit`. If a message is too long and
+/// cannot be split into smaller messages, the sender cuts the text of its line into fragments. Each
+/// fragment travels as the body of a packet of its own:
 ///
 ///     {"type":"fragment","line":7,"index":0,"count":5,"text":"{\"src\":\"n1\",..."}
 ///
 /// The receiver joins the texts in a `ReassemblyBuffer`. As in IP, the loss of one fragment is the
 /// loss of the whole message.
 struct Fragment: Hashable, Sendable {
+    /// The `type` in the body of a fragment's packet.
     static let type: JSONValue = "fragment"
 
-    /// The number of the line, which is unique for its sender.
+    /// The number that the sender has given the line. All fragments of the line share it, and the
+    /// sender uses it for no other line.
     let line: Int
     /// The position among the `count` fragments of the line, from 0.
     let index: Int
@@ -17,15 +22,18 @@ struct Fragment: Hashable, Sendable {
     /// This fragment's part of the line.
     let text: String
 
-    /// Returns the fragments of a line of UTF-8, each with about `size` bytes. The default leaves
-    /// room for escapes.
+    /// Cuts `bytes`, the UTF-8 text of the line with the number `line`, into fragments of about
+    /// `size` bytes.
+    ///
+    /// The default size is well below the line limit, because a fragment's text is sent as a JSON
+    /// string, in which each quotation mark and backslash takes two bytes.
     static func all(
         of bytes: ArraySlice<UInt8>, line: Int, size: Int = Packet.lineLimit / 4
     ) -> [Fragment] {
         var texts: [String] = []
         var rest = bytes
         while !rest.isEmpty {
-            // Cut after `size` bytes, or at the end of the character that contains that place.
+            // Cut after `size` bytes. If that is inside a character, cut after the character.
             let end = rest.dropFirst(size).firstIndex { !UTF8.isContinuation($0) } ?? rest.endIndex
             texts.append(String(decoding: rest[..<end], as: UTF8.self))
             rest = rest[end...]
@@ -62,21 +70,23 @@ extension Fragment {
 
 /// The fragments of one sender's unfinished lines. They may arrive in any order, twice, or never.
 struct ReassemblyBuffer: Sendable {
-    /// The number of unfinished lines that are kept. Older lines have probably lost a fragment.
+    /// The most unfinished lines that are kept. When another line begins, the line that has waited
+    /// longest is given up, since it has probably lost a fragment.
     private static let capacity = 4
 
-    /// The texts of each line by their indices. The line that has waited longest for its next
-    /// fragment comes first.
+    /// Each unfinished line's number, with the texts received so far, keyed by `Fragment.index`.
+    /// The line that has waited longest for its next fragment comes first.
     private var unfinished: [(line: Int, texts: [Int: String])] = []
 
     /// Adds a fragment. Returns its line if that is now complete.
     mutating func add(_ fragment: Fragment) -> [UInt8]? {
-        // Take the line out of the list. If it stays unfinished, it returns as the newest.
-        let place = unfinished.firstIndex { $0.line == fragment.line }
-        var texts = place.map { unfinished.remove(at: $0).texts } ?? [:]
+        // Take the line's texts out of the list, or start with none, and add the new text.
+        let position = unfinished.firstIndex { $0.line == fragment.line }
+        var texts = position.map { unfinished.remove(at: $0).texts } ?? [:]
         texts[fragment.index] = fragment.text
 
         guard texts.count == fragment.count else {
+            // Put the line back at the end. If the list is full, its first line is dropped.
             unfinished = unfinished.suffix(Self.capacity - 1) + [(fragment.line, texts)]
             return nil
         }

@@ -5,23 +5,27 @@ import Engine
 ///
 ///     {"src":"n1","dest":"n2","body":{"type":"gossip","messages":[7,8]}}
 ///
-/// Without other keys, `messages` are new values being disseminated. Anti-entropy, the periodic
-/// exchange that repairs losses, adds a key:
+/// Maelstrom calls broadcast values "messages", so the key `messages` lists values. Without other
+/// keys, they are new values that are being spread. Anti-entropy, the periodic exchange that
+/// repairs losses, adds one of these keys:
 ///
 /// | key | meaning |
 /// |---|---|
-/// | `"repair": true` | the messages repair losses |
-/// | `"pull": true` | the messages repair losses; the receiver replies with all its values |
+/// | `"repair": true` | `messages` are values that the receiver may have missed |
+/// | `"pull": true` | the same, and the receiver replies with all its values |
 /// | `"digest": [...]` | the values that the sender holds; the receiver replies with `wanted` |
-/// | `"wanted": [...]` | the messages were missing in a digest; the sender asks for these values |
+/// | `"wanted": [...]` | the values that the sender lacks; `messages` has what the digest lacked |
 ///
-/// Our nodes add `"repair": true` to each of the last three, so that a node that does not know
-/// those keys still accepts the messages. Replies are gossip too, without `in_reply_to`.
+/// With each of the last three keys, our nodes also send `"repair": true`, so that a node that does
+/// not know those keys still takes the values as a repair. The replies in the table are ordinary
+/// gossip too, without `in_reply_to`.
 ///
-/// A protocol's control message is added as `"says": "graft"`, with `"about": [...]` for the
-/// values that it names, `"numbers": [...]`, and a protocol file's `"data": "{'ttl': 3}"`.
+/// Some protocols also send control messages of their own, such as Plumtree's `graft`. A control
+/// message adds the key `says`, and may add `about`, `numbers` and `data` (see `ControlMessage`):
+///
+///     {"type":"gossip","messages":[],"says":"graft","about":[7],"numbers":[2]}
 public struct Gossip: Hashable, Sendable {
-    /// The purpose of a message, with the list of values that belongs to it.
+    /// The purpose of a message: `dissemination` for new values, or one of the keys in the table.
     public enum Purpose: Hashable, Sendable {
         case dissemination
         case repair
@@ -40,10 +44,11 @@ public struct Gossip: Hashable, Sendable {
 
     /// A control message, with JSON values in place of value IDs.
     package struct ControlMessage: Hashable, Sendable {
-        /// The value of `says`.
+        /// The kind of control message, from the key `says`.
         let verb: String
-        /// The values in `about`.
+        /// The values that the message refers to without delivering them, from the key `about`.
         let named: [JSONValue]
+        /// Numbers whose meaning is up to the protocol.
         let numbers: [Int]
         /// The extra data of a protocol file (a protocol written in Python); empty if there is
         /// none.
@@ -60,7 +65,7 @@ public struct Gossip: Hashable, Sendable {
     var allValues: [JSONValue] {
         switch purpose {
         case .dissemination, .repair, .pull: messages + (controlMessage?.named ?? [])
-        case .digest(let named), .wanted(let named): messages + named
+        case .digest(let listed), .wanted(let listed): messages + listed
         }
     }
 }
@@ -71,6 +76,7 @@ extension Gossip {
     /// Returns the gossip as a message for the engine's node. Adds new values to `interner`.
     func message(_ interner: inout MessageInterner) -> Message.Content {
         let values = messages.map { interner.number(of: $0) }
+        // The engine calls any message that asks for a reply a request.
         let kind: Message.Kind =
             switch purpose {
             case .dissemination: .dissemination
@@ -130,6 +136,7 @@ extension Gossip {
         case .one(let value): interner.write(value, into: &line)
         case .all(let values): interner.write(values, into: &line)
         case .batch(let values), .difference(let values, _): interner.write(values, into: &line)
+        // A digest delivers no values. Its list is written below, under the key `digest`.
         case .digest: break
         }
 
@@ -145,8 +152,8 @@ extension Gossip {
             switch member {
             case .flag: line += "true".utf8
             case .text(let text): line.append(json: text)
-            case .values(let values): interner.writeList(values, into: &line)
-            case .list(let values): interner.writeList(values, into: &line)
+            case .values(let set): interner.writeList(set, into: &line)
+            case .list(let array): interner.writeList(array, into: &line)
             case .numbers(let numbers):
                 line += "[\(numbers.map(\.description).joined(separator: ","))]".utf8
             }

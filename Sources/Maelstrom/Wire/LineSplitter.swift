@@ -1,13 +1,16 @@
 /// Splits a stream of bytes, which arrives in pieces of any size, into lines.
 ///
-/// Each byte is examined once, and kept until its line is taken. A line longer than the limit is
-/// not kept: it is skipped and reported.
+/// The search for a line break continues where it stopped, so a long line is not searched again for
+/// each piece. The bytes of a line that is longer than the limit are dropped, and the caller gets
+/// only their number.
 ///
 /// After each `append`, call `next` until it returns nil. At the end of the stream, call
 /// `takeRest`.
 ///
-///     bytes   {"a":1}\n{"b":2}\n{"c":3, ... }\n{"d"
-///             └── lines taken ─┘^ start     ^ scanned
+/// Here `next` has returned two lines, and has then searched the rest in vain:
+///
+///     bytes   {"a":1}\n{"b":2}\n{"c":3,"d":4,
+///             └── lines taken ─┘^ lineStart  ^ searchStart
 package struct LineSplitter: Sendable {
     /// A line of the stream.
     package enum Line: Hashable {
@@ -21,11 +24,11 @@ package struct LineSplitter: Sendable {
     package let limit: Int
     private var bytes: [UInt8] = []
     /// The index in `bytes` at which the current line starts.
-    private var start = 0
-    /// The index in `bytes` up to which the current line has no line break.
-    private var scanned = 0
+    private var lineStart = 0
+    /// The index in `bytes` at which the search for the current line's line break continues.
+    private var searchStart = 0
     /// The number of bytes of the current line that were dropped because it is too long.
-    private var skipped = 0
+    private var droppedCount = 0
 
     package init(limit: Int) {
         self.limit = limit
@@ -33,65 +36,67 @@ package struct LineSplitter: Sendable {
 
     /// Appends the next piece of the stream.
     ///
-    /// Release earlier lines first: if a slice of them still exists, this copies all remaining
-    /// bytes.
+    /// The lines that `next` has returned are slices of `bytes`. Do not keep such a line during
+    /// this call, or copy-on-write has to copy the buffer.
     package mutating func append(_ piece: ArraySlice<UInt8>) {
         // Drop the lines that have been taken.
-        bytes.removeSubrange(..<start)
-        scanned -= start
-        start = 0
+        bytes.removeSubrange(..<lineStart)
+        searchStart -= lineStart
+        lineStart = 0
 
         bytes.append(contentsOf: piece)
     }
 
     /// Returns the next complete line; nil if more of the stream is needed.
     package mutating func next() -> Line? {
-        guard let end = bytes.firstIndex(of: UInt8(ascii: "\n"), from: scanned) else {
-            scanned = bytes.count
-            skipIfTooLong()
+        guard let end = bytes.firstIndex(of: UInt8(ascii: "\n"), from: searchStart) else {
+            searchStart = bytes.count
+            dropLineIfTooLong()
             return nil
         }
 
         defer {
-            start = end + 1
-            scanned = start
+            lineStart = end + 1
+            searchStart = lineStart
         }
         return take(upTo: end)
     }
 
     /// Returns the text after the last line break, once the stream has ended; nil if there is none.
     package mutating func takeRest() -> Line? {
-        guard skipped > 0 || start < bytes.count else { return nil }
+        guard droppedCount > 0 || lineStart < bytes.count else { return nil }
         defer {
-            start = bytes.count
-            scanned = start
+            lineStart = bytes.count
+            searchStart = lineStart
         }
         return take(upTo: bytes.count)
     }
 
     /// The length of the line that has not ended yet, in bytes.
-    package var unfinishedLength: Int { skipped + bytes.count - start }
+    package var unfinishedLength: Int { droppedCount + bytes.count - lineStart }
 
-    /// The start of the line that has not ended yet, at most `count` bytes.
+    /// Returns the first `count` bytes of the line that has not ended yet, or all if it has fewer.
+    /// Bytes that were dropped because the line is too long are missing.
     package func unfinishedLine(atMost count: Int) -> ArraySlice<UInt8> {
-        bytes[start...].prefix(count)
+        bytes[lineStart...].prefix(count)
     }
 
-    /// Returns the current line, which ends before the index `end`.
+    /// Returns the current line, which ends before the index `end`, and resets `droppedCount` for
+    /// the next line. The caller moves `lineStart` on.
     private mutating func take(upTo end: Int) -> Line {
-        let count = skipped + end - start
-        skipped = 0
-        return count > limit ? .tooLong(byteCount: count) : .whole(bytes[start..<end])
+        let count = droppedCount + end - lineStart
+        droppedCount = 0
+        return count > limit ? .tooLong(byteCount: count) : .whole(bytes[lineStart..<end])
     }
 
     /// Drops the bytes of the unfinished line if it is over the limit, and only counts them.
-    private mutating func skipIfTooLong() {
-        let count = bytes.count - start
-        guard skipped + count > limit else { return }
+    private mutating func dropLineIfTooLong() {
+        let count = bytes.count - lineStart
+        guard droppedCount + count > limit else { return }
 
-        skipped += count
+        droppedCount += count
         bytes.removeAll()
-        start = 0
-        scanned = 0
+        lineStart = 0
+        searchStart = 0
     }
 }

@@ -2,12 +2,8 @@ import Engine
 
 /// The splitting of gossip whose line would be longer than `Packet.lineLimit`.
 extension Message.Content {
-    /// The message split in two, to be sent in this order; nil for a single value, and if it has a
-    /// control message.
-    ///
-    /// If a list of values asks for a reply, only its second half does. The halves of a digest are
-    /// answered separately, each as if it were complete. So the sender gets some redundant values,
-    /// but none is lost.
+    /// Two shorter messages that replace this message, to be sent in this order. Nil if there is
+    /// nothing left to divide, or if the message includes a protocol's own control message.
     var halves: (Message.Content, Message.Content)? {
         if controlMessage != nil { return nil }
 
@@ -17,6 +13,8 @@ extension Message.Content {
 
         case .batch, .all:
             guard let (first, second) = Self.halves(of: values) else { return nil }
+            // A message of the kind `.request` asks for a reply. One reply is enough, so the first
+            // half of a request is sent as a `.repair`, which only delivers values.
             let kindWithoutReply: Message.Kind = kind == .dissemination ? .dissemination : .repair
             return (
                 Self(kind: kindWithoutReply, payload: .batch(first)),
@@ -24,6 +22,9 @@ extension Message.Content {
             )
 
         case .digest(let held):
+            // A digest lists the values that the sender holds, and the receiver replies with those
+            // that are not listed. It takes each half for a whole digest, so its replies include
+            // values that the sender already has. That is wasteful, but loses nothing.
             guard let (first, second) = Self.halves(of: Array(held)) else { return nil }
             return (
                 Self(kind: kind, payload: .digest(ValueSet(first))),
@@ -31,7 +32,8 @@ extension Message.Content {
             )
 
         case .difference(let values, let wanted):
-            // A difference both carries values and asks for values. Separate the two lists first.
+            // A difference, the reply to a digest, both carries `values` and asks for `wanted`.
+            // Separate the two lists first. The caller halves a part again if it is still too long.
             if !values.isEmpty {
                 return (
                     Self(kind: .repair, payload: .batch(values)),

@@ -1,31 +1,34 @@
 public import Engine
 
 /// A two-way mapping between the JSON values that clients broadcast (Maelstrom calls them messages)
-/// and the consecutive numbers that the engine uses for them.
+/// and the consecutive numbers that the engine uses for them. Here, the "number" of a value is
+/// always its `ValueID`, and a value such as `70` is called an integer.
 ///
-/// Equal values share a number, which maps back to the spelling that was added first. After the
-/// values `70`, `"a"` and `[1]`, which get the numbers 0, 1 and 2:
+/// Equal values share a number. If their texts differ, as those of `{"a":1,"b":2}` and
+/// `{"b":2,"a":1}` do, the text that was added first is kept. After the values `70`, `"a"` and
+/// `[1]`, which get the numbers 0, 1 and 2, the interner holds:
 ///
 ///     texts    70,"a",[1],
 ///     bounds   0  3   7   11
 ///
 /// The number of a value is found in one of three tables, depending on the kind of the value:
-/// `smallIntegers`, `integers` or `others`.
+/// `smallIntegers`, `otherIntegers` or `numbersByHash`.
 public struct MessageInterner: Sendable {
-    /// The JSON texts of all values in the order of their numbers, each followed by a comma. So the
-    /// text of a list is usually one contiguous slice, and replying to a read is mostly a copy.
+    /// The JSON texts of all values in the order of their numbers, each followed by a comma. A list
+    /// of values with consecutive numbers, such as the usual reply to a read, is thus one slice.
     private var texts: [UInt8] = []
     /// The text of value i, with its comma, is in `bounds[i]..<bounds[i + 1]`.
     private var bounds = [0]
-    /// `smallIntegers[i]` is the number of the value i; -1 if there is none. Maelstrom's values are
-    /// 0, 1, 2 …, and a table finds them several times as fast as a dictionary.
+    /// `smallIntegers[i]` is the number of the integer i; -1 if i has not been added. Maelstrom's
+    /// values are 0, 1, 2 …, and an array finds them several times as fast as a dictionary.
     private var smallIntegers: [Int32] = []
+    /// The integers from 0 to just below this limit count as small. Their array takes up to 4 MB.
     private static let smallIntegerLimit = 1 << 20
-    /// The numbers of all other values that are whole numbers of 64 bits.
-    private var integers: [Int: ValueID] = [:]
-    /// The numbers of all other values, keyed by hash value with linear probing. With the values
-    /// themselves as keys, each would be stored twice.
-    private var others: [Int: ValueID] = [:]
+    /// The numbers of the remaining integers that fit in an `Int`: negative and large integers.
+    private var otherIntegers: [Int: ValueID] = [:]
+    /// The numbers of all other values, keyed by the hash of the value. If the values themselves
+    /// were the keys, each would be stored twice: here and in `texts`.
+    private var numbersByHash: [Int: ValueID] = [:]
 
     /// Creates an empty interner.
     public init() {}
@@ -33,32 +36,33 @@ public struct MessageInterner: Sendable {
     /// Returns the number of `message`, adding it if it is new. O(size of the message), plus
     /// sorting the members of objects.
     public mutating func number(of message: JSONValue) -> ValueID {
-        // -0 and 0 are different values.
+        // As JSON values, -0 and 0 differ, but `integer` is 0 for both. So -0 is found by its hash.
         if let integer = message.integer, message != Self.negativeZero {
             return number(of: integer)
         }
 
-        // Linear probing: after a collision, try the next key.
+        // Two values may have the same hash. If a key is taken by another value, try the next key
+        // (linear probing), until the value or a free key is found.
         var key = message.hashValue
-        while let known = others[key] {
+        while let known = numbersByHash[key] {
             if self.message(known) == message { return known }
             key &+= 1
         }
 
         message.write(into: &texts)
         let number = finishText()
-        others[key] = number
+        numbersByHash[key] = number
         return number
     }
 
     private static let negativeZero = JSONValue.number(JSONNumber(validated: "-0"))
 
-    /// Returns the number of a whole number, adding it if it is new.
+    /// Returns the number of an integer, adding it if it is new.
     mutating func number(of integer: Int) -> ValueID {
         guard (0..<Self.smallIntegerLimit).contains(integer) else {
-            if let known = integers[integer] { return known }
+            if let known = otherIntegers[integer] { return known }
             let number = add(integer)
-            integers[integer] = number
+            otherIntegers[integer] = number
             return number
         }
 
@@ -79,10 +83,11 @@ public struct MessageInterner: Sendable {
     private mutating func finishText() -> ValueID {
         texts.append(UInt8(ascii: ","))
         bounds.append(texts.count)
+        // `bounds` has one more entry than there are values, and the values are numbered from 0.
         return ValueID(bounds.count - 2)
     }
 
-    /// Returns the message with a number that this interner has returned.
+    /// Returns the message with this number, which must come from this interner.
     public func message(_ number: ValueID) -> JSONValue {
         do throws(JSONSyntaxError) {
             return try JSONValue(parsing: text(number))
@@ -109,6 +114,7 @@ public struct MessageInterner: Sendable {
         for number in numbers {
             let start = bounds[number.index]
             if start != pending.upperBound {
+                // This text does not follow the pending range. Copy that range, and begin another.
                 line += texts[pending]
                 pending = start..<start
             }

@@ -2,12 +2,13 @@ public import Engine
 
 /// The names of a cluster's nodes, and the number that the engine uses for each.
 ///
-/// The names are the `node_ids` of the `init` request. In `["n0","n1","n2"]`, `n2` has the number
-/// 2.
+/// The names are the `node_ids` of Maelstrom's `init` request, and a node's number is its index in
+/// that list. In `["a","b","c"]`, the node `c` has the number 2.
 public struct NodeNames: Sendable {
     private let names: [String]
-    /// The keys are JSON strings, which are compared by their Unicode scalars. As a `String`, a
-    /// composed and a decomposed é would be the same key.
+    /// The number of each name. The keys are JSON strings, which are equal only if their Unicode
+    /// scalars are. `String` keys would merge two names that spell é differently, as one scalar and
+    /// as an e with a combining accent.
     private let numbers: [JSONValue: NodeID]
 
     /// Creates a numbering of `names` by their order; nil if a name occurs twice.
@@ -16,6 +17,7 @@ public struct NodeNames: Sendable {
         numbers = Dictionary(
             zip(names.map(JSONValue.string), names.indices.map(NodeID.init)),
             uniquingKeysWith: { first, _ in first })
+        // Duplicate names share a key, which leaves fewer keys than names.
         guard numbers.count == names.count else { return nil }
     }
 

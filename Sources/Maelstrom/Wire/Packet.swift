@@ -1,5 +1,5 @@
-// Re-exported, so that users of this library get the JSON types. They are a separate module so that
-// other modules can be compiled in parallel with the engine.
+// Re-exported, so that users of this library get the JSON types. Those types have a module of their
+// own, so that code which needs only JSON can be compiled without waiting for the engine.
 @_exported public import JSON
 
 /// A message of Maelstrom's protocol, with its sender and receiver.
@@ -50,6 +50,7 @@ public struct Packet: Hashable, Sendable {
         messageID = body["msg_id"]?.integer
     }
 
+    /// Returns the string at `key`. Throws if the key is missing or has another type.
     private static func string(
         _ key: String, in members: JSONObject
     ) throws(PacketError) -> String {
@@ -60,8 +61,11 @@ public struct Packet: Hashable, Sendable {
         return string
     }
 
-    /// True if the packet is a reply: it has a reply's type, or it has an `in_reply_to` and is not
-    /// a request that a node serves.
+    /// True if the packet is a reply, which a node ignores. The first rule that applies decides:
+    ///
+    /// 1. Its type is not a string, or is a request that a node serves: false.
+    /// 2. Its type is a known reply, such as `read_ok`: true.
+    /// 3. Its type is unknown: true if it has an `in_reply_to` that is not null.
     var isReply: Bool {
         guard let type = body["type"], case .string = type else { return false }
         let isKnownRequest = Request.Kind(type) != nil

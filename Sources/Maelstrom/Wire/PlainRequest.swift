@@ -8,14 +8,15 @@
 /// The work is done by three types below: `PlainFields` knows the keys, `PlainReader` reads the
 /// tokens, and `PlainName` makes the comparison of a key cheap.
 ///
-/// Reading fails at anything unusual, such as an unknown or duplicate key, an escape, or an error.
-/// `Packet` and `Request` then read the line, and they alone decide if it is valid. A differential
-/// test compares the two paths.
+/// The fast path gives up at anything unusual, such as an unknown key, an escape in a string, or a
+/// syntax error. The general path (`Packet` and `Request`) then reads the line, and it alone
+/// decides whether the line is valid. `PlainRequestTests` checks that the two paths agree.
 struct PlainRequest {
-    /// The values in a request are whole numbers.
+    /// The type of a request, with its values. The fast path reads only values that are integers.
     enum Content {
         case broadcast(Int)
         case read
+        /// Values from another node, which are new unless they are sent to repair losses.
         case gossip([Int], isRepair: Bool)
     }
 
@@ -24,7 +25,7 @@ struct PlainRequest {
     let messageID: Int?
     let content: Content
 
-    /// Reads a request from a line.
+    /// Reads a request from a line; nil if the line needs the general path.
     init?(parsing line: ArraySlice<UInt8>) {
         var fields = PlainFields(line)
         guard fields.readPacket(), let source = fields.source, fields.destination != nil,
@@ -51,15 +52,16 @@ private struct PlainFields {
     private var type: PlainName?
     private var message: Int?
     private var messages: [Int]?
-    /// True after `"repair":true`. It is never false: `"repair":false` counts as unusual.
+    /// True once `"repair":true` has been read, and nil until then. It is never false, because
+    /// `"repair":false` is left to the general path. It is an optional for the sake of `setOnce`.
     private var repair: Bool?
 
     init(_ line: ArraySlice<UInt8>) {
         reader = PlainReader(line)
     }
 
-    /// The request; nil if it is of another type, or lacks a key. Keys of other request types are
-    /// ignored.
+    /// The request; nil if its type is not one of these three, or if it lacks the key with its
+    /// values. A key that belongs to another type, such as `message` in a read, is ignored.
     var content: PlainRequest.Content? {
         switch type {
         case .broadcast: message.map { .broadcast($0) }
@@ -86,7 +88,7 @@ private struct PlainFields {
         case .id: reader.readInteger() != nil
         case .source: Self.setOnce(&source, reader.readString())
         case .destination: Self.setOnce(&destination, reader.readString())
-        // A body always sets `type`, so this refuses a second body.
+        // If `type` is already set, a body has been read before, and this key is a duplicate.
         case .body: type == nil && readBody()
         default: false
         }
@@ -103,6 +105,7 @@ private struct PlainFields {
         return reader.take("}") && type != nil
     }
 
+    /// Reads the value of one of the body's keys.
     private mutating func readBodyValue(of key: PlainName) -> Bool {
         switch key {
         case .type: Self.setOnce(&type, reader.readName())
@@ -153,8 +156,8 @@ extension PlainName {
 
 /// A reader for a subset of JSON: short names, whole numbers and punctuation.
 ///
-/// Each method skips whitespace, and then reads its token. At anything else, valid or not, it
-/// returns nil or false, and the caller falls back to `JSONReader`.
+/// Each `take` or `read` method skips whitespace, and then reads one token. If the text there is
+/// not such a token, the method returns nil or false, even if the text is valid JSON.
 struct PlainReader {
     private let bytes: ArraySlice<UInt8>
     private let end: Int
@@ -186,6 +189,7 @@ struct PlainReader {
 
     /// Skips `true`. Returns false if something else comes next.
     mutating func takeTrue() -> Bool {
+        // `take` skips the whitespace and the first letter, which leaves three letters.
         guard take("t"), bytes[position...].starts(with: "rue".utf8) else { return false }
         position += 3
         return true
@@ -205,7 +209,8 @@ struct PlainReader {
 
     /// Reads a string of at most 15 bytes, such as `"msg_id"`, to be compared with known names.
     ///
-    /// The string is not validated: an invalid string differs from every name.
+    /// Escapes and invalid bytes need no check. A string with such bytes equals no known name, so
+    /// the caller gives up anyway.
     mutating func readName() -> PlainName? {
         guard take("\"") else { return nil }
         var name = PlainName()
@@ -223,8 +228,8 @@ struct PlainReader {
         return nil
     }
 
-    /// Reads a whole number such as `-42`, whose spelling is that of `Int.description`. It may have
-    /// at most 18 digits, so that it is sure to fit in an `Int`.
+    /// Reads a whole number such as `-42`. It may have at most 18 digits, so that it is sure to fit
+    /// in an `Int`.
     mutating func readInteger() -> Int? {
         skipWhitespace()
         let isNegative = next == UInt8(ascii: "-")
@@ -233,6 +238,7 @@ struct PlainReader {
         var index = start
         var number = 0
         while index < end {
+            // The subtraction wraps around, so any byte that is not a digit gives 10 or more.
             let digit = bytes[index] &- UInt8(ascii: "0")
             guard digit < 10 else { break }
             // Overflow is harmless here, because a number that is too long is refused below.
@@ -243,7 +249,7 @@ struct PlainReader {
 
         let length = index - start
         guard length > 0, length <= 18 else { return nil }
-        // Refuses -0 and leading zeros.
+        // Refuse leading zeros, which are not valid JSON, and -0, which an `Int` would turn into 0.
         if bytes[start] == UInt8(ascii: "0"), length > 1 || isNegative { return nil }
         return isNegative ? -number : number
     }
@@ -261,6 +267,7 @@ struct PlainReader {
 
 /// A string of at most 15 bytes packed into an integer, for fast comparison.
 struct PlainName: Equatable {
+    /// The 16 bytes of `packed`, less one for the sentinel.
     static let maxLength = 15
 
     /// A sentinel 1, followed by the bytes with the last in the lowest bits: `id` is 0x01_69_64.

@@ -3,15 +3,16 @@
 ///
 ///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
 ///
-/// Maelstrom is strict about the envelope (the outer object), which must have exactly `src`,
-/// `dest`, `body` and perhaps `id`. It does not look inside the body.
+/// Maelstrom is strict about the envelope (the outer object), which must have `src`, `dest` and
+/// `body`, may have `id`, and must have no other key. It does not look inside the body.
 package struct PrintedMessage: Sendable {
     /// The address of the sender, as the node gave it.
     package let source: String
     /// The address of the receiver.
     package let destination: String
+    /// The content of the message; empty if the line has `"body":null`.
     package let body: JSONObject
-    /// True if the line continues after the message. Maelstrom ignores that part.
+    /// True if the line continues after the message. Maelstrom ignores that rest.
     package let hasRest: Bool
 
     /// The keys of an envelope.
@@ -20,23 +21,23 @@ package struct PrintedMessage: Sendable {
     /// Reads the message from a line without its line break.
     package init(parsing line: ArraySlice<UInt8>) throws(PrintedLineError) {
         let (value, rest) = try Self.firstValue(in: line)
-        guard case .object(let members) = value else {
+        guard case .object(let envelope) = value else {
             throw .malformed("it is \(value.summary), not an object")
         }
 
-        source = try Self.address("src", in: members)
-        destination = try Self.address("dest", in: members)
-        switch members["body"] {
+        source = try Self.address("src", in: envelope)
+        destination = try Self.address("dest", in: envelope)
+        switch envelope["body"] {
         case .object(let body): self.body = body
         case .null: body = JSONObject()
         case nil: throw .malformed("'body' is missing")
         case let other?: throw .malformed("'body' is \(other.summary), not an object")
         }
 
-        if let id = members["id"], !id.isWholeNumber {
+        if let id = envelope["id"], !id.isWholeNumber {
             throw .malformed("'id' is \(id.summary), not a whole number")
         }
-        if let other = members.members.first(where: { !Self.envelopeKeys.contains($0.key) }) {
+        if let other = envelope.members.first(where: { !Self.envelopeKeys.contains($0.key) }) {
             let key = JSONValue.string(other.key).summary
             throw .malformed("\(key) stands beside 'body', and belongs inside it")
         }
@@ -44,8 +45,10 @@ package struct PrintedMessage: Sendable {
         hasRest = !rest.isEmpty
     }
 
-    /// Returns the first value of the line, and the text after it. Bytes that are not UTF-8 are
-    /// replaced, as in Java, on which Maelstrom runs.
+    /// Returns the first JSON value of the line, and the text after it.
+    ///
+    /// Maelstrom runs on Java, which reads bytes that are not valid UTF-8 as the replacement
+    /// character U+FFFD. This function does the same.
     private static func firstValue(
         in line: ArraySlice<UInt8>
     ) throws(PrintedLineError) -> (value: JSONValue, rest: ArraySlice<UInt8>) {
@@ -57,7 +60,8 @@ package struct PrintedMessage: Sendable {
         do throws(JSONSyntaxError) {
             return try JSONValue.first(in: line)
         } catch {
-            // Decoding replaces the invalid bytes. If there were any, try again.
+            // The cause may be invalid UTF-8. Decoding replaces such bytes, so if it changes the
+            // text, parse the changed text.
             let text = String(decoding: line, as: UTF8.self)
             let wasValidUTF8 = text.utf8.elementsEqual(line)
             if wasValidUTF8 { throw .notJSON(error) }
@@ -70,23 +74,26 @@ package struct PrintedMessage: Sendable {
         }
     }
 
+    /// Returns the name of the sender or the receiver, which is the string at `key`.
     private static func address(
-        _ key: String, in members: JSONObject
+        _ key: String, in envelope: JSONObject
     ) throws(PrintedLineError) -> String {
-        switch members[key] {
+        switch envelope[key] {
         case .string(let name): return name
         case nil: throw .malformed("'\(key)' is missing")
         case let other?: throw .malformed("'\(key)' is \(other.summary), not a string")
         }
     }
 
-    /// Returns the line that delivers a message to a node. `body` is its JSON text.
+    /// Returns a line for the opposite direction, in which the tester delivers a message to a node.
+    /// `number` becomes the `id`, and `body` is JSON text.
     ///
     ///     {"id":4,"src":"c1","dest":"n0","body":{"type":"read","msg_id":2}}
     package static func line(
         number: Int, from source: String, to destination: String, body: [UInt8]
     ) -> [UInt8] {
         var line = Array("{\"id\":\(number),\"src\":".utf8)
+        // The 64 bytes are an estimate for the two names and the remaining keys.
         line.reserveCapacity(line.count + body.count + 64)
         JSONValue.string(source).write(into: &line)
         line += ",\"dest\":".utf8

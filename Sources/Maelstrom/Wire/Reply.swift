@@ -13,7 +13,8 @@ enum Reply {
     case broadcastOK
     /// All values that the node holds.
     case readOK(messages: ValueSet)
-    /// The node has received gossip with a `msg_id` other than 0. Our nodes add no `msg_id`.
+    /// The reply to gossip that has a `msg_id` other than 0. Such gossip comes from other programs,
+    /// because our own nodes send gossip without a `msg_id`.
     case gossipOK
     case error(RequestError)
 
@@ -35,7 +36,7 @@ enum Reply {
     }
 
     /// Appends the rest of a line after the name of its receiver, as the reply to the request with
-    /// this `msg_id`.
+    /// this `msg_id`. `interner` has the JSON texts of the values in the reply to a read.
     func writeRest(
         inReplyTo messageID: Int, _ interner: MessageInterner, into line: inout [UInt8]
     ) {

@@ -44,8 +44,9 @@ public enum Request: Hashable, Sendable {
         public let neighbors: [String]
     }
 
-    /// The maximum depth of a broadcast value. Gossip adds three levels: the packet, its body and
-    /// the list of messages.
+    /// The maximum nesting depth of a broadcast value, which Maelstrom calls a message. Gossip puts
+    /// the value three levels deep: in the packet, its body and the array `messages`. That line
+    /// must still be within the limit of the receiver's JSON reader.
     static let messageDepthLimit = JSONValue.depthLimit - 3
 
     /// Creates a request from the body of a packet.
@@ -72,9 +73,9 @@ public enum Request: Hashable, Sendable {
         }
     }
 
-    /// Throws if a value in the request is longer than `sizeLimit` bytes.
+    /// Throws if the JSON text of a broadcast value in the request has more than `sizeLimit` bytes.
     func checkValues(sizeLimit: Int) throws(RequestError) {
-        // `subject` begins the sentence of the error.
+        // The values to check, and the words with which an error message refers to them.
         let (subject, values): (String, [JSONValue]) =
             switch self {
             case .initialize, .topology, .read: ("", [])

@@ -1,8 +1,8 @@
 /// Typed access to the keys of a request's body, for `Request.init(body:)`.
 ///
-/// A method throws if its key has another type or, unless the method is called `optional…`, is
-/// missing. The error names the request, the key, the type expected and the value found. For
-/// `{"type":"init","node_id":5}`, it is
+/// Each method throws if the value of its key has the wrong type. It also throws if the key is
+/// missing, except that the `optional…` methods then return nil. The error names the request, the
+/// key, the type expected and the value found. For `{"type":"init","node_id":5}`, it is
 ///
 ///     init: node_id must be a string, not 5
 struct RequestFields {
@@ -24,20 +24,22 @@ struct RequestFields {
     }
 
     func value(_ key: String) throws(RequestError) -> JSONValue {
-        guard let value = body[key] else { throw malformed(key, "any JSON value", nil) }
+        guard let value = body[key] else {
+            throw wrongValue(at: key, expected: "any JSON value", found: nil)
+        }
         return value
     }
 
     func string(_ key: String) throws(RequestError) -> String {
         guard case .string(let string) = body[key] else {
-            throw malformed(key, "a string", body[key])
+            throw wrongValue(at: key, expected: "a string", found: body[key])
         }
         return string
     }
 
     func array(_ key: String) throws(RequestError) -> [JSONValue] {
         guard case .array(let elements) = body[key] else {
-            throw malformed(key, "an array", body[key])
+            throw wrongValue(at: key, expected: "an array", found: body[key])
         }
         return elements
     }
@@ -56,18 +58,20 @@ struct RequestFields {
         switch body[key] {
         case nil: return nil
         case .bool(let bool): return bool
-        case let other: throw malformed(key, "true or false", other)
+        case let other: throw wrongValue(at: key, expected: "true or false", found: other)
         }
     }
 
     /// Reads a topology such as `{"n0":["n1"],"n1":["n0"]}`.
     func neighborLists(_ key: String) throws(RequestError) -> [Request.NeighborList] {
         guard case .object(let lists) = body[key] else {
-            throw malformed(key, "an object from each node to its neighbours", body[key])
+            throw wrongValue(
+                at: key, expected: "an object from each node to its neighbours", found: body[key])
         }
 
         var result: [Request.NeighborList] = []
         for list in lists.members {
+            // An error refers to the list as, for example, `topology["n0"]`.
             let name = JSONValue.string(list.key).summary
             let neighbors = try strings(in: list.value, of: "\(key)[\(name)]")
             result.append(Request.NeighborList(node: list.key, neighbors: neighbors))
@@ -75,19 +79,20 @@ struct RequestFields {
         return result
     }
 
-    /// Returns the strings in the array `value`. Errors call it `key`.
+    /// Returns the strings in the array `value`. An error refers to the array as `key`.
     private func strings(
         in value: JSONValue?, of key: String
     ) throws(RequestError) -> [String] {
         guard case .array(let elements) = value else {
-            throw malformed(key, "an array of strings", value)
+            throw wrongValue(at: key, expected: "an array of strings", found: value)
         }
 
         var strings: [String] = []
         for element in elements {
             guard case .string(let string) = element else {
-                throw malformed(
-                    key, "an array of strings", found: "an array with \(element.summary)")
+                throw wrongValue(
+                    at: key, expected: "an array of strings",
+                    foundText: "an array with \(element.summary)")
             }
             strings.append(string)
         }
@@ -96,7 +101,8 @@ struct RequestFields {
 
     // MARK: Gossip
 
-    /// The body as gossip. It may have at most one of the keys that ask for a reply:
+    /// The body as gossip. Of the keys `pull`, `digest` and `wanted`, which ask for a reply (see
+    /// `Gossip`), it may have at most one:
     ///
     ///     {"type":"gossip","messages":[7,8],"repair":true,"pull":true}
     ///     {"type":"gossip","messages":[],"repair":true,"digest":[7,8]}
@@ -111,9 +117,10 @@ struct RequestFields {
 
             switch (digest, wanted) {
             case (nil, nil):
-                let plain: Gossip.Purpose = isRepair ? .repair : .dissemination
+                // A pull has `"repair":true` as well, so `pull` takes precedence.
+                let purposeWithoutPull: Gossip.Purpose = isRepair ? .repair : .dissemination
                 return Gossip(
-                    messages: messages, purpose: isPull ? .pull : plain,
+                    messages: messages, purpose: isPull ? .pull : purposeWithoutPull,
                     controlMessage: try controlMessage)
             case (let digest?, nil) where !isPull:
                 guard messages.isEmpty else {
@@ -130,7 +137,8 @@ struct RequestFields {
         }
     }
 
-    /// The protocol's control message; nil if the body has no `says`. The other keys are optional:
+    /// The control message, which is a message of the protocol's own; nil if the body has no
+    /// `says`. The keys `about`, `numbers` and `data` are optional:
     ///
     ///     {"type":"gossip","messages":[],"says":"graft","about":[7],"numbers":[2]}
     private var controlMessage: Gossip.ControlMessage? {
@@ -140,9 +148,9 @@ struct RequestFields {
             var numbers: [Int] = []
             for element in try optionalArray("numbers") ?? [] {
                 guard let number = element.integer else {
-                    throw malformed(
-                        "numbers", "an array of whole numbers",
-                        found: "an array with \(element.summary)")
+                    throw wrongValue(
+                        at: "numbers", expected: "an array of whole numbers",
+                        foundText: "an array with \(element.summary)")
                 }
                 numbers.append(number)
             }
@@ -155,19 +163,20 @@ struct RequestFields {
 
     // MARK: Errors
 
-    private func malformed(
-        _ key: String, _ expected: String, _ found: JSONValue?
+    /// Returns the error that `key` has the value `found` (nil if the key is missing) instead of
+    /// what was `expected`.
+    private func wrongValue(
+        at key: String, expected: String, found: JSONValue?
     ) -> RequestError {
-        malformed(key, expected, found: found?.summary)
+        wrongValue(at: key, expected: expected, foundText: found?.summary)
     }
 
-    /// Returns the error that the value of `key` is `found` (nil if it is missing) instead of what
-    /// was `expected`.
-    private func malformed(_ key: String, _ expected: String, found: String?) -> RequestError {
+    /// Returns the same error, given a description of the value in place of the value itself.
+    private func wrongValue(at key: String, expected: String, foundText: String?) -> RequestError {
         let request = (try? kind)?.rawValue ?? "request"
-        guard let found else {
+        guard let foundText else {
             return .malformed("\(request): \(key) is missing; it must be \(expected)")
         }
-        return .malformed("\(request): \(key) must be \(expected), not \(found)")
+        return .malformed("\(request): \(key) must be \(expected), not \(foundText)")
     }
 }
