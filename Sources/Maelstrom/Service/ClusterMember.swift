@@ -1,7 +1,10 @@
 import Engine
 
-/// The name of a node and the names of all nodes in its cluster, as given by `init`, with the parts
-/// of the node's lines that never change. `ServiceHost` writes gossip from these parts:
+/// A node's place in its cluster: its own name and the names of all nodes, as given by Maelstrom's
+/// `init` request.
+///
+/// It also keeps the parts of the node's output lines that never change, so that `ServiceHost` only
+/// has to copy them. Node n0 sends gossip to node n1 in this line:
 ///
 ///     {"src":"n0","dest":"n1","body":{"type":"gossip","messages":[7,8]}}
 ///     └─── lineStart ───┘└─────────── gossipStarts[1] ───────────┘
@@ -14,11 +17,11 @@ final class ClusterMember: Sendable {
     let lineStart: [UInt8]
     /// `gossipStarts[i]` follows `lineStart` in all gossip to node i, up to the first value.
     let gossipStarts: [[UInt8]]
-    /// The length, in bytes of JSON, of the longest value that fits into a line of plain gossip
-    /// between two nodes.
+    /// The maximum length of a broadcast value (which Maelstrom calls a message), in bytes of JSON.
+    /// Gossip with one such value and no control message still fits in `Packet.lineLimit`.
     ///
-    /// Replies to clients have no limit: the reply to a read holds all values and cannot be split.
-    /// Maelstrom reads lines of any length; only our nodes refuse long lines.
+    /// That line limit applies only between nodes, because our nodes refuse longer lines. A reply
+    /// to a client may be longer: the reply to a read holds all values, and cannot be split.
     let messageSizeLimit: Int
 
     init(name: String, names: NodeNames) {
@@ -32,20 +35,22 @@ final class ClusterMember: Sendable {
             return start
         }
 
-        // A digest has the largest overhead of all lines with a single value.
+        // A value may take the room that an empty line leaves in the worst case. That is a line
+        // with the longest node names and a digest, whose extra keys take the most room.
         let digest = Message.Content(kind: .request, payload: .digest(ValueSet()))
         let emptyLine = Gossip.line(
             digest, from: names.longest, to: names.longest, MessageInterner())
         messageSizeLimit = Packet.lineLimit - emptyLine.count
     }
 
-    /// Returns the neighbours that `lists` suggest for this node, without duplicates.
+    /// Returns this node's neighbours, without duplicates, from the `lists` of a `topology`
+    /// request.
     ///
     /// Throws if a list names an unknown node, or if this node has no list.
     func neighbors(in lists: [Request.NeighborList]) throws(RequestError) -> [NodeID] {
-        // The lists of the other nodes are read only to check their names.
         var own: [NodeID]?
         for list in lists {
+            // These two calls throw at an unknown name, so they also run for other nodes' lists.
             _ = try number(of: list.node)
             let neighbors = try distinctNumbers(of: list.neighbors)
             if list.node.hasSameScalars(as: name) { own = neighbors }
@@ -68,6 +73,7 @@ final class ClusterMember: Sendable {
         return nodes
     }
 
+    /// Returns the number of the node called `name`. Throws if the cluster has no such node.
     private func number(of name: String) throws(RequestError) -> NodeID {
         guard let number = names.number(of: name) else {
             let summary = JSONValue.string(name).summary

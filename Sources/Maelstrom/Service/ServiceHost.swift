@@ -1,12 +1,14 @@
 import Engine
 
-/// The surroundings of the protocol's node in a `BroadcastService`. It keeps the node's values,
+/// The `NodeHost` of a real node: everything that the protocol's code (a `HostedNode`) needs from
+/// the world around it. A `BroadcastService` owns both. The host keeps the node's values,
 /// neighbours and timers, and turns the node's messages and replies into lines of JSON.
 ///
 ///     HostedNode ── send, acknowledge, answer ──▶ lines ── writeLines ──▶ output
 ///
-/// The node's actions are carried out at once, and a full buffer is written at once. So memory
-/// holds only one buffer of lines, however many a request causes.
+/// Each message or reply is appended to the buffer `lines`. The buffer is written when the service
+/// flushes it, and also as soon as it is full, so a request that causes very many lines does not
+/// pile them up in memory.
 struct ServiceHost: Sendable {
     /// The size of `lines`, in bytes, above which they are written without waiting for a flush.
     private static var bufferLimit: Int { 256 << 10 }
@@ -15,7 +17,7 @@ struct ServiceHost: Sendable {
     var member: ClusterMember?
     /// The JSON text of each value. The node knows a value only by its number.
     var interner = MessageInterner()
-    /// The time of the latest line or timer.
+    /// The current time, which the service sets before it calls the node.
     var now = Instant.zero
     /// The values that the node holds.
     private(set) var values = ValueSet()
@@ -32,12 +34,13 @@ struct ServiceHost: Sendable {
     /// The number of requests so far, which is also the ID of the request that is being served.
     private var requestCount = 0
 
-    /// The number of the latest line that was sent in fragments.
-    private var fragmentedLine = 0
+    /// The number of the latest line that was sent in fragments (see `Fragment.line`).
+    private var fragmentedLineNumber = 0
     /// Complete lines that have not been written yet.
     private var lines: [UInt8] = []
-    /// The first error of `output`, the disk or a protocol file (a protocol written in Python),
-    /// after which all lines are dropped; nil if there was none.
+    /// The first fatal error; nil if there was none. It comes from writing to `output`, from
+    /// syncing the disk, or from a protocol file (a protocol written in Python). After such an
+    /// error, no more lines are written.
     private(set) var failure: (any Error)?
     var output: any ServiceOutput
     /// The values of clients that survive a crash; nil if the node is not durable.
@@ -50,8 +53,9 @@ struct ServiceHost: Sendable {
 
     // MARK: Replies
 
-    /// Returns the ID under which the node replies to `sender`, valid until the next request. If
-    /// `sender` is nil, the reply is discarded.
+    /// Makes `sender` the current client, and returns an ID for its request. The node passes that
+    /// ID back when it replies, which it must do before the next request is registered. If `sender`
+    /// is nil, the reply is discarded.
     mutating func register(_ sender: Packet.Sender?) -> RequestID {
         requestCount += 1
         client = sender
@@ -66,18 +70,21 @@ struct ServiceHost: Sendable {
     }
 
     /// Replies to the client of `request`, which must be the latest registered request.
-    private mutating func reply(_ reply: Reply, to request: RequestID) {
+    private mutating func replyToClient(of request: RequestID, with reply: Reply) {
         precondition(request.rawValue == requestCount, "a reply to an earlier request")
         if let member { self.reply(reply, to: client, after: member.lineStart) }
     }
 
-    /// Replies to `sender` unless it is nil. All lines of the node begin with `lineStart`.
+    /// Appends the line of a reply to `sender`; does nothing if `sender` is nil.
     ///
     ///     {"src":"n0","dest":"c1","body":{"type":"broadcast_ok","in_reply_to":1}}
+    ///     └─── lineStart ───┘
     mutating func reply(_ reply: Reply, to sender: Packet.Sender?, after lineStart: [UInt8]) {
         guard failure == nil, let sender else { return }
-        // The Go program of the article on which this project is based gossips with msg_id 0.
-        // Maelstrom's Go library takes a reply to 0 for a request of an unknown type, and exits.
+
+        // Gossip with msg_id 0 gets no reply. Such gossip comes from the Go program of the article
+        // on which this project is based. Its library takes `"in_reply_to":0` to mean "not a
+        // reply", so it would see a request of an unknown type, and exit.
         if case .gossipOK = reply, sender.messageID == 0 { return }
 
         lines += lineStart
@@ -93,9 +100,9 @@ struct ServiceHost: Sendable {
     ///
     ///     {"src":"n0","dest":"n1","body":{"type":"gossip","messages":[7,8]}}
     ///
-    /// Plain gossip is halved, so that any node understands each part. A control message cannot be
-    /// halved, because only its protocol knows what its numbers mean. Its line travels in
-    /// `Fragment`s instead.
+    /// A list of values is halved until the parts fit, and each part is ordinary gossip. A control
+    /// message (a protocol's own message, such as Plumtree's `graft`) cannot be halved, because
+    /// only its protocol knows what its fields mean. Its line is cut into `Fragment`s instead.
     mutating func send(_ message: Message.Content, to destination: NodeID) {
         guard failure == nil, let member else { return }
 
@@ -104,6 +111,7 @@ struct ServiceHost: Sendable {
         lines += member.gossipStarts[destination.index]
         Gossip.writeRest(of: message, interner, into: &lines)
 
+        // If the line has turned out too long, replace it with shorter lines.
         if lines.count - start > Packet.lineLimit {
             if let (first, second) = message.halves {
                 lines.removeSubrange(start...)
@@ -118,10 +126,11 @@ struct ServiceHost: Sendable {
 
     /// Replaces the last line, which begins at `start`, with its fragments.
     private mutating func fragmentLine(at start: Int, from source: String, to destination: String) {
-        // With the time as its lower bound, a number is not used again after a restart.
-        fragmentedLine = max(fragmentedLine + 1, Int(now.microseconds))
+        // The receiver joins fragments by this number. A plain counter would repeat its numbers
+        // after a restart, so the number is at least the time in microseconds.
+        fragmentedLineNumber = max(fragmentedLineNumber + 1, Int(now.microseconds))
         // The line break is not part of the fragments.
-        let fragments = Fragment.all(of: lines[start...].dropLast(), line: fragmentedLine)
+        let fragments = Fragment.all(of: lines[start...].dropLast(), line: fragmentedLineNumber)
 
         lines.removeSubrange(start...)
         for fragment in fragments {
@@ -139,8 +148,8 @@ struct ServiceHost: Sendable {
     mutating func writeLines(ifMoreThan byteCount: Int = 0) {
         guard failure == nil, lines.count > byteCount else { return }
         do {
-            // Group commit: one sync covers all requests since the last write. No line may mention
-            // their values before it.
+            // Sync first: the lines may acknowledge or forward new values, which must be on the
+            // disk by then. One sync covers all requests since the last write (group commit).
             try valueStore?.synchronize()
             try output.write(lines)
         } catch {
@@ -152,8 +161,9 @@ struct ServiceHost: Sendable {
 
 /// The services that the protocol's node asks of its host. `NodeHost` documents each of them.
 extension ServiceHost: NodeHost {
-    /// The margin by which a time-critical message is sent early. With 25 processes on two busy
-    /// cores, nearly all messages came less than 40 ms late.
+    /// The margin by which a time-critical message is sent early, because real processes run late.
+    /// The value is tuned: without a margin, messages missed their deadline by up to 20 ms when 25
+    /// nodes ran on two busy cores.
     var headStart: TimeSpan { .milliseconds(30) }
 
     var storedValues: [ValueID] { valueStore.map { Array($0.values) } ?? [] }
@@ -169,8 +179,9 @@ extension ServiceHost: NodeHost {
         } catch {
             let refusal = RequestError(
                 code: .temporarilyUnavailable, text: "broadcast: the value is not stored: \(error)")
+            // A client that expects no reply will not see the error, so it goes to the log.
             if client == nil { output.report("value dropped: \(refusal)") }
-            reply(.error(refusal), to: request)
+            replyToClient(of: request, with: .error(refusal))
             return false
         }
     }
@@ -191,14 +202,17 @@ extension ServiceHost: NodeHost {
     /// Stops after an error in a protocol file. The lines from before the error are still written.
     mutating func stop(after failure: ProtocolFailure) {
         writeLines()
+        // An earlier error, perhaps from the write above, is kept.
         self.failure = self.failure ?? failure
     }
 
     mutating func log(_ line: NodeLogLine) { output.report(line.text) }
 
-    mutating func acknowledge(_ request: RequestID) { reply(.broadcastOK, to: request) }
+    mutating func acknowledge(_ request: RequestID) {
+        replyToClient(of: request, with: .broadcastOK)
+    }
 
     mutating func answer(_ request: RequestID) {
-        reply(.readOK(messages: values), to: request)
+        replyToClient(of: request, with: .readOK(messages: values))
     }
 }

@@ -1,9 +1,10 @@
-/// A receiver of the lines that a service writes, such as the output streams of a process.
+/// A receiver of the lines that a `BroadcastService` writes, such as the output streams of a
+/// process.
 public protocol ServiceOutput: Sendable {
     /// Writes complete lines to stdout, each with its line break.
     ///
-    /// Blocks until there is room for more, so that a slow reader applies backpressure. Throws if
-    /// no more lines can ever be written.
+    /// Blocks until the output has accepted all of `lines`, so a slow reader slows the node down
+    /// (backpressure). Throws if no more lines can ever be written.
     mutating func write(_ lines: [UInt8]) throws
 
     /// Writes a line to stderr, given without its line break.

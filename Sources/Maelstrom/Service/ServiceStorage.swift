@@ -1,7 +1,8 @@
-/// The files of durable nodes, each of which keeps the values of one node's clients.
+/// The place where nodes keep the values that clients have broadcast, so that the values survive a
+/// crash. Each node has one file there.
 ///
-/// A durable node is a node whose values survive a crash. A `BroadcastService` opens the file of
-/// its own node at `init`, and the later calls are about that file.
+/// When Maelstrom's `init` request tells a `BroadcastService` its node's name, the service calls
+/// `open` with that name. `truncate`, `append` and `synchronize` then act on the opened file.
 public protocol ServiceStorage: Sendable {
     /// Returns the path of a node's file, for error messages.
     func path(of node: String) -> String
@@ -14,10 +15,10 @@ public protocol ServiceStorage: Sendable {
     /// Removes everything after the first `length` bytes of the open file.
     mutating func truncate(to length: Int) throws
 
-    /// Appends `bytes` to the open file, or nothing if it throws.
+    /// Appends `bytes` to the open file. If it throws, none of the bytes have been appended.
     mutating func append(_ bytes: [UInt8]) throws
 
-    /// Syncs the file, so that everything appended survives a power failure. Throws if that is
-    /// uncertain.
+    /// Syncs the file, so that everything appended survives a power failure. Throws if the
+    /// bytes may not have reached the disk.
     mutating func synchronize() throws
 }

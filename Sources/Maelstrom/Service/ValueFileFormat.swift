@@ -1,4 +1,5 @@
-/// The format of the append-only log in which a durable node keeps the values of its clients.
+/// The format of the append-only log in which a node keeps the values of its clients, so that they
+/// survive a crash.
 ///
 ///     values of maelstrom-broadcast, format 1
 ///     83dcefb7 1
@@ -6,12 +7,12 @@
 ///
 ///     be7f3b4a "three"
 ///
-/// The first line is `firstLine`. Each further line is a value: the CRC-32 of its JSON text in
-/// eight hexadecimal digits, a space, and the text. Blank lines divide the values into segments,
-/// from which `ValueStore` computes sequence numbers.
+/// The file begins with a header, `firstLine`. Each value has a line: the CRC-32 of its JSON text
+/// in eight hexadecimal digits, a space, and the text. Blank lines divide the values into segments;
+/// `ValueStore` may begin a new segment after a restart, and explains why.
 ///
 /// A crash may leave the last line incomplete. Such a torn write is dropped. A damaged line
-/// anywhere else is an error, because its value may have been acknowledged.
+/// anywhere else is an error, because a client may have been told that its value is stored.
 enum ValueFileFormat {
     static let firstLine = "values of maelstrom-broadcast, format 1"
     static let lineBreak = UInt8(ascii: "\n")
@@ -25,7 +26,7 @@ enum ValueFileFormat {
         /// The file does not begin with `firstLine`.
         case otherFormat
         /// The line with this number, counted from 1, is corrupt.
-        case wrong(line: Int)
+        case damaged(line: Int)
     }
 
     /// Appends the line for the value with this JSON text.
@@ -47,7 +48,8 @@ enum ValueFileFormat {
         var segments: [[JSONValue]] = [[]]
         /// The length of the valid part, in bytes. Anything after it is a torn write.
         var validLength = 0
-        /// The bytes that must come before the next line: the header, a line break, or nothing.
+        /// The bytes that the file lacks before a value can be appended: the header in a new file,
+        /// a line break if the last line has none, and otherwise nothing.
         var missingBytes = Array("\(firstLine)\n".utf8)
 
         /// Adds the value of a line or, if the line has none, begins a new segment.
@@ -62,23 +64,28 @@ enum ValueFileFormat {
     /// An intact line.
     fileprivate enum Line {
         case value(JSONValue)
-        /// A blank line or a header line. Concatenated files have several header lines.
+        /// A blank line or a header line, either of which begins a new segment. A header may occur
+        /// in the middle of a file that was made by concatenating two files.
         case separator
     }
 
     /// Reads a file.
     ///
-    /// The last line may lack its line break, because an editor or a copy left it out. It counts as
-    /// a torn write only if its checksum is wrong too, and it is a possible prefix of a line.
+    /// If the file does not end in a line break, its last line is one of three things:
+    ///
+    /// 1. Intact, with the right checksum. An editor may have left out the line break. It is kept.
+    /// 2. A torn write, which looks like the beginning of a line. It is dropped.
+    /// 3. Anything else is damage, and an error.
     static func read(_ file: [UInt8]) throws(Corruption) -> Contents {
-        // After a power failure, bytes that were not synced may read as zeros.
+        // Ignore zeros at the end: after a power failure, unsynced bytes may read as zeros.
         let end = file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0
         var lines = file[..<end].split(separator: lineBreak, omittingEmptySubsequences: false)
         // The text after the last line break, which is normally empty.
         let tail = lines.removeLast()
 
-        // The header. A file that ends within it counts as new.
-        let hasHeader = trimmed(lines.first ?? tail).elementsEqual(firstLine.utf8)
+        // The header. A file that is empty, or was cut off within the header, counts as new.
+        let openingLine = lines.first ?? tail
+        let hasHeader = trimmed(openingLine).elementsEqual(firstLine.utf8)
         guard hasHeader else {
             let endsWithinHeader = lines.isEmpty && firstLine.utf8.starts(with: tail)
             guard endsWithinHeader else { throw .otherFormat }
@@ -88,7 +95,7 @@ enum ValueFileFormat {
         // The complete lines, which must all be intact.
         var contents = Contents(validLength: end - tail.count, missingBytes: [])
         for (index, bytes) in lines.enumerated() {
-            guard let line = parse(bytes) else { throw .wrong(line: index + 1) }
+            guard let line = parse(bytes) else { throw .damaged(line: index + 1) }
             contents.add(line)
         }
         if tail.isEmpty { return contents }
@@ -99,7 +106,7 @@ enum ValueFileFormat {
             contents.validLength = end
             contents.missingBytes = [lineBreak]
         } else if !isTornWrite(tail) {
-            throw .wrong(line: lines.count + 1)
+            throw .damaged(line: lines.count + 1)
         }
         return contents
     }
@@ -109,7 +116,8 @@ enum ValueFileFormat {
         let line = trimmed(bytes)
         if line.isEmpty || line.elementsEqual(firstLine.utf8) { return .separator }
 
-        // The checksum is right if writing the text gives the same line again.
+        // To verify the checksum, write the line for `text` again, and compare the two lines
+        // without the new line's line break.
         let text = line.dropFirst(textOffset)
         var expected: [UInt8] = []
         append(Array(text), to: &expected)
@@ -132,18 +140,20 @@ enum ValueFileFormat {
     /// Returns true if `tail`, which is not an intact line, is a possible prefix of a line, such as
     /// `be7f` or `be7f3b4a "thr`.
     private static func isTornWrite(_ tail: ArraySlice<UInt8>) -> Bool {
+        // As far as it goes, the tail must begin with the digits of a checksum and a space.
         let digits = tail.prefix(checksumLength)
         guard digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }) else { return false }
         if tail.count > checksumLength, tail[digits.endIndex] != UInt8(ascii: " ") { return false }
 
-        // The line is complete, and only its line break is damaged.
+        // If the tail is an intact line plus one byte, nothing was cut off. That byte is a damaged
+        // line break.
         if case .value? = parse(tail.dropLast()) { return false }
 
-        // A prefix of a number may be a valid number. That is not true of any other JSON value.
-        return switch try? JSONValue(parsing: tail.dropFirst(textOffset)) {
-        case nil, .number: true
-        default: false
-        }
+        // Text that was cut off is normally not valid JSON. Valid JSON is thus complete, and its
+        // wrong checksum means damage. The exception is a number: `12` may be the start of `123`.
+        guard let value = try? JSONValue(parsing: tail.dropFirst(textOffset)) else { return true }
+        if case .number = value { return true }
+        return false
     }
 
     // MARK: Checksum

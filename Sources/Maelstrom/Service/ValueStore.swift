@@ -1,22 +1,33 @@
 import Engine
 import Text
 
-/// The values that a durable node got from its clients, in memory and in a file, so that they
-/// survive a crash. `ValueFileFormat` shows the file.
+/// The values that a node got from its clients, kept in a file so that they survive a crash.
+/// `ValueFileFormat` shows the file.
 ///
-/// Call `open` first, then `insert` for each value, and `synchronize` before any line that mentions
-/// the value is written.
+/// Call `open` first, then `insert` for each value, and `synchronize` before the node sends or
+/// acknowledges the value.
 ///
-/// Protocols with version vectors need sequence numbers for these values that stay the same across
-/// restarts. The file has none, so they are computed. The values between two restarts form a
-/// segment of the file, and their numbers count up from the segment's hash. Line numbers would not
-/// do: after an edit, a number that the peers know would stand for another value, and they would
-/// never ask for that value.
+/// In protocols with version vectors, a node gives each of its values a sequence number, and peers
+/// ask for the numbers that they lack. A stored value must get the same number after each restart,
+/// but the file holds no numbers, so they are computed from the values. The values that were added
+/// between two restarts form a segment of the file. The hash of the segment gives the number of its
+/// first value, and the other values count up from there.
+///
+/// Line numbers could not serve as sequence numbers. If someone deleted a line, a number that the
+/// peers already have would stand for another value, and they would never ask for that value.
 struct ValueStore: Sendable {
+    /// The lowest sequence number of a stored value. New values take their numbers from the clock
+    /// in microseconds, which stays far below this.
+    private static let lowestSequenceNumber = 1 << 52
+    /// The number of bits of a segment's hash that are added to `lowestSequenceNumber`. The sum
+    /// stays below 2^53, so that even a JSON reader that uses `Double` reads it exactly.
+    private static let hashBitCount = 51
+
     private var storage: any ServiceStorage
     /// True if the node's protocol needs sequence numbers.
-    private let numbersValues: Bool
-    /// The sequence numbers of the values from before the restart, indexed by value.
+    private let needsSequenceNumbers: Bool
+    /// `sequenceNumbers[i]` is the sequence number of the value with ID i. Only the values that
+    /// `open` has read are listed, and only if `needsSequenceNumbers` is true.
     private var sequenceNumbers: [Int] = []
     /// The path of the file, for error messages; empty before `open`.
     private var path = ""
@@ -32,9 +43,10 @@ struct ValueStore: Sendable {
         let description: String
     }
 
+    /// Creates a store, which computes sequence numbers if `numbersValues` is true.
     init(_ storage: any ServiceStorage, numbersValues: Bool) {
         self.storage = storage
-        self.numbersValues = numbersValues
+        needsSequenceNumbers = numbersValues
     }
 
     /// Returns the sequence number of a value from before the restart; nil for any other value.
@@ -60,12 +72,15 @@ struct ValueStore: Sendable {
             for segment in contents.segments { load(segment, &interner) }
 
             missingBytes = contents.missingBytes
-            // A blank line ends the last segment, because new values must not change its hash.
-            if numbersValues, contents.segments.last?.isEmpty == false {
+            // If new values joined the last segment, its hash and so its sequence numbers would be
+            // different after the next restart. A blank line makes them begin a new segment.
+            let lastSegment = contents.segments.last ?? []
+            if needsSequenceNumbers, !lastSegment.isEmpty {
                 missingBytes.append(ValueFileFormat.lineBreak)
             }
 
-            // A killed process may have written the values without syncing them.
+            // The previous process may have been killed between writing and syncing, so a file
+            // that is not empty is synced again.
             needsSync = contents.validLength > 0
             return tornWrite.isEmpty ? nil : warning(on: tornWrite)
         } catch ValueFileFormat.Corruption.otherFormat {
@@ -74,7 +89,7 @@ struct ValueStore: Sendable {
                     "'\(path)' does not begin with '\(ValueFileFormat.firstLine)': if that "
                     + "line was damaged, write it again; otherwise move the file away, or let the "
                     + "node use another folder")
-        } catch ValueFileFormat.Corruption.wrong(let line) {
+        } catch ValueFileFormat.Corruption.damaged(let line) {
             throw Failure(
                 description: "'\(path)' is damaged in line \(line): restore a backup, or "
                     + "delete the line to start without that value")
@@ -85,15 +100,19 @@ struct ValueStore: Sendable {
 
     /// Adds the values of a segment, and numbers them.
     private mutating func load(_ segment: [JSONValue], _ interner: inout MessageInterner) {
-        // A value that is in the file twice keeps its first number.
-        let added = segment.map { interner.number(of: $0) }.filter { values.insert($0) }
-        guard numbersValues else { return }
+        // A value that is in the file twice counts only the first time.
+        var added: [ValueID] = []
+        for json in segment {
+            let value = interner.number(of: json)
+            let isNew = values.insert(value)
+            if isNew { added.append(value) }
+        }
+        guard needsSequenceNumbers else { return }
 
         var text: [UInt8] = []
         interner.write(added, into: &text)
-        // The numbers are above those that the clock gives to new values, and below 2^53, up to
-        // which any JSON reader is exact. The shift leaves 51 bits of the hash.
-        let first = (1 << 52) + Int(text.stableHash() >> 13)
+        let shortHash = text.stableHash() >> (UInt64.bitWidth - Self.hashBitCount)
+        let first = Self.lowestSequenceNumber + Int(shortHash)
         sequenceNumbers += first..<(first + added.count)
     }
 
