@@ -9,7 +9,8 @@ import Synchronization
 /// have the same command line. A process opens only the file of its own node.
 final class DataFolder: ServiceStorage {
     private let folder: String
-    /// The file of this process's node, which is locked as long as the process lives.
+    /// The file of this process's node; nil until `open` has opened it. `LockedFile` keeps other
+    /// processes out. The mutex lets this class be `Sendable`, as `ServiceStorage` requires.
     private let file = Mutex<LockedFile?>(nil)
 
     /// Creates the folder at `path` unless it exists.
@@ -17,8 +18,8 @@ final class DataFolder: ServiceStorage {
         folder = path
         try Folder.create(path)
 
-        // A new directory survives a power failure only if its parent is synced too. Each component
-        // of the path may be new, so go up once for each.
+        // A new directory survives a power failure only if its parent is synced too. Any directory
+        // on the path may be new, so for `a/b`, sync `a/b/..` and then `a/b/../..`.
         var ancestor = path
         for _ in path.split(separator: "/") {
             ancestor += "/.."
@@ -36,15 +37,22 @@ final class DataFolder: ServiceStorage {
             case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
                 UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "."):
                 String(UnicodeScalar(byte))
-            default: (byte < 16 ? "%0" : "%") + String(byte, radix: 16)
+            default: percentEncoded(byte)
             }
         }
         return name.joined() + ".values"
     }
 
+    /// Returns `%` and the two hexadecimal digits of `byte`.
+    private static func percentEncoded(_ byte: UInt8) -> String {
+        let digits = String(byte, radix: 16)
+        return digits.count == 1 ? "%0" + digits : "%" + digits
+    }
+
     func open(_ node: String) throws -> [UInt8] {
         try file.withLock { file in
-            // An earlier attempt may still hold the file open.
+            // If an earlier `init` request failed after opening the file, we still hold its lock,
+            // and opening it again would fail. Closing the file releases the lock.
             file = nil
             file = try LockedFile(appendingTo: path(of: node))
 

@@ -10,8 +10,13 @@ package func runMaelstromBroadcast() { MaelstromBroadcast.main() }
 /// The command that serves Maelstrom's broadcast workload on stdin and stdout.
 ///
 /// This type holds the help and parses the arguments. `NodeOptions` decides which protocol they
-/// select, and `NodeProcess` runs the node.
+/// select, and `NodeProcess` runs the node. After parsing, the parser calls `validate` and `run`.
+///
+/// A challenge, such as `3c`, is one of the standard broadcast tests. Maelstrom's own options
+/// select it, so the node refuses a word that can only mean a challenge.
 struct MaelstromBroadcast: DocumentedCommand {
+    /// The content of `--help`: example commands, the options to list, and the texts and defaults
+    /// that differ from those of the simulator, with which the node shares its options.
     static let shortHelp = ShortHelp(
         [
             "maelstrom-broadcast", "maelstrom-broadcast blog-heap-batched",
@@ -78,6 +83,7 @@ struct MaelstromBroadcast: DocumentedCommand {
             """,
         version: Release.description)
 
+    /// The bare words: arguments without an option before them. `validate` moves them to `options`.
     @Argument(
         help: ArgumentHelp(
             "A preset, a topology or a protocol, such as blog-heap, tree4 or plumtree.",
@@ -95,10 +101,11 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     /// Runs the command, and exits.
     static func main() {
-        guard CommandLine.arguments.count == 1 else { runAndExit() }
+        let hasOnlyProgramName = CommandLine.arguments.count == 1
+        guard hasOnlyProgramName else { runAndExit() }
 
-        // Without options there is nothing to parse. The parser would treble the time to the first
-        // reply.
+        // Without arguments, skip the parser and start the default node directly. Running the
+        // parser would treble the time until the node's first reply.
         exit(after: { try serve(NamedScenario.defaultNode.scenario, with: NodeOptions()) })
     }
 
@@ -110,17 +117,20 @@ struct MaelstromBroadcast: DocumentedCommand {
         let challenges = words.filter(isChallenge)
         for word in words where !challenges.contains(word) {
             let option = try BareWord.requireOption(for: word)
+            // A word stands for `--scenario` if it names a file that does not describe a graph.
             guard option != "--scenario" else {
                 throw ValidationError(
                     "'\(word)' is not a graph, and a node cannot repeat a stored run: name a "
                         + "preset, a topology or a protocol.")
             }
+            // If two words choose the same thing, the error suggests comparing them with `race`.
             try options.add(option, word, race: "gossip-lab race")
         }
         words = []
 
         try nodeOptions.validate()
-        // A challenge is refused last, because its error suggests a command with the other options.
+        // The error for a challenge suggests a command that is built from the other options, so
+        // those have to be added and checked first.
         if let name = challenges.first { throw nodeOptions.error(forChallenge: name) }
     }
 
@@ -131,7 +141,10 @@ struct MaelstromBroadcast: DocumentedCommand {
         let hasOtherTopology =
             options.given.contains("topology")
             || words.contains { $0 != word && BareWord.option(for: $0) == "--topology" }
-        return hasOtherTopology || BareWord.option(for: word) == nil
+        if hasOtherTopology { return true }
+
+        let hasSecondMeaning = BareWord.option(for: word) != nil
+        return !hasSecondMeaning
     }
 
     func run() throws {

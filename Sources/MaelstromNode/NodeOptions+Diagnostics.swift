@@ -20,34 +20,39 @@ extension NodeOptions {
         do {
             _ = try scenario()
         } catch {
+            // If an unused option is the cause, prefer our own error, which suggests a command.
             throw unusedOptionError ?? error
         }
     }
 
-    /// The error for an option that the chosen protocol has no use for; nil if something else is
-    /// wrong.
+    /// The error for an option that the chosen protocol has no use for; nil if there is no such
+    /// option, or no corrected command to suggest.
     private var unusedOptionError: ValidationError? {
-        // A protocol file (a protocol written in Python) has its own advice, and each command that
-        // `correcting` tries would start Python.
-        guard !namesProtocolFile, let scenario = try? scenario(skipsInactive: true) else {
+        // For a protocol file (a protocol written in Python), the original error has its own
+        // advice. Besides, `correction` would start Python for each command line that it tries.
+        if namesProtocolFile { return nil }
+        guard let scenario = try? scenario(skipsInactive: true) else { return nil }
+
+        let refused = given.refusedSettings(in: scenario)
+        guard let first = refused.first, let corrected = correction(for: refused) else {
             return nil
         }
 
-        let refused = given.refusedSettings(in: scenario)
-        guard let first = refused.first, let corrected = correcting(refused) else { return nil }
-
-        // The summary would mention the mode of anti-entropy, so a refused mode gets only the name.
-        let node = first.name == "gossip-mode" ? scenario.protocolName : scenario.protocolSummary
+        // The error describes the node by a summary, which includes the mode of anti-entropy. If
+        // that mode is the refused option, the error gives only the protocol's name.
+        let isModeRefused = first.name == "gossip-mode"
+        let node = isModeRefused ? scenario.protocolName : scenario.protocolSummary
         return ValidationError(
             "'\(first.arguments.shellCommand)' has no use in this node (\(node))."
                 + suggestion(corrected))
     }
 
-    /// Returns the error for the name of a challenge beside these options.
+    /// Returns the error for a command line with the name of a challenge, such as `3c`. A challenge
+    /// is a standard test, which is chosen on Maelstrom's command line and not on the node's.
     func error(forChallenge name: String) -> ValidationError {
         ValidationError(
             "'\(name)' is a challenge, which Maelstrom's options select: leave it out."
-                + suggestion(faultTolerant))
+                + suggestion(faultTolerantAlternative))
     }
 
     /// Returns the warnings about options that may not do what was meant.
@@ -55,7 +60,10 @@ extension NodeOptions {
         var warnings = ignoredOptions(in: scenario).map {
             "'\($0.option)' has no effect here: \($0.reason)"
         }
-        warnings += effective.given.removing(["topology"]).ambiguities(in: [scenario])
+
+        // The simulator's warnings about values that can be read in two ways. An ambiguous topology
+        // is left to `topologyWarning`, whose advice fits a real node.
+        warnings += withImpliedPreset.given.removing(["topology"]).ambiguities(in: [scenario])
         if let warning = topologyWarning(in: scenario) { warnings.append(warning) }
         return warnings
     }
@@ -77,7 +85,8 @@ extension NodeOptions {
             IgnoredOption(option: "--\($0)", reason: "Maelstrom plays the clients and the network")
         }
 
-        // Options of the failure detector, which a real node runs without.
+        // Options of the failure detector, which probes other nodes. A real node runs without it,
+        // so these are the options that are refused once the probes are turned off.
         var real = scenario
         real.broadcastProtocol = scenario.broadcastProtocol.withoutProbes
         if scenario.detectsFailures {
@@ -89,11 +98,13 @@ extension NodeOptions {
 
         // Options that the protocol accepts, but does not look at.
         let chosen = real.broadcastProtocol
-        if given.text(of: "send-empty-batches") == "on", chosen.batchTick == nil {
+        let usesNodeBatchTimer = chosen.batchTick != nil
+        if given.text(of: "send-empty-batches") == "on", !usesNodeBatchTimer {
             let reason = "\(real.protocolName) times its own batches"
             ignored.append(IgnoredOption(option: "--send-empty-batches", reason: reason))
         }
-        if given.text(of: "gossip-relay") == "off", chosen.antiEntropy?.usesVectors == true {
+        let repairsWithVectors = chosen.antiEntropy?.usesVectors ?? false
+        if given.text(of: "gossip-relay") == "off", repairsWithVectors {
             let reason = "it does not apply to version vectors"
             ignored.append(IgnoredOption(option: "--no-gossip-relay", reason: reason))
         }
@@ -104,14 +115,18 @@ extension NodeOptions {
     /// as `3d` is.
     private func topologyWarning(in scenario: Scenario) -> String? {
         guard let name = given.text(of: "topology") else { return nil }
-        lazy var advice = suggestion(removing(["topology"]).faultTolerant)
+        // Lazy, because finding a suggestion builds several scenarios.
+        lazy var advice = suggestion(removing(["topology"]).faultTolerantAlternative)
 
-        if given.challenge == nil, BroadcastChallenge.named(name) != nil {
+        let hasChallengeOption = given.challenge != nil
+        let isChallengeName = BroadcastChallenge.named(name) != nil
+        if isChallengeName, !hasChallengeOption {
             return "'\(name)' is the topology \(scenario.overlay.name): for the challenge, leave "
                 + "it out." + advice
         }
 
-        guard scenario.unusedTopologyRemark != nil else { return nil }
+        let isTopologyUnused = scenario.unusedTopologyRemark != nil
+        guard isTopologyUnused else { return nil }
         return "warning: the topology has no effect on \(scenario.protocolName), which chooses "
             + "its own peers, unlike a flood." + advice
     }
@@ -122,24 +137,30 @@ extension NodeOptions {
         var scenario = Scenario()
         scenario.broadcastProtocol = chosen
 
-        let links =
-            chosen.routing == .given
-            ? ", over \(settings.overlay?.title ?? "Maelstrom's topology")" : ""
-        let summary = "running \(scenario.protocolSummary)\(links)"
+        var summary = "running \(scenario.protocolSummary)"
+        let followsTopology = chosen.routing == .given
+        if followsTopology {
+            summary += ", over \(settings.overlay?.title ?? "Maelstrom's topology")"
+        }
+
+        // `survivesPartitions` is nil if we cannot tell, and then there is no warning.
         let isKnownToLoseValues = chosen.survivesPartitions == false
         guard isKnownToLoseValues else { return [summary] }
 
-        let losses = chosen.repair == nil ? "losses" : "older losses"
+        // A protocol that has a repair, and still loses values, repairs only recent values.
+        let repairsRecentLosses = chosen.repair != nil
+        let losses = repairsRecentLosses ? "older losses" : "losses"
         let warning = "warning: nothing repairs \(losses), so a partition or a crash loses values."
-        return [summary, warning + suggestion(faultTolerant)]
+        return [summary, warning + suggestion(faultTolerantAlternative)]
     }
 
-    /// Returns the end of a message, " Try: " and the command of `options`; empty if they are nil.
-    /// If the command changes the anti-entropy that the user has typed, a sentence before it says
-    /// so.
+    /// Returns the text that ends a message: " Try: " and the command line of `options`. The text
+    /// is empty if `options` is nil. If the command changes anti-entropy settings that the user has
+    /// typed, a sentence before it says so.
     private func suggestion(_ options: NodeOptions?) -> String {
         guard let options else { return "" }
         let replacesTypedRepair = Self.repairSettings.contains { name in
+            // `--gossip-mode none` asks for no repair, so there is no repair to replace.
             guard let typed = given.text(of: name), typed != "none" else { return false }
             return typed != options.given.text(of: name)
         }

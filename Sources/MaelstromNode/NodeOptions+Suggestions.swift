@@ -3,62 +3,72 @@ import Formats
 
 /// The command lines that the node suggests in its errors and warnings, after "Try:".
 ///
-/// The simulator's advice names one missing option, such as `--protocol plumtree`. A real node with
-/// only that change would lose values in a partition. So each suggestion is a whole command with a
-/// tested repair: anti-entropy that tests have shown to deliver the missed values before
-/// Maelstrom's final reads. There are two tested repairs:
+/// The simulator's errors advise adding a single option, such as `--protocol plumtree`. A real node
+/// that followed such advice could still lose values in a partition. So each suggestion here is a
+/// whole command with a *tested repair*. That is anti-entropy (a periodic exchange of values) which
+/// tests have shown to deliver all missed values before the reads that end a Maelstrom test.
 ///
-/// - the default node, with batches of at most a second;
-/// - the user's design (the preset, protocol or topology), with a push of all values to four random
-///   peers every second. These pushes alone reach every node in time, so the design's own topology
-///   and timers do not matter.
+/// There are two tested repairs:
+///
+/// - The default node (the preset `default-node`), with a batch interval of at most a second.
+/// - The tested push: every second, each node sends all its values to four random peers. These
+///   pushes alone reach every node in time, so they can be added to the user's *design*, which is
+///   the preset, protocol or topology that the user has named.
 extension NodeOptions {
     /// The names of the settings of anti-entropy.
     static let repairSettings = Setting.all.filter { $0.group == .repair }.map(\.name)
 
-    /// The second tested repair, as options and as a value. The fan-out is the largest that the
-    /// simulator accepts for the five nodes of challenge 3c.
+    /// The options that select the tested push. Four peers are the most that the simulator accepts
+    /// for the five nodes of challenge 3c, the standard test with partitions.
     private static let pushArguments = [
         "--gossip-mode", "push", "--gossip-interval", "1s", "--gossip-fanout", "4",
     ]
+    /// The anti-entropy that results from `pushArguments`.
     private static let testedPush = AntiEntropy(.push, every: .seconds(1), fanout: 4)
-    /// The limit on the batches of the first tested repair.
+    /// The longest batch interval with which the default node counts as tested.
     private static let longestTestedBatchInterval = TimeSpan.seconds(1)
 
-    /// These options with a tested repair or, if they cannot have one, the default node. Nil for a
-    /// protocol file (a protocol written in Python), which we have not tested.
-    var faultTolerant: NodeOptions? {
+    /// The options to suggest in place of these: the same design with a tested repair if that is
+    /// possible, and otherwise the default node. Nil for a protocol file (a protocol written in
+    /// Python), which we have not tested.
+    var faultTolerantAlternative: NodeOptions? {
         if namesProtocolFile { return nil }
-        return withTestedRepair ?? withoutDesign
+        return withTestedRepair ?? plainDefaultNode
     }
 
     /// The same design with a tested repair; nil if it cannot have one.
     private var withTestedRepair: NodeOptions? {
         guard let scenario = try? scenario(skipsInactive: true) else { return nil }
 
-        // Drop a topology that has no effect. Gossip with neighbours would use the topology, but
-        // may need too many rounds.
-        let hasUnusedTopology = given.contains("topology") && scenario.unusedTopologyRemark != nil
-        if hasUnusedTopology { return removing(["topology"]).withTestedRepair }
+        // Drop a topology that has no effect. `--gossip-peers neighbors` could give it an effect,
+        // but a repair that follows the links may not finish before the final reads.
+        let isTopologyUnused = scenario.unusedTopologyRemark != nil
+        if given.contains("topology"), isTopologyUnused {
+            return removing(["topology"]).withTestedRepair
+        }
 
-        // Options such as '--batch-interval' alone select a flood, which nobody has asked for.
+        // An option such as `--batch-interval` selects a flood if no design is named. The user did
+        // not ask for a flood, so try the same options on the default node.
         let mayMeanDefaultNode = changesProtocol && !namesDesign
-        let withOwnRepair = mayMeanDefaultNode ? withDefaultPreset : self
+        let withoutPush = mayMeanDefaultNode ? withDefaultPreset : self
 
-        let candidates: [NodeOptions?] = [withOwnRepair, try? withPush()]
+        // Add the push only if the options have no tested repair without it.
+        let candidates: [NodeOptions?] = [withoutPush, try? withPush()]
         return candidates.compactMap(\.self).first(where: \.hasTestedRepair)
     }
 
     /// Returns these options with the tested push in place of their own anti-entropy.
     private func withPush() throws -> NodeOptions {
-        try effective.removing(Self.repairSettings).setting(Self.pushArguments)
+        try withImpliedPreset.removing(Self.repairSettings).adding(Self.pushArguments)
     }
 
     /// True if the node accepts these options, and then runs one of the two repairs.
     private var hasTestedRepair: Bool {
-        // A failure detector keeps the pushes from the nodes that it has declared dead.
-        guard let scenario = try? scenario(), !scenario.detectsFailures else { return false }
+        guard let scenario = try? scenario() else { return false }
+        // With a failure detector, a node does not push to peers that it has declared dead.
+        if scenario.detectsFailures { return false }
 
+        // The push was tested with peers from the whole cluster, not only from the neighbours.
         let chosen = scenario.broadcastProtocol
         if chosen.antiEntropy == Self.testedPush { return !chosen.gossipsWithNeighbors }
 
@@ -69,28 +79,31 @@ extension NodeOptions {
     }
 
     /// The default node, with the user's seed and data folder.
-    private var withoutDesign: NodeOptions {
+    private var plainDefaultNode: NodeOptions {
         let seed = given.text(of: "seed").map { ["--seed", $0] } ?? []
         let standard = NodeOptions(dataFolder: dataFolder)
-        return (try? standard.setting(seed)) ?? standard
+        return (try? standard.adding(seed)) ?? standard
     }
 
-    /// Returns a command for a user whose `refused` settings have no use in the chosen protocol.
+    /// Returns the options to suggest when the chosen protocol has no use for the `refused`
+    /// settings.
     ///
-    /// It looks for a design with a tested repair that uses the settings: first the user's own
-    /// design, and then, unless the user has named a protocol, the built-in protocols. If there is
-    /// none, the settings are left out. The repair may replace the user's anti-entropy.
-    func correcting(_ refused: [GivenSetting]) -> NodeOptions? {
+    /// It looks for a design that can have a tested repair and also uses those settings. The user's
+    /// own design is tried first. The built-in protocols follow, unless the user has named a
+    /// protocol. If no design fits, the suggestion leaves the refused settings out. In either case,
+    /// the tested repair may replace the user's anti-entropy.
+    func correction(for refused: [GivenSetting]) -> NodeOptions? {
         let otherProtocols = namesProtocol ? [] : BareWord.protocolNames
-        let designs = [self] + otherProtocols.compactMap { try? setting(["--protocol", $0]) }
+        let designs = [self] + otherProtocols.compactMap { try? adding(["--protocol", $0]) }
 
         for design in designs {
-            // Each design is tried as it is, and with batching.
-            let candidates = [design, try? design.setting(["--batch-interval", "50ms"])]
+            // Some settings, such as `--send-empty-batches`, need batches. So each design is tried
+            // as it is, and then with a batch interval.
+            let candidates = [design, try? design.adding(["--batch-interval", "50ms"])]
             let working = candidates.compactMap { $0?.withTestedRepair }
             if let options = working.first(where: { $0.uses(refused) }) { return options }
         }
-        return removing(refused.map(\.name)).faultTolerant
+        return removing(refused.map(\.name)).faultTolerantAlternative
     }
 
     /// Returns true if the node accepts these options, and ignores none of `settings`.

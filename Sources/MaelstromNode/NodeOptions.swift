@@ -5,8 +5,9 @@ import Maelstrom
 /// The command line of `maelstrom-broadcast`, and the protocol that it selects.
 ///
 /// The node shares its options with the simulator, but not its default. The simulator starts from a
-/// plain flood. The node starts from the preset `default-node` (a hub with anti-entropy), unless
-/// the options ask for something else:
+/// plain flood, in which each node forwards new values to its neighbours. The node starts from the
+/// preset `default-node`, in which one node (the hub) distributes all values, and anti-entropy
+/// repairs losses. The options may select something else:
 ///
 /// | options | protocol |
 /// |---|---|
@@ -15,23 +16,26 @@ import Maelstrom
 /// | others that a plain flood accepts, such as `--batch-interval` | that flood |
 /// | others that a plain flood refuses, such as `--gossip-interval` | the default node |
 ///
-/// `adjustsDefaultNode` has the exact rule. The flood in the third row is the behaviour of released
-/// versions.
+/// `impliesDefaultNode` has the exact rule. The third row exists for compatibility: released
+/// versions run a flood with those options.
 struct NodeOptions {
     /// The options of the scenario, as the user typed them.
     var given = GivenSettings()
     /// The value of `--data-dir`.
     var dataFolder: String?
 
-    /// Returns the scenario whose protocol the node runs. Throws a `ValidationError` if an option
-    /// is wrong. An option that the protocol has no use for is wrong too, unless `skipsInactive` is
-    /// true.
+    /// Returns the scenario whose protocol the node runs. A scenario is the simulator's set of
+    /// all settings.
+    ///
+    /// Throws a `ValidationError` if an option is wrong. An inactive option, which the protocol has
+    /// no use for, is wrong too, unless `skipsInactive` is true.
     func scenario(skipsInactive: Bool = false) throws -> Scenario {
-        try effective.given.scenario(knowsNodeCount: false, skipsInactive: skipsInactive)
+        try withImpliedPreset.given.scenario(knowsNodeCount: false, skipsInactive: skipsInactive)
     }
 
-    /// Returns the node's settings in `scenario`. The topology and the seed count only if the user
-    /// chose them.
+    /// Returns the node's settings in `scenario`. A scenario always has a seed and a topology, but
+    /// the node takes them only if the user chose them. Otherwise its seed is random, and its
+    /// topology is Maelstrom's.
     func settings(in scenario: Scenario) -> NodeSettings {
         var settings = NodeSettings(
             broadcastProtocol: scenario.broadcastProtocol,
@@ -42,7 +46,7 @@ struct NodeOptions {
         return settings
     }
 
-    /// The whole command, for a shell.
+    /// The command line that starts a node with these options, quoted for a shell.
     var command: String {
         var words = ["maelstrom-broadcast"]
         if let preset = given.presetName { words.append(preset) }
@@ -53,49 +57,52 @@ struct NodeOptions {
 
     // MARK: The choice of the protocol
 
-    /// True if the options name a built-in protocol or a file.
+    /// True if the options name a built-in protocol or a protocol file. `--protocol` accepts both,
+    /// and a built-in protocol is stored as the setting `dissemination`.
     var namesProtocol: Bool { given.contains("dissemination") || namesProtocolFile }
 
     /// True if the options name a protocol file, which is a protocol written in Python.
     var namesProtocolFile: Bool { given.contains(Setting.protocolFile.name) }
 
-    /// True if the options name a preset, a protocol or a topology.
+    /// True if the options name a design: a preset, a protocol or a topology.
     var namesDesign: Bool { given.presetName != nil || namesProtocol || given.contains("topology") }
 
     /// True if an option is about dissemination or repair.
     var changesProtocol: Bool { Self.protocolSettings.contains(where: given.contains) }
 
     /// These options, with the preset of the default node if they imply it.
-    var effective: NodeOptions { adjustsDefaultNode ? withDefaultPreset : self }
+    var withImpliedPreset: NodeOptions { impliesDefaultNode ? withDefaultPreset : self }
 
-    /// True if the options apply to the default node, although they do not name it. The first rule
-    /// that applies decides:
+    /// True if the options are meant for the default node, although they do not name its preset.
+    /// The first rule that applies decides:
     ///
     /// 1. A preset or a protocol is named: false.
-    /// 2. `--gossip-mode` is given: true only for version vectors, the one mode that a flood lacks.
+    /// 2. `--gossip-mode` is given: true only for version vectors, which a flood cannot use.
     /// 3. A topology is named: false.
     /// 4. No option changes the protocol: true.
     /// 5. Otherwise, true if a flood refuses one of the options that change the protocol.
-    private var adjustsDefaultNode: Bool {
+    private var impliesDefaultNode: Bool {
         guard given.presetName == nil, !namesProtocol else { return false }
         if let mode = given.text(of: "gossip-mode") { return mode == AntiEntropyMode.vectorsName }
         guard !given.contains("topology") else { return false }
         guard changesProtocol else { return true }
 
+        // Without a preset, `given` describes a flood, because that is the simulator's default.
         guard let flood = try? given.scenario(knowsNodeCount: false, skipsInactive: true) else {
             return false
         }
         return given.refusedSettings(in: flood).contains { Self.protocolSettings.contains($0.name) }
     }
 
-    /// The names of the settings that change a protocol.
+    /// The names of the settings that change a protocol. `Setting.all` lacks `--fanout`, which only
+    /// passes its value on to a setting of the chosen protocol.
     private static let protocolSettings: [String] = (Setting.all + [.fanout])
         .filter { [.spreading, .repair].contains($0.group) }.map(\.name)
 
     // MARK: Other command lines
 
-    /// Returns these options with `arguments`, which override them.
-    func setting(_ arguments: [String]) throws -> NodeOptions {
+    /// Returns these options plus `arguments`. If both have the same option, `arguments` wins.
+    func adding(_ arguments: [String]) throws -> NodeOptions {
         with(given.adding(try GivenSettings(arguments: arguments)))
     }
 

@@ -14,11 +14,20 @@ struct NodeProcess {
     /// The most bytes that one turn reads from stdin.
     private static let readSize = 256 << 10
 
+    /// The result of one attempt to read from stdin.
+    private enum Input {
+        case bytes(count: Int)
+        /// The read would have blocked, or a signal interrupted it.
+        case nothingYet
+        case end
+    }
+
     private var service: BroadcastService
     /// The first lines of the log on stderr.
     private let introduction: [String]
     private var splitter = LineSplitter(limit: Packet.lineLimit)
-    /// The time before which no timer fires, because it is reserved for input.
+    /// The end of the backoff: a pause after timers have fired, during which the node only serves
+    /// input. `fireTimers` explains why.
     private var endOfBackoff = Instant.zero
 
     /// Creates a process whose node keeps the values of its clients in `folder`, or nowhere.
@@ -31,36 +40,41 @@ struct NodeProcess {
 
     /// Serves requests until the end of the input.
     ///
-    /// Throws if a stream or the disk fails; the lines read before that are still served. If nobody
-    /// reads the output any more, that is a normal end, and it throws `ExitCode.success`.
+    /// Throws if a stream, the disk or a protocol written in Python fails. If nobody reads the
+    /// output any more, that is a normal end, and it throws `ExitCode.success`.
     mutating func run() throws {
-        // A write to a closed pipe then fails with EPIPE instead of ending the process.
+        // With SIGPIPE ignored, a write to a closed pipe fails instead of killing the process.
         _ = signal(SIGPIPE, SIG_IGN)
         for line in introduction { service.output.report(line) }
 
         var buffer = [UInt8](repeating: 0, count: Self.readSize)
         while true {
+            // Input comes before timers. Otherwise a node that wakes up late would send its batch
+            // without the values that have arrived meanwhile.
             if FileDescriptor.standardInput.wait(for: POLLIN, atMost: millisecondsToDeadline) {
-                guard let count = try read(into: &buffer) else { continue }
-                if count == 0 { return try finish() }
-                splitter.append(buffer[..<count])
-                while let line = splitter.next() { serve(line) }
+                switch try read(into: &buffer) {
+                case .bytes(let count):
+                    splitter.append(buffer[..<count])
+                    while let line = splitter.next() { serve(line) }
+                case .nothingYet:
+                    continue
+                case .end:
+                    return try finish()
+                }
             }
 
-            // Serve pending input before timers. Otherwise a node that wakes up late would send its
-            // batch without the values that have arrived meanwhile.
             fireTimers()
             try service.flush()
         }
     }
 
-    /// Reads the available bytes into `buffer`. Returns their number: 0 at the end of the input,
-    /// nil if none are available yet.
-    private func read(into buffer: inout [UInt8]) throws(SystemFailure) -> Int? {
+    /// Reads the bytes that are available on stdin into `buffer`.
+    private func read(into buffer: inout [UInt8]) throws(SystemFailure) -> Input {
         do {
-            return try FileDescriptor.standardInput.read(into: &buffer)
+            let count = try FileDescriptor.standardInput.read(into: &buffer)
+            return count == 0 ? .end : .bytes(count: count)
         } catch {
-            if error == .wouldBlock || error == .interrupted { return nil }
+            if error == .wouldBlock || error == .interrupted { return .nothingYet }
             throw SystemFailure("stdin: \(error)")
         }
     }
@@ -84,18 +98,20 @@ struct NodeProcess {
 
     // MARK: Time
 
-    /// The time on a clock that all processes of the machine share, so that nodes with synchronous
-    /// anti-entropy have the same rounds.
+    /// The time on a clock that all processes of the machine share. Nodes that gossip in
+    /// synchronous rounds therefore begin each round at the same moment.
     private var now: Instant { Instant(microseconds: MonotonicClock.microseconds) }
 
-    /// Limits the backoff after a process was suspended, or its output blocked, while timers fired.
+    /// The longest backoff. Firing timers can take arbitrarily long, if the process is suspended or
+    /// its output blocks meanwhile. Without a limit, the timers would then rest just as long.
     private static let maximumBackoff = TimeSpan.seconds(5)
 
-    /// Fires the timers that are due, and then backs off for as long as they took.
+    /// Fires the timers that are due, unless the backoff is still running. It then starts a new
+    /// backoff, which lasts as long as the firing took.
     ///
-    /// Otherwise a node whose gossip takes longer than its interval would starve its input,
-    /// including the acknowledgements that end its retries. With the backoff, an overloaded node
-    /// gossips less often instead.
+    /// If a round of gossip takes longer than the gossip interval, a timer is always due. The node
+    /// would hardly get to read its input, including the acknowledgements that end its retries.
+    /// With the backoff, an overloaded node gossips less often instead.
     private mutating func fireTimers() {
         let start = now
         guard start >= endOfBackoff else { return }
