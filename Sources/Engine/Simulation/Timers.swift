@@ -4,8 +4,10 @@
 /// therefore checks the deadline here before it fires a timer.
 struct Timers: Sendable {
     private let nodeCount: Int
-    /// The deadline of timer t of node i is at t * `nodeCount` + i; `unset` if it has none.
+    /// A table with one row for each timer number, and one column for each node, stored row by row.
+    /// The deadline of timer t of node i is at index t * `nodeCount` + i.
     private var deadlines: [Instant] = []
+    /// The entry of a timer that is not set.
     private static let unset = Instant.distantFuture
 
     /// Creates the timers of a cluster that has not set any.
@@ -13,7 +15,7 @@ struct Timers: Sendable {
         self.nodeCount = nodeCount
     }
 
-    /// The largest number of timers that a node has used.
+    /// The number of rows, which is one more than the highest timer number in use so far.
     var count: Int { deadlines.count / nodeCount }
 
     /// The deadline of a node's timer; nil if it is not set.
@@ -24,6 +26,7 @@ struct Timers: Sendable {
             return deadlines[index]
         }
         set {
+            // Add rows until there is one for this timer.
             while count <= timer { deadlines += repeatElement(Self.unset, count: nodeCount) }
             deadlines[timer * nodeCount + node.index] = newValue ?? Self.unset
         }

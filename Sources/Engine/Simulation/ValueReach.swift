@@ -1,62 +1,77 @@
-/// Decides whether the holders of a value can pass it to any other node, while the faults and the
-/// member lists stay as they are. A `ValueSurvey` creates it for one moment of a run. It caches its
-/// answers, since many values have the same holders.
+/// Decides whether the *holders* of a value, the nodes that have it, can pass it to any other node
+/// while the faults stay as they are. A `ValueSurvey` creates it for one moment of a run. It caches
+/// its answers, since many values have the same holders.
 ///
-/// If links work in both directions, the live nodes fall into `parts`, and a value can spread if
-/// some part has both holders and other nodes. One-way cuts and links need an examination of all
-/// pairs of nodes. A large cluster does without that, so the answer is then unknown.
+/// If links work in both directions, the live nodes (those that are not down) fall into `parts`,
+/// and a value can spread if some part has both holders and other nodes. That test is not enough if
+/// a link works in one direction only, as under a one-way *cut* (a fault that blocks links). The
+/// pairs of nodes are then examined one by one. In a large cluster that is skipped, and the answer
+/// is unknown.
+///
+/// Some rules concern memberlist, a protocol in which each node has a failure detector, its
+/// `member`. After a long partition, groups of such nodes may have declared each other dead. That
+/// is a *split brain*, and it can outlast the partition.
 final class ValueReach {
-    /// The largest cluster in which all pairs of nodes are examined.
+    /// The largest cluster whose pairs of nodes are examined. The cost can grow with its square.
     private static let maxExaminedCount = 300
 
     private let cluster: SimulatedCluster
-    private let spreading: BroadcastProtocol
+    private let protocolInUse: BroadcastProtocol
     private let nodeCount: Int
     private let hasOneWayCut: Bool
 
-    // The answers so far, by the set of holders.
+    // The answers so far of `canPush`, `canExchange` and `isEnclosedByTopology`, by the holders.
     private var pushAnswers: [NodeSet: Bool] = [:]
     private var exchangeAnswers: [NodeSet: Bool] = [:]
     private var enclosureAnswers: [NodeSet: Bool] = [:]
+
     /// The groups of live nodes that faults or the topology separate from each other.
     private lazy var parts: [NodeSet] = cluster.simulation.liveParts().map { NodeSet($0) }
-    /// The sides of a split brain, in which groups of nodes have declared each other dead; empty if
-    /// there is none.
-    private lazy var sides: [NodeSet] = (cluster.membership?.sides ?? []).map { NodeSet($0) }
-    /// True if a node that was declared dead may yet learn of that, or restart with a new list.
+    /// The groups of nodes that have declared each other dead; empty without a split brain.
+    private lazy var splitBrainSides: [NodeSet] = (cluster.membership?.sides ?? []).map {
+        NodeSet($0)
+    }
+    /// True if a split brain may still end: a paused or crashed node may come back, or some node
+    /// still gossips to the dead, who can then refute their death.
     private lazy var mayReunite: Bool =
         cluster.simulation.outages.areAnyStopped
         || cluster.nodes.all.contains { $0.member?.gossipsToDead(at: cluster.now) == true }
 
     init(in cluster: SimulatedCluster) {
         self.cluster = cluster
-        spreading = cluster.simulation.current.broadcastProtocol
+        protocolInUse = cluster.simulation.current.broadcastProtocol
         nodeCount = cluster.nodes.all.count
         hasOneWayCut = cluster.simulation.faults.contains { active in
-            guard active.cut != nil, let links = active.fault.links else { return false }
+            let blocksLinks = active.cut != nil
+            guard blocksLinks, let links = active.fault.links else { return false }
             return !links.isMutual
         }
     }
 
-    /// The groups of live nodes into which no message passes.
+    /// The `parts` into which no message passes. Under a one-way cut, a part may still receive
+    /// messages, so each part is examined; the list is empty if the cluster is too large for that.
     var closedParts: [NodeSet] {
         guard hasOneWayCut else { return parts }
         guard nodeCount <= Self.maxExaminedCount else { return [] }
         return parts.filter { part in
             let outsiders = part.complement(nodeCount: nodeCount)
-            return canPush(from: outsiders) == false
+            let isKnownToBeClosed = canPush(from: outsiders) == false
+            return isKnownToBeClosed
         }
     }
 
-    /// Returns true if values follow the links, and no link leads from the `holders` to another
-    /// node, whatever the faults are. O(links of the holders).
+    /// Returns true if values travel along the topology, and none of its links leads from `holders`
+    /// to another node, whatever the faults are. O(links of the holders).
     func isEnclosedByTopology(_ holders: NodeSet) -> Bool {
-        let usesNeighbors = spreading.routing == .given || spreading.gossipsWithNeighbors
-        guard usesNeighbors, !spreading.fileIgnoresTopology, !holders.isEmpty else { return false }
-        // An implicit topology is a complete graph.
+        let usesNeighbors = protocolInUse.routing == .given || protocolInUse.gossipsWithNeighbors
+        let followsTopology = usesNeighbors && !protocolInUse.fileIgnoresTopology
+        guard followsTopology, !holders.isEmpty else { return false }
+
+        // A complete graph links all nodes. If it is implicit, those links are not stored.
         if cluster.simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
             return false
         }
+
         if let isEnclosed = enclosureAnswers[holders] { return isEnclosed }
 
         let links = cluster.simulation.links
@@ -67,79 +82,101 @@ final class ValueReach {
 
     /// Returns true if a message of one of the `holders` can reach another node; nil if unknown.
     func canPush(from holders: NodeSet) -> Bool? {
-        guard hasOneWayCut else { return isMixed(parts, by: holders) }
-        return hasContact(across: holders, cache: &pushAnswers) { isHolder, _ in isHolder }
+        guard hasOneWayCut else { return hasMixedGroup(in: parts, holders: holders) }
+        return examinePairs(across: holders, cache: &pushAnswers) { senderIsHolder, _ in
+            senderIsHolder
+        }
     }
 
     /// Returns true if anti-entropy, the periodic exchange with random peers, can take a value from
     /// `holders` to another node; nil if unknown.
     func canExchange(from holders: NodeSet) -> Bool? {
         let hasOneWayLinks =
-            spreading.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
-        if hasOneWayCut || hasOneWayLinks { return hasExchange(across: holders) }
+            protocolInUse.gossipsWithNeighbors && !cluster.simulation.current.overlay.isUndirected
+        if hasOneWayCut || hasOneWayLinks { return canAnyPairExchange(across: holders) }
 
-        guard isMixed(parts, by: holders) else { return false }
+        guard hasMixedGroup(in: parts, holders: holders) else { return false }
 
-        // The only way around a cut may lead through a node that is down.
+        // Two nodes count as one part even if their own link is cut, as long as a third node joins
+        // them. If that third node is down or paused, the value cannot take the detour.
         let mayLackDetour =
             cluster.simulation.outages.areAnyStopped
             && !cluster.simulation.network.blockedLinks.isEmpty
         guard mayLackDetour else { return true }
-        return hasExchange(across: holders) ?? true
+
+        // If the pairs give no answer, the answer of the parts stands.
+        return canAnyPairExchange(across: holders) ?? true
     }
 
-    /// Answers `canExchange` by examining all pairs of nodes.
-    private func hasExchange(across holders: NodeSet) -> Bool? {
-        // Two protocols repair without anti-entropy. Push-sum, which has a goal, pushes its values.
-        // The hub's repair depends on the node that leads, so its reach is unknown.
-        guard let mode = spreading.antiEntropy?.mode else {
-            return spreading.traits.goal == nil ? nil : canPush(from: holders)
+    /// Answers `canExchange` by examining the pairs of nodes.
+    private func canAnyPairExchange(across holders: NodeSet) -> Bool? {
+        // Two protocols repair losses without anti-entropy. Push-sum, which computes a result (its
+        // goal), pushes its values. The hub's repair depends on which node leads, so the answer is
+        // unknown.
+        guard let antiEntropy = protocolInUse.antiEntropy else {
+            let isPushSum = protocolInUse.traits.goal != nil
+            return isPushSum ? canPush(from: holders) : nil
         }
 
-        // The exchange of memberlist runs over a connection, which needs both directions.
-        let needsConnection = cluster.nodes.all.first?.member?.gossip.exchangesValues == true
+        // Memberlist's own exchange runs over a TCP connection, which needs both directions.
+        let needsConnection = anyMember?.gossip.exchangesValues == true
+        // With version vectors, the hub pushes values to a peer that does not answer.
         let fallsBackToPush =
-            spreading.antiEntropy?.usesVectors == true
-            && spreading.traits.recovery.pushesToSilentPeers
+            antiEntropy.usesVectors && protocolInUse.traits.recovery.pushesToSilentPeers
 
-        // `isHolder` is true if the node that begins the exchange has the value, and `hasReply` if
-        // its peer can answer.
-        return hasContact(across: holders, cache: &exchangeAnswers) { isHolder, hasReply in
-            switch mode {
-            case .push: isHolder
-            case .pull: !isHolder && hasReply
-            case .pushPull: hasReply || (isHolder && !needsConnection)
-            case .pushPullDigest: hasReply || (isHolder && fallsBackToPush)
+        // The sender is the node that begins the exchange.
+        return examinePairs(across: holders, cache: &exchangeAnswers) { senderIsHolder, canReply in
+            switch antiEntropy.mode {
+            case .push: senderIsHolder
+            case .pull: !senderIsHolder && canReply
+            case .pushPull: canReply || (senderIsHolder && !needsConnection)
+            case .pushPullDigest: canReply || (senderIsHolder && fallsBackToPush)
             }
         }
     }
 
-    /// Returns the state of a value whose `holders` are whole sides of a split brain; else nil.
+    /// Returns the state of a value that a split brain confines to its `holders`; nil if no split
+    /// brain is in the way.
     func stateInSplitBrain(of holders: NodeSet) -> ValueState? {
-        guard !sides.isEmpty, !isMixed(sides, by: holders) else { return nil }
-        // Legacy nodes exchange values with any node, even if they have declared it dead.
-        guard let member = cluster.nodes.all.first?.member, !member.gossip.isLegacy else {
-            return nil
-        }
+        guard !splitBrainSides.isEmpty else { return nil }
+        let canSpreadWithinSide = hasMixedGroup(in: splitBrainSides, holders: holders)
+        if canSpreadWithinSide { return nil }
 
-        if cluster.simulation.membership.rejoinInterval != nil { return .waiting(for: .rejoin) }
+        // In the legacy model of memberlist, which is kept to replay old runs, nodes exchange
+        // values even with the nodes that they have declared dead.
+        guard let member = anyMember, !member.gossip.isLegacy else { return nil }
+
+        let triesToRejoin = cluster.simulation.membership.rejoinInterval != nil
+        if triesToRejoin { return .waiting(for: .rejoin) }
         return mayReunite ? .unknown : .splitBrain
     }
 
+    /// The failure detector of the first node, whose settings stand for those of all nodes; nil if
+    /// it has none.
+    private var anyMember: SWIMNode? { cluster.nodes.all.first?.member }
+
     /// Returns true if one of the `groups` has both holders and other nodes.
-    private func isMixed(_ groups: [NodeSet], by holders: NodeSet) -> Bool {
-        groups.contains { (1..<$0.count).contains($0.intersection(holders).count) }
+    private func hasMixedGroup(in groups: [NodeSet], holders: NodeSet) -> Bool {
+        groups.contains { group in
+            let holderCount = group.intersection(holders).count
+            return holderCount > 0 && holderCount < group.count
+        }
     }
 
-    /// Returns the answer of `Simulation.hasContact` through `cache`; nil if the cluster is too
-    /// large.
-    private func hasContact(
+    /// Returns true if the value can pass between some holder and some other node; nil if the
+    /// cluster is too large to examine.
+    ///
+    /// For a pair in which one node can send to the other, `delivers` decides whether the protocol
+    /// transfers the value. `canReply` is true if the link back to the sender is open too.
+    private func examinePairs(
         across holders: NodeSet, cache: inout [NodeSet: Bool],
-        where delivers: (_ isHolder: Bool, _ hasReply: Bool) -> Bool
+        where delivers: (_ senderIsHolder: Bool, _ canReply: Bool) -> Bool
     ) -> Bool? {
-        if cache[holders] == nil, nodeCount <= Self.maxExaminedCount {
-            cache[holders] = cluster.simulation.hasContact(across: holders, where: delivers)
-        }
-        return cache[holders]
+        guard nodeCount <= Self.maxExaminedCount else { return nil }
+        if let answer = cache[holders] { return answer }
+
+        let answer = cluster.simulation.hasContact(across: holders, where: delivers)
+        cache[holders] = answer
+        return answer
     }
 }

@@ -8,24 +8,30 @@
 /// 2. So do the nodes' plans: the values that they will send on a timer (`PlannedSend`).
 /// 3. `conclusion` weighs the strongest evidence against the faults and the protocol's repair.
 ///
-/// The holders of a value are the nodes that have it. A protocol file is a protocol in Python,
-/// whose reactions the survey cannot foresee.
+/// The *holders* of a value are the nodes that have it. A *cut* is a fault that blocks links. A
+/// *repair* is a protocol's way to recover missed values, usually by anti-entropy: periodic
+/// exchanges with random peers. A *protocol file* is a protocol in Python, whose reactions the
+/// survey cannot foresee.
 ///
 /// It is a class because the compiler would copy a struct, with its simulation, for each message.
 final class ValueSurvey {
     private let simulation: Simulation
     private let nodes: [HostedNode]
-    private let spreading: BroadcastProtocol
+    private let protocolInUse: BroadcastProtocol
+    private let runsProtocolFile: Bool
     /// One entry for each incomplete value. Its state stays `unknown` until there is evidence.
     private var entries: [ValueStates.Entry]
-    /// True if something that cannot be looked into may still send any value.
-    private var isOpaque: Bool
-    /// The values that a node will send only if it changes its peers in time.
-    private var uncertain = ValueSet()
+    /// True if some node may yet send any value in a way that no message or plan shows.
+    private var hasUnforeseeableSends: Bool
+    /// The values that a plan brings to a node only if the sender chooses other peers before its
+    /// timer fires; see `PlannedSend.skippedPeers`.
+    private var valuesForSkippedPeers = ValueSet()
     private let reach: ValueReach
 
-    /// Returns the states of the `incomplete` values, which are ascending. `inFlight` may be a
-    /// sample.
+    /// Returns the states of the `incomplete` values, which must be in ascending order.
+    ///
+    /// A caller that has already collected the messages in flight, or a sample of them, passes them
+    /// as `inFlight`.
     static func states(
         of incomplete: [ValueSpread], among acceptedCount: Int, in cluster: SimulatedCluster,
         faults: FaultLog, inFlight: (messages: [Transfer], omittedCount: Int)? = nil
@@ -39,7 +45,8 @@ final class ValueSurvey {
         // A sample may have left out the very message that carries a value, so it allows no
         // conclusion.
         let hasSeenAllMessages = omittedCount == 0
-        if hasSeenAllMessages, survey.entries.contains(where: { $0.state != .inFlight }) {
+        let areAllInFlight = survey.entries.allSatisfy { $0.state == .inFlight }
+        if hasSeenAllMessages, !areAllInFlight {
             survey.addPlans()
             for (index, spread) in incomplete.enumerated() {
                 let evidence = survey.entries[index].state
@@ -48,6 +55,9 @@ final class ValueSurvey {
         }
 
         var states = ValueStates(survey.entries, acceptedCount: acceptedCount)
+
+        // Record which groups of nodes are cut off, and by what kind of fault. A value may be
+        // blocked for such a group while it still spreads elsewhere.
         if !cluster.simulation.faults.isEmpty, survey.activeObstacle != nil {
             states.parts = survey.reach.closedParts
             states.obstacles = states.parts.compactMap(survey.obstacle(before:))
@@ -59,14 +69,18 @@ final class ValueSurvey {
         simulation = cluster.simulation
         nodes = cluster.nodes.all
         reach = ValueReach(in: cluster)
-        spreading = simulation.current.broadcastProtocol
+        protocolInUse = simulation.current.broadcastProtocol
+        runsProtocolFile = protocolInUse.traits.file != nil
         entries = incomplete.map { ValueStates.Entry($0.value, holders: $0.holders) }
 
-        // A paused node may still run an earlier protocol, and a restarted node has yet to start.
-        let startsWithWork = !simulation.stores.isEmpty || spreading.traits.file != nil
-        isOpaque =
-            !simulation.outdatedNodes.isEmpty
-            || (startsWithWork && !simulation.dormantNodes.isEmpty)
+        // A paused node that has missed a change may still run the earlier protocol or topology.
+        let hasOutdatedNodes = !simulation.outdatedNodes.isEmpty
+        // A restarted node is dormant until its code starts, so it has no plans yet. It may send at
+        // its start if it is durable (it has stored its clients' values), or runs a protocol file.
+        let areNodesDurable = !simulation.stores.isEmpty
+        let maySendAtStart = areNodesDurable || runsProtocolFile
+        let hasDormantNodes = !simulation.dormantNodes.isEmpty
+        hasUnforeseeableSends = hasOutdatedNodes || (maySendAtStart && hasDormantNodes)
     }
 
     // MARK: Evidence
@@ -74,6 +88,7 @@ final class ValueSurvey {
     /// Gives the entry at `index` a state, unless its present state promises at least as much
     /// progress.
     private func raise(_ index: Int, to state: ValueState) {
+        // A wait for a repair ranks below other waits, such as the wait for the next batch.
         func rank(_ state: ValueState) -> Int {
             switch state {
             case .inFlight: 4
@@ -91,20 +106,25 @@ final class ValueSurvey {
         let source = transfer.message.source
         let receiver = transfer.message.destination
         let content = transfer.message.content
-        // If a cut can no longer drop the message, only the state of its receiver matters.
-        let obstacle = obstacle(from: transfer.canBeCut ? source : receiver, to: receiver)
+        // A cut can no longer drop a message that has passed the link, such as a message that waits
+        // at a paused node. Only the state of its receiver matters then.
+        let obstacle =
+            transfer.canBeCut ? obstacle(from: source, to: receiver) : obstacle(at: receiver)
         let state: ValueState = obstacle.map { .blocked(by: $0) } ?? .inFlight
-        // A protocol file may react to any message, also to a redundant one.
-        let isFile = spreading.traits.file != nil
 
-        // 1. A value that the message carries counts if the receiver lacks it.
+        // 1. A value that the message carries counts if the receiver lacks it. A protocol file may
+        // also react to a value that it already has. `index` is nil for a complete value.
         func add(carried index: Int?) {
-            guard let index, isFile || !entries[index].holders.contains(receiver) else { return }
+            guard let index else { return }
+            guard runsProtocolFile || !entries[index].holders.contains(receiver) else { return }
             raise(index, to: state)
             if obstacle == nil { entries[index].receivers.insert(receiver) }
         }
         switch content.payload {
-        case .one(let value): return add(carried: entries.index(of: value))
+        case .one(let value):
+            add(carried: entries.index(of: value))
+            // Steps 2 and 3 are for the other kinds of payload.
+            return
         case .batch(let values), .difference(let values, _):
             for value in values { add(carried: entries.index(of: value)) }
         case .all(let values):
@@ -114,28 +134,34 @@ final class ValueSurvey {
         case .digest: break
         }
 
-        // 2. A value that it offers or requests counts if just one of the two nodes has it.
+        // 2. A message may name a value without carrying it, to offer or to request it. That counts
+        // if just one of the two nodes has the value.
         let named = content.controlMessage?.named ?? []
         for index in named.compactMap(entries.index(of:)) {
             let holders = entries[index].holders
-            if isFile || holders.contains(source) != holders.contains(receiver) {
+            if runsProtocolFile || holders.contains(source) != holders.contains(receiver) {
                 raise(index, to: state)
             }
         }
 
-        // 3. The reply may bring any value, even if anti-entropy has been switched off since.
-        let mayBringAnyValue =
-            content.kind == .request || (isFile && named.isEmpty && content.valueCount == 0)
-        if mayBringAnyValue && !spreading.repairsLosses { isOpaque = true }
+        // 3. The reply to a request of anti-entropy may bring any value. So may the reply to a
+        // protocol file's message that mentions no value. If the protocol has a repair, then
+        // `stateUnderRepair` judges the values instead. A request can be in flight without a
+        // repair, because the user may have switched anti-entropy off since it was sent.
+        let isFileMessageWithoutValues =
+            runsProtocolFile && named.isEmpty && content.valueCount == 0
+        let mayBringAnyValue = content.kind == .request || isFileMessageWithoutValues
+        if mayBringAnyValue && !protocolInUse.repairsLosses { hasUnforeseeableSends = true }
     }
 
-    /// Adds the evidence of the plans of all live nodes.
+    /// Adds the evidence of the plans of all nodes that are not down.
     private func addPlans() {
-        let mayHavePlans = spreading.strategyType != nil || spreading.batching != .eager
-        guard mayHavePlans else { return }
-        let isFile = spreading.traits.file != nil
+        // A node plans nothing if its protocol keeps no state, and sends each value at once.
+        let keepsOwnState = protocolInUse.strategyType != nil
+        guard keepsOwnState || protocolInUse.batching != .eager else { return }
+
         for (node, nodeState) in zip(nodes, simulation.outages.states) where nodeState != .down {
-            if isFile && node.maySendLater { isOpaque = true }
+            if runsProtocolFile && node.maySendLater { hasUnforeseeableSends = true }
             for plan in node.plannedSends where !plan.values.isEmpty {
                 add(plan, of: node.id, isPaused: nodeState == .paused)
             }
@@ -147,19 +173,21 @@ final class ValueSurvey {
     private func add(_ plan: PlannedSend, of node: NodeID, isPaused: Bool) {
         let receivers = receivers(of: plan, at: node)
         let waiting = ValueState.waiting(for: plan.event)
-        let needsConnections = spreading.traits.sending.hasMesh
+        let needsConnections = protocolInUse.traits.sending.hasMesh
 
         func obstacle(towards receiver: NodeID) -> ValueState.Obstacle? {
             if isPaused { return .pause }
             if let obstacle = self.obstacle(from: node, to: receiver) { return obstacle }
-            // A mesh needs connections, which a cut in either direction closes.
+            // GossipSub's mesh of peers runs over connections, which a cut in either direction
+            // closes.
             return needsConnections ? self.obstacle(from: receiver, to: node) : nil
         }
 
         for index in plan.values.compactMap(entries.index(of:)) {
-            // This plan could add nothing to such evidence.
+            // Skip a value whose evidence is already as strong as this plan could make it.
             if entries[index].state == .inFlight || entries[index].state == waiting { continue }
 
+            // If the plan may lead to any node, only a pause of its own node counts as an obstacle.
             guard let receivers else {
                 raise(index, to: isPaused ? .blocked(by: .pause) : waiting)
                 continue
@@ -168,7 +196,7 @@ final class ValueSurvey {
                 if let obstacle = obstacle(towards: receiver) {
                     raise(index, to: .blocked(by: obstacle))
                 } else if plan.skippedPeers.contains(receiver) {
-                    _ = uncertain.insert(entries[index].value)
+                    _ = valuesForSkippedPeers.insert(entries[index].value)
                 } else {
                     raise(index, to: waiting)
                     break
@@ -180,9 +208,12 @@ final class ValueSurvey {
     /// Returns the nodes to which a plan may lead; nil for any node.
     private func receivers(of plan: PlannedSend, at node: NodeID) -> [NodeID]? {
         if let receiver = plan.receiver { return [receiver] }
-        // A value under validation is forwarded and gossiped later, to peers that are not known
-        // yet.
-        guard spreading.routing == .given, plan.event != .validation,
+
+        // A node that is still validating (checking) a value chooses the receivers afterwards.
+        if plan.event == .validation { return nil }
+
+        let followsTopology = protocolInUse.routing == .given
+        guard followsTopology,
             !simulation.current.overlay.isImplicitCompleteGraph(nodeCount: nodes.count)
         else { return nil }
         return simulation.links.neighbors(of: node) + plan.skippedPeers
@@ -200,7 +231,8 @@ final class ValueSurvey {
         // 1. A message is on its way.
         if evidence == .inFlight { return evidence }
 
-        // 2. A node plans to send the value, which is futile if a fault encloses all its holders.
+        // 2. A node plans to send the value. That is futile if a fault keeps the messages of all
+        // holders from the `others`, the nodes that lack the value.
         let others = spread.holders.complement(nodeCount: nodes.count)
         if evidence.isUnderWay {
             let isEnclosed = reach.canPush(from: spread.holders) == false
@@ -212,13 +244,13 @@ final class ValueSurvey {
         if let state = stateUnderRepair(holders: spread.holders, others: others) { return state }
 
         // 4. A node would send the value, but only if it changes its peers in time.
-        if uncertain.contains(spread.value) { return .unknown }
+        if valuesForSkippedPeers.contains(spread.value) { return .unknown }
 
-        // 5. A fault holds up a message or a plan. No other evidence is left after rules 1 and 2.
-        if evidence != .unknown { return evidence }
+        // 5. A fault holds up a message or a plan.
+        if case .blocked = evidence { return evidence }
 
         // 6. The value may still be sent in a way that the survey cannot foresee.
-        if isOpaque { return .unknown }
+        if hasUnforeseeableSends { return .unknown }
 
         // 7. No node will send the value as things stand.
         return stateWithoutSender(of: spread, missingAt: others, faults)
@@ -227,7 +259,8 @@ final class ValueSurvey {
     /// Returns the state of a value that no message, plan or repair will spread, by the first rule
     /// that applies:
     ///
-    /// 1. Only the store of its crashed origin has it: blocked, since a restart brings it back.
+    /// 1. No node holds it, but its origin (the node that got it from a client) has stored it on
+    ///    disk and is down: blocked, since a restart brings it back.
     /// 2. A protocol file may be keeping it to send it with later values: unknown.
     /// 3. No link of the topology leads from its holders to another node: unreachable.
     /// 4. Otherwise it was lost or has died out, as the `faults` tell.
@@ -250,47 +283,59 @@ final class ValueSurvey {
 
     /// True if the nodes run a protocol file, and the clients are still sending requests.
     private var mayFileSendWithLaterValues: Bool {
-        spreading.traits.file != nil && simulation.phase == .operating
-            && simulation.current.workload.rate > 0
+        runsProtocolFile && simulation.phase == .operating && simulation.current.workload.rate > 0
     }
 
     /// Returns the state of a value that only the protocol's repair, such as anti-entropy, can
     /// spread; nil if the repair never will.
     private func stateUnderRepair(holders: NodeSet, others: NodeSet) -> ValueState? {
-        guard spreading.repairsLosses, !holders.isEmpty else { return nil }
+        guard protocolInUse.repairsLosses, !holders.isEmpty else { return nil }
 
-        let splitState = reach.stateInSplitBrain(of: holders)
-        if splitState == .splitBrain, !isOpaque { return splitState }
+        // 1. The holders and the other nodes have declared each other dead, for good.
+        let splitBrainState = reach.stateInSplitBrain(of: holders)
+        if splitBrainState == .splitBrain, !hasUnforeseeableSends { return .splitBrain }
 
+        // 2. A fault keeps the repair from every node that lacks the value. If `reach` cannot tell
+        // where the repair gets to, the state is unknown.
         guard let isReachable = reach.canExchange(from: holders) else { return .unknown }
         if !isReachable, let obstacle = obstacle(before: others) { return .blocked(by: obstacle) }
-        if isOpaque || mayHaveFallenSilent(holders) { return .unknown }
 
-        guard isReachable else { return nil }
-        return splitState ?? .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
+        // 3. The survey cannot tell what the nodes will send.
+        if hasUnforeseeableSends || mayRepairHaveStopped(holders: holders) { return .unknown }
+
+        // 4. No fault is in the way, and yet the repair reaches no further node.
+        if !isReachable { return nil }
+
+        // 5. The repair will spread the value, but a split brain has to end first.
+        if let splitBrainState { return splitBrainState }
+
+        // 6. The value waits for an exchange.
+        return .waiting(for: spreadsByExchanges ? .round : .antiEntropy)
     }
 
-    /// Returns true if the protocol's own repair may never send again.
-    private func mayHaveFallenSilent(_ holders: NodeSet) -> Bool {
-        // A protocol with a goal, such as push-sum, sends only as long as its nodes say so.
-        if spreading.traits.goal != nil {
-            return !holders.contains { nodes[$0.index].maySendLater }
-        }
+    /// Returns true if the repair may never send again. There are three kinds of repair: that of
+    /// push-sum, anti-entropy, and that of the hub protocol.
+    private func mayRepairHaveStopped(holders: NodeSet) -> Bool {
+        // A node of push-sum stops sending when lost messages have drained its weight.
+        if isPushSum { return !holders.contains { nodes[$0.index].maySendLater } }
 
         // Anti-entropy never stops.
-        guard spreading.antiEntropy == nil else { return false }
+        if protocolInUse.antiEntropy != nil { return false }
 
-        // The hub's repair needs a leader, which any fault may keep out of reach. With legacy
-        // restarts, a node that has crashed does not announce that it is back.
+        // The hub's repair needs a leader, which any fault may keep out of reach.
         if activeObstacle != nil { return true }
-        return spreading.announcesRestarts && simulation.scenario.hasLegacyRestarts
+
+        // It also needs a restarted node to announce itself. Nodes do not do that in the legacy
+        // model of restarts, which is kept to replay old runs.
+        return protocolInUse.announcesRestarts && simulation.scenario.hasLegacyRestarts
             && simulation.effort.crashCount > 0
     }
 
+    /// True for push-sum, the protocol whose nodes compute a result (its goal) in periodic rounds.
+    private var isPushSum: Bool { protocolInUse.traits.goal != nil }
+
     /// True if the periodic exchanges are the protocol itself, and not its repair.
-    private var spreadsByExchanges: Bool {
-        spreading.rule.sendsNothing || spreading.traits.goal != nil
-    }
+    private var spreadsByExchanges: Bool { protocolInUse.rule.sendsNothing || isPushSum }
 
     // MARK: Faults
 
@@ -298,44 +343,28 @@ final class ValueSurvey {
     /// none.
     private func obstacle(from source: NodeID, to receiver: NodeID) -> ValueState.Obstacle? {
         if source != receiver, simulation.network.isCut(from: source, to: receiver) { return .cut }
-        return switch simulation.outages.states[receiver.index] {
+        return obstacle(at: receiver)
+    }
+
+    /// Returns the kind of fault that has stopped `receiver`; nil if it is running.
+    private func obstacle(at receiver: NodeID) -> ValueState.Obstacle? {
+        switch simulation.outages.states[receiver.index] {
         case .running: nil
         case .paused: .pause
         case .down: .crash
         }
     }
 
-    /// The kind of fault that separates nodes; nil if none is active.
+    /// The first of these faults that is active anywhere: a cut, a pause, a crash; nil if none is.
     private var activeObstacle: ValueState.Obstacle? {
-        guard simulation.network.blockedLinks.isEmpty else { return .cut }
+        if !simulation.network.blockedLinks.isEmpty { return .cut }
         guard simulation.outages.areAnyStopped else { return nil }
         return simulation.outages.states.contains(.paused) ? .pause : .crash
     }
 
-    /// Returns the kind of fault that keeps values from `group`. The group must have a live node,
-    /// so if all its nodes are stopped, at least one is paused.
+    /// Returns the kind of fault that keeps values from `group`. The group must have a node that is
+    /// not down. So if all its nodes are stopped (paused or down), at least one is paused.
     private func obstacle(before group: NodeSet) -> ValueState.Obstacle? {
         group.allSatisfy(simulation.outages.isStopped) ? .pause : activeObstacle
-    }
-}
-
-extension SimulatedCluster {
-    /// Returns the states of all values. A run that does not measure itself needs `measurements`.
-    func valueStates(
-        inFlight: (messages: [Transfer], omittedCount: Int)?, _ measurements: Measurements? = nil
-    ) -> ValueStates {
-        let measurements = measurements ?? simulation.measurements
-        let ledger = measurements.ledger
-        var incomplete = ledger.incompleteSpreads(simulation.isObserved ? nil : simulation.holdings)
-
-        // A durable node that has restarted, but not yet loaded its values, counts as their holder.
-        if simulation.hasDormantNodes {
-            incomplete = incomplete.map(simulation.includingStoredCopy)
-                .filter { $0.holderCount < ledger.liveCount }
-        }
-
-        return ValueSurvey.states(
-            of: incomplete, among: ledger.acceptedCount, in: self, faults: measurements.faults,
-            inFlight: inFlight)
     }
 }

@@ -1,5 +1,5 @@
-/// One of the two sides of a comparison, with which the dashboard shows the effect of a change,
-/// such as a new topology.
+/// One of the two sides of a comparison. The dashboard shows the effect of a change, such as a new
+/// topology, by comparing the cluster without the change and with it.
 package enum ComparisonSide: CaseIterable, Sendable {
     /// Without the change. It is drawn in grey, above the other side.
     case baseline

@@ -1,4 +1,5 @@
-/// An entry of a heap of future events or timers, which is ordered by time, and then by rank.
+/// An entry of a heap that is ordered by time, and then by rank. Such heaps hold future events,
+/// timers, and the nodes that a search for the fastest route has yet to visit.
 ///
 /// A heap alone returns entries with equal times in no particular order. The rank makes them leave
 /// in the order in which they were inserted.
@@ -6,7 +7,8 @@ struct Ranked<Entry: Sendable>: Comparable, Sendable {
     let entry: Entry
     /// The time at which the entry is due, in microseconds.
     let time: Int64
-    /// The value of a counter of insertions. It is unique in a heap, so it also decides equality.
+    /// A number that grows with each insertion. No two entries of a heap have the same rank, so the
+    /// rank alone decides equality.
     let rank: Int
 
     static func < (left: Self, right: Self) -> Bool {

@@ -1,5 +1,5 @@
-/// A point in time, in whole microseconds since the start: the start of the run, or of the
-/// machine's clock if nodes are processes.
+/// A point in time, in whole microseconds since the start. In a simulation, that is the start of
+/// the run. For a node that runs as a real process, it is the zero of the machine's clock.
 public struct Instant: Hashable, Comparable, Sendable {
     /// Microseconds since the start.
     public var microseconds: Int64

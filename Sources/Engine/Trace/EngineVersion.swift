@@ -2,18 +2,22 @@
 /// run.
 ///
 /// The number increases only when the same scenario and commands give different events or a
-/// different digest, which is the hash of a run's events. Every stored run identifies its engine,
-/// so that a later engine does not mistake the differences for errors. A correction of a single
-/// protocol keeps the number, because all other runs stay the same.
+/// different digest, which is the hash of a run's events. A stored run records its engine, so that
+/// a later engine does not mistake the differences for errors. A correction of a single protocol
+/// keeps the number, because the runs of all other protocols stay the same.
 ///
-///     engine   releases   compared with the engine before
+///     engine   releases   change from the engine before
 ///     1        0.4.0
-///     2        0.5.0      the same events, but other digests
-///     3        0.6.0      the memberlist options have another meaning
-///     4        later      the memberlist options have another meaning
+///     2        0.5.0      digests are computed in another way
+///     3        0.6.0      the options of the memberlist protocol have a new meaning
+///     4        later      those options have a new meaning again
 ///
-/// A file from an engine with other events is replayed with a notice, and without comparing its
-/// digest. A sweep from such an engine cannot be resumed, because its means would mix two engines.
+/// The present engine can still give the memberlist options their earlier meanings, and does so for
+/// an old file. Engines 1 to 4 therefore all count as having the same events.
+///
+/// If a file comes from an engine with other events, it is replayed with a notice, and its digest
+/// is not compared. A sweep (a series of runs) from such an engine cannot be resumed, because its
+/// averages would mix two engines.
 public struct EngineVersion: Hashable, Sendable {
     /// The number, from 1.
     public let number: Int
@@ -33,16 +37,18 @@ public struct EngineVersion: Hashable, Sendable {
         firstWithSameEvents == other.firstWithSameEvents
     }
 
-    /// True if both versions also give the same digests.
+    /// True if both versions give the same events, and their digests can be compared too.
     package func hasSameDigests(as other: EngineVersion) -> Bool {
         if self == other { return true }
         return hasSameEvents(as: other) && min(number, other.number) >= Self.firstWithPresentDigests
     }
 
-    /// The earliest engine whose digests can be compared with those of later engines.
+    /// The earliest engine whose digests are compared with those of later engines.
     private static let firstWithPresentDigests = 3
 
-    /// The earliest engine with the same events. Engines 1 to 4 count as equal, because settings
-    /// preserve the earlier meanings of the memberlist options.
-    private var firstWithSameEvents: Int { number <= 4 ? 1 : number }
+    /// The latest engine that counts as having the same events as engine 1.
+    private static let lastWithOriginalEvents = 4
+
+    /// The number of the earliest engine with the same events as this version.
+    private var firstWithSameEvents: Int { number <= Self.lastWithOriginalEvents ? 1 : number }
 }

@@ -3,22 +3,24 @@
 /// Each kind of event has its own ring buffer, so that frequent messages do not displace rare
 /// faults. All events are numbered in one sequence, by which a query merges the buffers again.
 ///
-/// A buffer holds small `Note`s. Whatever does not fit into a note lies in a numbered slot
-/// elsewhere, which is freed when the buffer evicts the note:
+/// A buffer holds small `Note`s. Whatever does not fit into a note lies in a numbered slot of
+/// `contents` or `otherEvents`. The slot is freed when the buffer evicts the note.
 ///
-///     sent, delivered   the message; its content is in `contents`, unless it is one new value
-///     learned           the whole event
-///     any other event   only its slot in `otherEvents`
+///     event                              in the note       in a slot
+///     learned                            the whole event   nothing
+///     sent, delivered: one new value     the whole event   nothing
+///     sent, delivered: other content     the header        the content, in `contents`
+///     any other event                    its slot number   the whole event, in `otherEvents`
 public struct Journal: Sendable {
     /// The subject of an event.
     public enum Kind: Int, CaseIterable, Hashable, Sendable {
         /// Beginnings and ends of faults, changes in the state of nodes, and phases of the run.
         case faults
-        /// Changes of topology, protocol, network, rate and nemesis.
+        /// Changes of settings, such as the topology, the protocol or the network.
         case changes
         /// Requests of clients, and their outcomes.
         case operations
-        /// Values that nodes learned.
+        /// Values that nodes learned, and changes in their view of other nodes.
         case learnings
         /// Messages that were sent or arrived.
         case messages
@@ -30,7 +32,7 @@ public struct Journal: Sendable {
     public static let capacity = 1_000
 
     /// An event in compact form. Frequent events are plain numbers, which are fast to store and to
-    /// copy into a checkpoint.
+    /// copy into a checkpoint (a saved state of the run).
     private struct Note: Sendable {
         enum Event: Sendable {
             case sent(QueuedMessage)
@@ -40,6 +42,7 @@ public struct Journal: Sendable {
             case other(slot: Int)
         }
 
+        /// The number of events of all kinds before this event.
         let number: Int
         let instant: Instant
         let event: Event
@@ -47,7 +50,8 @@ public struct Journal: Sendable {
 
     /// One buffer for each kind, at the index of its raw value.
     private var notes = Kind.allCases.map { _ in RingBuffer<Note>(capacity: capacity) }
-    /// The contents of the messages in `notes` that carry more than a single new value.
+    /// The contents of the messages in `notes`. A content that is just one new value takes no slot,
+    /// because it fits into the note.
     private var contents = MessageStore()
     /// The events that have no compact form.
     private var otherEvents = Slots<RunEvent>()
@@ -63,9 +67,9 @@ public struct Journal: Sendable {
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
-            recordSending(of: QueuedMessage(message), message.content, at: instant)
+            recordSending(of: QueuedMessage(headerOf: message), message.content, at: instant)
         case .delivered(let message):
-            recordDelivery(of: message.content, in: QueuedMessage(message), at: instant)
+            recordDelivery(of: message.content, in: QueuedMessage(headerOf: message), at: instant)
         case .learned(let node, let value, let source):
             recordLearning(of: value, by: node, from: source, at: instant)
         default:
@@ -80,14 +84,16 @@ public struct Journal: Sendable {
     mutating func recordSending(
         of message: QueuedMessage, _ content: Message.Content, at instant: Instant
     ) {
-        add(.sent(message.with(contents.insert(content))), .messages, at: instant)
+        let compactContent = contents.insert(content)
+        add(.sent(message.replacingContent(with: compactContent)), .messages, at: instant)
     }
 
     @inline(__always)
     mutating func recordDelivery(
         of content: Message.Content, in message: QueuedMessage, at instant: Instant
     ) {
-        add(.delivered(message.with(contents.insert(content))), .messages, at: instant)
+        let compactContent = contents.insert(content)
+        add(.delivered(message.replacingContent(with: compactContent)), .messages, at: instant)
     }
 
     @inline(__always)
@@ -109,7 +115,8 @@ public struct Journal: Sendable {
     private mutating func freeSlot(of event: Note.Event) {
         switch event {
         case .sent(let message), .delivered(let message):
-            if message.content.value == nil { _ = contents.remove(message.content) }
+            let isInSlot = message.content.value == nil
+            if isInSlot { _ = contents.remove(message.content) }
         case .learned: break
         case .other(let slot): _ = otherEvents.remove(slot)
         }
@@ -123,14 +130,15 @@ public struct Journal: Sendable {
     /// Returns the newest `count` events of these kinds, oldest first. O(kinds × capacity) at
     /// worst.
     ///
-    /// Only events that concern `node`, if given, and have numbers below `limit` are included.
+    /// It includes only events with numbers below `limit`. If a `node` is given, it includes only
+    /// the events that concern that node.
     package func latest(
         _ count: Int, of kinds: some Sequence<Kind>, about node: NodeID? = nil,
         before limit: Int = .max
     ) -> [NumberedEvent] {
         // The newest events of all kinds together are among the newest `count` of each kind.
         let found = kinds.flatMap { kind in
-            entries(of: kind)
+            newestFirst(of: kind)
                 .filter { entry in
                     guard entry.number < limit else { return false }
                     guard let node else { return true }
@@ -141,14 +149,15 @@ public struct Journal: Sendable {
         return found.sorted { $0.number < $1.number }.suffix(count)
     }
 
-    /// Returns the messages that the network lost after `start`, oldest first. Only the newest
-    /// `count` losses are searched.
+    /// Returns the messages that the network lost after `start`, oldest first. Messages that were
+    /// dropped at a blocked link or a crashed node do not count. Only the newest `count` events of
+    /// the kind `losses` are searched.
     package func lostMessages(after start: Instant, among count: Int) -> [Message] {
         let losses = notes[Kind.losses.rawValue]
         let agesOldestFirst = (0..<min(count, losses.count)).reversed()
         return agesOldestFirst.compactMap { age in
             let note = losses[age: age]
-            guard note.instant > start, case .dropped(let message, .lost) = entry(note).event
+            guard note.instant > start, case .dropped(let message, .lost) = expand(note).event
             else { return nil }
             return message
         }
@@ -157,18 +166,18 @@ public struct Journal: Sendable {
     /// Returns the events of these kinds from number `start` on that are still kept, oldest first.
     /// O(n log n) for n events found.
     func events(from start: Int, of kinds: some Sequence<Kind>) -> [NumberedEvent] {
-        kinds.flatMap { entries(of: $0).prefix { $0.number >= start } }
+        kinds.flatMap { newestFirst(of: $0).prefix { $0.number >= start } }
             .sorted { $0.number < $1.number }
     }
 
     /// Returns the events of one kind, newest first, created lazily.
-    private func entries(of kind: Kind) -> LazyMapSequence<Range<Int>, NumberedEvent> {
+    private func newestFirst(of kind: Kind) -> LazyMapSequence<Range<Int>, NumberedEvent> {
         let notes = notes[kind.rawValue]
-        return (0..<notes.count).lazy.map { entry(notes[age: $0]) }
+        return (0..<notes.count).lazy.map { expand(notes[age: $0]) }
     }
 
     /// Returns the full event for which `note` stands.
-    private func entry(_ note: Note) -> NumberedEvent {
+    private func expand(_ note: Note) -> NumberedEvent {
         let event: RunEvent =
             switch note.event {
             case .sent(let message): .sent(Message(message, contents.content(message.content)))
@@ -182,16 +191,17 @@ public struct Journal: Sendable {
 }
 
 extension QueuedMessage {
-    /// Creates the compact form of `message`. Its content is a placeholder; see `with(_:)`.
-    fileprivate init(_ message: Message) {
+    /// Creates a compact message with the header of `message`: its number, time, sender and
+    /// receiver. The content is a placeholder, which `replacingContent(with:)` must overwrite.
+    fileprivate init(headerOf message: Message) {
         self.init(
             number: message.number, sentAt: message.sentAt, source: message.source,
             destination: message.destination, content: .one(ValueID(0)))
     }
 
-    /// Returns the same message with a content that is stored elsewhere.
+    /// Returns a message with the same header and another content.
     @inline(__always)
-    fileprivate func with(_ content: Content) -> QueuedMessage {
+    fileprivate func replacingContent(with content: Content) -> QueuedMessage {
         var message = self
         message.content = content
         return message

@@ -1,13 +1,14 @@
 /// The JSON body of a message that a real node (a program under test) has sent, such as
 /// `{"type":"broadcast","message":7}`. It is kept so that a user can inspect the message.
 package struct MessageBody: Hashable, Sendable {
-    /// The number of bytes that are kept of a body. The run's log has all of them.
+    /// The maximum number of bytes that are kept. The whole body is in the run's log.
     package static let maxLength = 2_048
 
     private let bytes: [UInt8]
     /// True if the body was longer than `maxLength`.
     package let isTruncated: Bool
-    /// A short description; nil if the type and the values describe the message.
+    /// A summary for display, such as `write "n" 3`; nil if the message's type and the values that
+    /// it carries are enough to describe it.
     package var words: String?
 
     /// Creates a body from the compact JSON text of an object.
@@ -23,13 +24,13 @@ package struct MessageBody: Hashable, Sendable {
     /// The JSON text, which is incomplete if the body `isTruncated`.
     package var text: String { String(decoding: bytes, as: UTF8.self) }
 
-    /// The body's member `type`, with any escapes as they are written; nil if it is missing or not
-    /// a string.
+    /// The value of the body's field `type`, such as `broadcast`; nil if it is missing or not a
+    /// string. Escape sequences are not decoded.
     ///
     /// The bytes are scanned and not parsed, so this also works for a truncated body.
     package var type: String? {
-        // The text is compact, so there is no space around the colon.
-        let key = Array(#""type":""#.utf8)
+        // The bytes before the value: "type":" with no spaces, since the text is compact.
+        let typePrefix = Array(#""type":""#.utf8)
         var index = 0
         // The number of open objects and arrays. The body's own members are at depth 1.
         var depth = 0
@@ -39,8 +40,8 @@ package struct MessageBody: Hashable, Sendable {
             case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
             case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
             case UInt8(ascii: "\""):
-                if depth == 1, bytes[index...].starts(with: key) {
-                    let start = index + key.count
+                if depth == 1, bytes[index...].starts(with: typePrefix) {
+                    let start = index + typePrefix.count
                     return String(decoding: bytes[start..<endOfString(from: start)], as: UTF8.self)
                 }
                 // Skip any other string, since brackets inside it do not count.

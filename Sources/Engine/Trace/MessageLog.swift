@@ -11,15 +11,17 @@
 /// Records are kept in copy-on-write pages, so a checkpoint (a copy of the run) shares most of
 /// them. Older messages are reached by rewinding the run.
 package struct MessageLog: Sendable {
-    /// The number of messages between nodes that are kept, unless their contents are large.
+    /// The approximate number of messages between nodes that are kept. Fewer are kept if their
+    /// contents are large.
     package static let capacity = 16_384
 
     /// The messages between nodes, by message number.
     private var messages = MessageRecordPages(capacity: capacity)
-    /// The requests of clients and the replies to them, in order.
+    /// The requests of clients and the replies to them, in order. A quarter as many are kept.
     private var clientMessages = MessageRecordPages(capacity: capacity / 4)
-    /// The number of the message that was delivered last; -1 before the first delivery. The event
-    /// of learning a value does not name its message, but follows that message's delivery.
+    /// The number of the message that was delivered last; -1 before the first delivery. A
+    /// `learned` event does not say which message brought the value. But it follows the delivery of
+    /// that message, so the value is credited to this message.
     private var lastDelivered = -1
 
     package init() {}
@@ -50,8 +52,10 @@ package struct MessageLog: Sendable {
         case .failed(let operation, let failure):
             addClientMessage(.reply(operation, failure), of: operation, event: number, at: instant)
         case .timedOut(let operation):
+            // The reply that never came gets a record too.
             addClientMessage(.reply(operation, nil), of: operation, event: number, at: instant)
-            clientMessages.update(clientMessages.end - 1) { $0.fate = .timedOut }
+            let missingReply = clientMessages.end - 1
+            clientMessages.update(missingReply) { $0.fate = .timedOut }
 
         default: break
         }
@@ -59,8 +63,10 @@ package struct MessageLog: Sendable {
 
     /// Adds the record of a message, which was sent by the event with the number `event`.
     mutating func recordSending(of message: Message, event: Int) {
-        // Only an edited log of real nodes has gaps in its numbers.
-        if message.number != messages.end { messages.restart(at: message.number) }
+        // A record is found by its position, so message numbers must be consecutive. A trace that
+        // was read from an edited file may skip numbers. The log then forgets the earlier messages.
+        let isConsecutive = message.number == messages.end
+        if !isConsecutive { messages.restart(at: message.number) }
 
         messages.append(
             MessageRecord(
@@ -85,7 +91,7 @@ package struct MessageLog: Sendable {
             guard record.destination == node else { return }
             record.wasUseful = true
 
-            // A single value is already in the content, and need not be listed again.
+            // If the message carries just one value, `wasUseful` already says that it was new.
             if case .one = record.content.payload { return }
             record.newAmongSeveral.append(value)
         }
@@ -112,7 +118,8 @@ package struct MessageLog: Sendable {
     private mutating func addClientMessage(
         _ kind: MessageRecord.Kind, of operation: ClientOperation, event: Int, at instant: Instant
     ) {
-        // Only a broadcast has a value to show.
+        // Every record needs a content. A broadcast shows its value; any other operation gets an
+        // empty list of values.
         var content = Message.Content(kind: .request, payload: .batch([]))
         if case .broadcast(let value) = operation.action { content = .disseminating(value) }
 
@@ -125,7 +132,8 @@ package struct MessageLog: Sendable {
 
     // MARK: Facts that no event contains
 
-    /// Records that a message has reached a paused node, where it waits.
+    /// Records that a message has reached a paused node, where it waits. If several copies of the
+    /// message wait, the time of the first is kept.
     mutating func noteWaiting(of number: Int, since instant: Instant) {
         messages.update(number) { record in
             if record.fate == .inFlight { record.waitingSince = record.waitingSince ?? instant }
@@ -137,14 +145,17 @@ package struct MessageLog: Sendable {
         messages.update(number) { $0.transmission = transmission }
     }
 
-    /// Records the effect of a user's command. In the events, it looks like that of a fault.
+    /// Records that a user's command has dropped or delayed a message. The events alone do not show
+    /// whether the user or the network did that.
     mutating func note(_ effect: MessageCommand.Effect, of number: Int) {
         messages.update(number) { record in
             switch effect {
             case .drop: record.isDroppedByCommand = true
             case .delay(let span):
                 record.delay = record.delay + span
+                // If the message was waiting at a paused node, it is now travelling again.
                 record.waitingSince = nil
+            // The `duplicated` event counts the copy.
             case .duplicate: break
             }
         }
@@ -157,7 +168,7 @@ package struct MessageLog: Sendable {
         (messages.start..<messages.end).contains(number) ? messages[number] : nil
     }
 
-    /// Returns the first `count` matching messages that were sent by the event `start` or later.
+    /// Returns the first `count` matching messages whose event numbers are `start` or higher.
     package func records(
         _ count: Int, from start: Int = 0, where isMatch: (MessageRecord) -> Bool = { _ in true }
     ) -> [MessageRecord] {
@@ -174,8 +185,8 @@ package struct MessageLog: Sendable {
         return Array(found.sorted { $0.event < $1.event }.prefix(count))
     }
 
-    /// Returns the last `count` matching messages that were sent before the event `end`, and not
-    /// before `instant`, oldest first.
+    /// Returns the last `count` matching messages whose event numbers are below `end`, oldest
+    /// first. Messages that were sent before `instant` are left out.
     package func records(
         _ count: Int, before end: Int, since instant: Instant = .zero,
         where isMatch: (MessageRecord) -> Bool
@@ -194,8 +205,8 @@ package struct MessageLog: Sendable {
         return Array(found.sorted { $0.event < $1.event }.suffix(count))
     }
 
-    /// Calls `body` with the last `count` messages between nodes that were not sent before
-    /// `instant`, newest first.
+    /// Calls `body` with the last `count` messages between nodes that were sent at `instant` or
+    /// later, newest first.
     func forEachNewest(_ count: Int, since instant: Instant, _ body: (MessageRecord) -> Void) {
         let first = max(messages.end - count, messages.firstIndex { $0.sentAt >= instant })
         for number in (first..<messages.end).reversed() { body(messages[number]) }
@@ -211,7 +222,8 @@ package struct MessageLog: Sendable {
         return min(firstEvent(in: messages), firstEvent(in: clientMessages))
     }
 
-    /// The number of the event from which on all messages are kept; 0 if none has been discarded.
+    /// The event number at which the log becomes complete: the messages of this event and of all
+    /// later events are still kept. It is 0 if no message has been discarded.
     var firstCompleteEvent: Int {
         func firstCompleteEvent(in pages: MessageRecordPages) -> Int {
             let isTruncated = pages.start > 0
@@ -221,7 +233,8 @@ package struct MessageLog: Sendable {
         return max(firstCompleteEvent(in: messages), firstCompleteEvent(in: clientMessages))
     }
 
-    /// Returns the approximate size of the records that `previous`, an earlier state, lacks.
+    /// Returns the approximate size of the pages with the records that were added since `previous`,
+    /// an earlier copy of this log.
     func bytes(notSharedWith previous: MessageLog) -> Int {
         messages.bytes(from: previous.messages.end)
             + clientMessages.bytes(from: previous.clientMessages.end)

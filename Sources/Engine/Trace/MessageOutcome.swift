@@ -6,7 +6,7 @@ package enum MessageOutcome: String, CaseIterable, Sendable {
     case useful
     /// The receiver already had all values of the message.
     case redundant
-    /// A batch without values.
+    /// A batch without values, which some protocols send when their timer finds nothing new.
     case empty
     /// Any other message without values, such as an acknowledgement or a digest.
     case control
@@ -16,7 +16,8 @@ package enum MessageOutcome: String, CaseIterable, Sendable {
 
 /// The number of messages with each outcome.
 package struct OutcomeCounts: Hashable, Sendable {
-    // An array would put the simulator's busiest counters on the heap.
+    // The counters are separate properties, because they change with every message, and an array
+    // would put them on the heap.
     private var useful = 0
     private var redundant = 0
     private var empty = 0
@@ -54,14 +55,14 @@ package struct OutcomeCounts: Hashable, Sendable {
         }
     }
 
-    /// Gives `count` messages another outcome.
+    /// Moves `count` messages from one outcome to another, for example when they are delivered.
     @inline(__always)
     mutating func move(_ count: Int = 1, from old: MessageOutcome, to new: MessageOutcome) {
         add(-count, to: old)
         add(count, to: new)
     }
 
-    /// Removes the messages that `part` counts.
+    /// Subtracts the counts of `part`, outcome by outcome.
     mutating func subtract(_ part: OutcomeCounts) {
         for outcome in MessageOutcome.allCases { add(-part[outcome], to: outcome) }
     }

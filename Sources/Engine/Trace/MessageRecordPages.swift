@@ -9,10 +9,10 @@
 ///                 start                          end
 struct MessageRecordPages: Sendable {
     private static let pageLength = 128
-    /// The size of the records with their contents above which old pages are discarded.
+    /// Old pages are discarded when the records and their contents take more bytes than this.
     private static let maxBytes = 6_000_000
 
-    /// The number of records above which old pages are discarded.
+    /// Old pages are also discarded when there are more records than this.
     private let capacity: Int
     private var pages: [[MessageRecord]] = []
     /// Entry i is the approximate size of `pages[i]`.
@@ -28,15 +28,17 @@ struct MessageRecordPages: Sendable {
 
     /// Returns the record with this number, which must be in `start..<end`.
     subscript(number: Int) -> MessageRecord {
-        pages[(number - start) / Self.pageLength][(number - start) % Self.pageLength]
+        let offset = number - start
+        return pages[offset / Self.pageLength][offset % Self.pageLength]
     }
 
     /// Discards all records, and continues the numbering at `number`.
     mutating func restart(at number: Int) {
         self = MessageRecordPages(capacity: capacity)
 
-        // The upper limit leaves room for `end` to grow without an overflow.
-        start = max(0, min(number, .max / 2))
+        // The number may come from a file. If it were near `Int.max`, `end` would soon overflow.
+        let highestStart = Int.max / 2
+        start = max(0, min(number, highestStart))
         end = start
     }
 
@@ -70,7 +72,8 @@ struct MessageRecordPages: Sendable {
     @inline(__always)
     mutating func update(_ number: Int, _ change: (inout MessageRecord) -> Void) {
         guard number >= start, number < end else { return }
-        change(&pages[(number - start) / Self.pageLength][(number - start) % Self.pageLength])
+        let offset = number - start
+        change(&pages[offset / Self.pageLength][offset % Self.pageLength])
     }
 
     /// Returns the number of the first record for which `isReached` is true, by binary search;

@@ -2,11 +2,13 @@
 /// The dashboard's map draws them as trails.
 ///
 /// A *repair* is a message that carries values outside their usual dissemination, as anti-entropy
-/// does. Repairs are rare, and need their own log: the values that one repair brings may be flooded
-/// onwards, and those messages can push the repair out of the `MessageLog` at once.
+/// does. The `MessageLog` of all messages is not enough to draw repairs. The receiver of a repair
+/// may flood the new values onwards, and the many messages of that flood can push the repair out of
+/// that log at once.
 struct RepairLog: Sendable {
     /// One repair message.
     struct Entry: Sendable {
+        /// The number of the message in the run.
         let number: Int
         let source: NodeID
         let destination: NodeID
@@ -34,8 +36,8 @@ struct RepairLog: Sendable {
     private(set) var useful: [Entry] = []
     /// The repairs that a cut has stopped, oldest first.
     private(set) var stopped: [Entry] = []
-    /// The message that was delivered last; nil unless it is a repair. The values that its receiver
-    /// learns are reported after the delivery, so only then does it turn out to be useful.
+    /// The message that was delivered last; nil unless it is a repair. At its delivery, it is not
+    /// yet known whether it is useful. It waits here until `recordLearning` reports a new value.
     private var lastDelivered: Entry?
 
     /// Records the delivery of any message.
@@ -50,7 +52,7 @@ struct RepairLog: Sendable {
         stopped.append(Entry(message, endedAt: instant))
     }
 
-    /// Records that the message that was delivered last has brought `node` a value.
+    /// Credits a new value to the message that was delivered last, if that is a repair for `node`.
     mutating func recordLearning(of value: ValueID, by node: NodeID) {
         guard let repair = lastDelivered, repair.destination == node else { return }
 

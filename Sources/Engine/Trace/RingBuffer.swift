@@ -18,8 +18,9 @@ struct RingBuffer<Element: Sendable>: Sendable {
 
     /// Returns the element that came `age` elements before the newest one.
     subscript(age age: Int) -> Element {
-        // The newest element lies just before the oldest. A negative index wraps around.
-        let index = oldest - 1 - age
+        // The newest element lies just before the oldest. A negative index counts from the end.
+        let newest = oldest - 1
+        let index = newest - age
         return elements[index < 0 ? index + elements.count : index]
     }
 
@@ -33,7 +34,8 @@ struct RingBuffer<Element: Sendable>: Sendable {
 
         let replaced = elements[oldest]
         elements[oldest] = element
-        oldest = oldest + 1 == capacity ? 0 : oldest + 1
+        let nextIndex = oldest + 1
+        oldest = nextIndex == capacity ? 0 : nextIndex
         return replaced
     }
 }

@@ -1,8 +1,8 @@
-/// The description of an event in a trace: its name, and its *members*, which are the named fields
-/// of its line.
+/// The description of an event in a trace. A trace file has one line of JSON for each event, with
+/// the event's name and its *members*, which are named fields such as `from` and `to`.
 ///
-/// They are defined only here, for both the JSON of a trace file and the `TraceDigest`. Each of the
-/// two supplies a `TraceEventWriter`.
+/// `writeMembers` passes the members to a `TraceEventWriter`. One writer produces the JSON. Another
+/// is the `TraceDigest`, the hash of a run, which uses the members of rare events.
 extension RunEvent {
     /// The name of the event in a trace.
     package var name: String {
@@ -39,9 +39,9 @@ extension RunEvent {
 
     /// Writes everything about the event except its name and its time.
     ///
-    /// A change of settings is written as a public `ScenarioChange`, which cannot express every
-    /// topology. The digest and the trace file need the exact topology, so they write the
-    /// `LiveChange` themselves.
+    /// A `changed` event is written as a `ScenarioChange`, the type of the public API, which only
+    /// approximates some changes, such as a custom topology. The digest and the trace file
+    /// therefore write the event's `LiveChange` themselves, and do not call this method for it.
     package func writeMembers(to writer: inout some TraceEventWriter) {
         switch self {
         case .sent(let message):
@@ -131,10 +131,11 @@ extension Message.Content {
         case .digest: break
         }
 
-        // The remaining members are those that follow the values on the wire.
+        // A real node's JSON for this message has further fields after the values, such as a
+        // digest or a protocol's control data. `members` lists them.
         for (key, member) in members {
             switch member {
-            // A flag only repeats what `kind` says.
+            // A flag, such as `repair` or `pull`, adds nothing to the kind and the other members.
             case .flag: break
             case .text(let text): writer.write(key, text)
             case .values(let values): writer.write(key, values)

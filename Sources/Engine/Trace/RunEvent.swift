@@ -16,9 +16,10 @@ package enum RunEvent: Hashable, Sendable {
     case dropped(Message, DropReason)
     /// A second copy of the message is in flight.
     case duplicated(Message)
-    /// A node received a new value from another node or, if `from` is nil, from a client.
+    /// A node received a new value from another node. `from` is nil if the value came in another
+    /// way, for example from a client, or from the node's own disk after a restart.
     case learned(NodeID, ValueID, from: NodeID?)
-    /// A node changed its view of another node's status.
+    /// The first node now believes that the node `of` has this status, such as suspect or dead.
     case believed(NodeID, MemberStatus, of: NodeID)
     /// A client sent a request to its node.
     case invoked(ClientOperation)
@@ -32,7 +33,7 @@ package enum RunEvent: Hashable, Sendable {
     case changed(LiveChange)
     /// These links are now blocked; empty if the network has healed.
     case cut(BlockedLinks)
-    /// These link faults, other than cuts, are now active.
+    /// These faults now lose, duplicate or delay messages on links.
     case impaired([Fault])
     /// Nodes crashed, restarted, paused or resumed, all at once.
     case nodes(NodeSet, NodeChange)
@@ -55,7 +56,7 @@ package struct TimedEvent: Hashable, Sendable {
 public enum NodeChange: String, Hashable, Sendable {
     /// The node crashed and lost all its values.
     case killed
-    /// The node runs again, without any values.
+    /// The node runs again, without any values in its memory.
     case restarted
     /// The node stopped running, but keeps its values.
     case paused
@@ -99,7 +100,7 @@ public struct ClientOperation: Hashable, Sendable {
         case broadcast(ValueID)
         /// A request for all the values that the node holds.
         case read
-        /// Any other request of the workload, with its argument.
+        /// Any other request, with its argument, such as the amount to add to a counter.
         case call(Int32)
     }
 
@@ -117,6 +118,6 @@ public struct ClientOperation: Hashable, Sendable {
         self.action = action
     }
 
-    /// The ID of the request at its node.
+    /// The ID by which the node refers to this operation in its reply.
     public var request: RequestID { RequestID(number) }
 }

@@ -1,19 +1,21 @@
-/// A running hash of a trace, the sequence of a run's events. Equal traces have equal digests, on
+/// A running hash of a trace, the sequence of a run's events. The same run has the same digest on
 /// every platform, so a stored digest shows whether a run has been repeated exactly.
 ///
-/// To *fold* something is to mix it into the hash, in a way that depends on the order. Every event
-/// except `believed`, which is skipped, takes one of three paths:
+/// To *fold* something is to mix it into the hash, in a way that depends on the order. There are
+/// three ways to hash an event:
 ///
-/// - A frequent event, such as sending or learning, is packed into two words, which are folded with
-///   one multiplication.
-/// - A delivery is hashed in the same way, but is added to a sum, so that many can be added at
-///   once. Swapping two simultaneous deliveries therefore shows only through their consequences.
+/// - A frequent event, such as sending or learning, has its numbers packed into two 64-bit words,
+///   which `mix` folds with one multiplication.
+/// - A delivery also goes through `mix`, but the result is added to a sum, which does not depend on
+///   the order. If two simultaneous deliveries are swapped, the digest changes only if other events
+///   change as a result.
 /// - A rare event is folded field by field, with the digest as its `TraceEventWriter`.
 ///
 /// The hash is not cryptographic: it detects only accidental differences. Digests are stored in
 /// files, so a change to any constant or order here needs a new `EngineVersion`.
 struct TraceDigest: Hashable, Sendable {
-    /// The hash of everything that has been folded, which excludes the deliveries.
+    /// The hash of everything that has been folded, which excludes the deliveries. It starts as an
+    /// arbitrary constant, the fraction of the square root of 2.
     private var state: UInt64 = 0x6A09_E667_F3BC_C908
     /// The wrapping sum of the hashes of all deliveries.
     private var deliverySum: UInt64 = 0
@@ -21,7 +23,8 @@ struct TraceDigest: Hashable, Sendable {
     /// The digest of the events so far.
     var value: UInt64 { state ^ deliverySum }
 
-    /// Mixes one word into `state`.
+    /// Mixes one word into `state`. The multiplication by a large odd constant carries each bit
+    /// upwards, and the shift brings the high bits down again.
     mutating func fold(_ word: UInt64) {
         state = (state ^ word) &* 0x9E37_79B9_7F4A_7C15
         state ^= state >> 29
@@ -41,7 +44,7 @@ struct TraceDigest: Hashable, Sendable {
                 message.number, from: message.source, to: message.destination, at: instant)
         case .learned(let node, let value, let source):
             foldLearning(of: value, by: node, from: source, at: instant)
-        // A node's view of other nodes follows from the messages and their times.
+        // A node's view of other nodes is skipped: it follows from the messages and their times.
         case .believed: break
         case .invoked(let operation): fold(.invocation, operation, instant)
         case .completed(let operation): fold(.completion, operation, instant)
@@ -49,7 +52,7 @@ struct TraceDigest: Hashable, Sendable {
             fold(UInt64(truncatingIfNeeded: instant.microseconds))
             fold(event.name)
 
-            // `writeMembers` would write a change in its public form, which lacks some topologies.
+            // `writeMembers` would only approximate some changes, such as a custom topology.
             if case .changed(let change) = event { return fold(change) }
             event.writeMembers(to: &self)
         }
@@ -57,7 +60,8 @@ struct TraceDigest: Hashable, Sendable {
 
     // MARK: Frequent events
 
-    /// The kinds of frequent events. The raw values are arbitrary odd constants.
+    /// The kinds of frequent events. The raw values are arbitrary constants, which give different
+    /// hashes to events of different kinds with the same numbers.
     private enum Kind: UInt64 {
         case relay = 0x9E37_79B9_7F4A_7C15
         case sending = 0xBF58_476D_1CE4_E5B9
@@ -67,13 +71,16 @@ struct TraceDigest: Hashable, Sendable {
         case completion = 0xC4CE_B9FE_1A85_EC53
     }
 
-    /// Adds the messages with which `node` relays a new value. `number` identifies the first
-    /// message. The rest are numbered consecutively, and the topology determines their receivers.
+    /// Adds a relay: all the messages with which `node` forwards a new value to its neighbours.
+    ///
+    /// The simulation calls this once, in place of `foldSending` for each of the messages. The
+    /// number of the first message is enough to identify them: the others are numbered
+    /// consecutively, and the topology determines their receivers.
     @inline(__always)
     mutating func foldRelay(
-        of value: ValueID, by node: NodeID, _ number: Int, at instant: Instant
+        of value: ValueID, by node: NodeID, _ firstMessageNumber: Int, at instant: Instant
     ) {
-        fold(.relay, instant, number, Self.pack(node.rawValue, value.rawValue))
+        fold(.relay, instant, firstMessageNumber, Self.pack(node.rawValue, value.rawValue))
     }
 
     /// Adds the sending of the message with this number.
@@ -86,12 +93,14 @@ struct TraceDigest: Hashable, Sendable {
         if let controlMessage = content.controlMessage { fold(controlMessage) }
     }
 
-    /// Adds that `node` has learned a value; `source` is nil for a client's value.
+    /// Adds that `node` has learned a value; `source` is nil if no other node sent it.
     @inline(__always)
     mutating func foldLearning(
         of value: ValueID, by node: NodeID, from source: NodeID?, at instant: Instant
     ) {
-        fold(.learning, instant, value.index, Self.pack(node.rawValue, source?.rawValue ?? -1))
+        let noSource: Int32 = -1
+        let nodes = Self.pack(node.rawValue, source?.rawValue ?? noSource)
+        fold(.learning, instant, value.index, nodes)
     }
 
     /// Adds the arrival of the message with this number.
@@ -100,15 +109,17 @@ struct TraceDigest: Hashable, Sendable {
         _ number: Int, from source: NodeID, to destination: NodeID, at instant: Instant
     ) {
         let ends = Self.pack(source.rawValue, destination.rawValue)
+        // Mixing into 0, and not into `state`, keeps this hash independent of the earlier events.
         deliverySum &+= Self.mix(0, .delivery, instant, number, ends)
     }
 
     /// Adds the start or the completion of a client's operation.
     private mutating func fold(_ kind: Kind, _ operation: ClientOperation, _ instant: Instant) {
+        let noValue: Int32 = -1
         let value: Int32 =
             switch operation.action {
             case .broadcast(let value): value.rawValue
-            case .read: -1
+            case .read: noValue
             case .call(let argument): argument
             }
         fold(kind, instant, operation.number, Self.pack(operation.node.rawValue, value))
@@ -121,15 +132,15 @@ struct TraceDigest: Hashable, Sendable {
         state = Self.mix(state, kind, instant, number, pair)
     }
 
-    /// Mixes an event into `word` with one full-width multiplication, whose halves are then
-    /// combined (Wang, "wyhash", 2019).
+    /// Mixes an event into `word` as wyhash does (Wang, 2019): it multiplies two 64-bit words,
+    /// each scrambled with a constant, and combines the two halves of the 128-bit product.
     @inline(__always)
     private static func mix(
         _ word: UInt64, _ kind: Kind, _ instant: Instant, _ number: Int, _ pair: UInt64
     ) -> UInt64 {
         let time = UInt64(truncatingIfNeeded: instant.microseconds)
-        let event = time ^ (UInt64(truncatingIfNeeded: number) << 32)
-        let product = (word ^ event ^ 0x6A09_E667_F3BC_C908)
+        let timeAndNumber = time ^ (UInt64(truncatingIfNeeded: number) << 32)
+        let product = (word ^ timeAndNumber ^ 0x6A09_E667_F3BC_C908)
             .multipliedFullWidth(by: pair ^ kind.rawValue)
         return product.high ^ product.low
     }
@@ -146,26 +157,29 @@ struct TraceDigest: Hashable, Sendable {
         if !controlMessage.data.isEmpty { fold(controlMessage.dataText) }
     }
 
-    /// Returns one word that stands for the values of a message. A set contributes only its size.
-    /// The lowest bit tells a single value from a set of all values.
+    /// Returns one word that stands for the values of a message. A list contributes each of its
+    /// values, but a set contributes only its size.
     private static func word(for payload: Message.Payload) -> UInt64 {
-        var digest = TraceDigest()
+        var hash = TraceDigest()
+        // No value has this number, so it can mark where a list ends and the size of a set follows.
+        let separator = -1
         switch payload {
+        // In these two cases, the lowest bit keeps value 3 apart from a set of 3 values.
         case .one(let value):
             return UInt64(value.index) << 1
         case .all(let values):
             return (UInt64(values.count) << 1) | 1
         case .batch(let values):
-            for value in values { digest.fold(value.index) }
+            for value in values { hash.fold(value.index) }
         case .digest(let held):
-            digest.fold(-1)
-            digest.fold(held.count)
+            hash.fold(separator)
+            hash.fold(held.count)
         case .difference(let values, let wanted):
-            for value in values { digest.fold(value.index) }
-            digest.fold(-1)
-            digest.fold(wanted.count)
+            for value in values { hash.fold(value.index) }
+            hash.fold(separator)
+            hash.fold(wanted.count)
         }
-        return digest.value
+        return hash.value
     }
 }
 
@@ -218,21 +232,26 @@ extension TraceDigest: TraceEventWriter {
         }
     }
 
-    /// Adds a text, seven bytes at a time. Each word begins with a marker bit, which the bytes push
-    /// upwards; the word is full when the marker reaches its top byte.
+    /// Adds a text, seven bytes at a time. Each word begins as a marker, the number 1, and each new
+    /// byte is shifted in from the right. The word is full when the marker reaches its top byte:
+    ///
+    ///     "ab"        00 00 00 00 00 01 61 62
+    ///     "abcdefg"   01 61 62 63 64 65 66 67
     private mutating func fold(_ text: String) {
-        var word: UInt64 = 1
+        let marker: UInt64 = 1
+        var word = marker
         for byte in text.utf8 {
             let isFull = word >> 56 != 0
             if isFull {
                 fold(word)
-                word = 1
+                word = marker
             }
             word = (word << 8) | UInt64(byte)
         }
         fold(word)
     }
 
+    /// Adds the name and the main settings of the protocol to which a run changes.
     private mutating func fold(_ broadcastProtocol: BroadcastProtocol) {
         fold(broadcastProtocol.rule.name)
         if broadcastProtocol.rule.receivers == .random, let fanout = broadcastProtocol.rule.fanout {

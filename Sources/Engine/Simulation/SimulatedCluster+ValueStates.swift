@@ -1,0 +1,32 @@
+/// The way from a simulated cluster to a `ValueSurvey`, which decides why each value has not yet
+/// reached all nodes. The *holders* of a value are the nodes that have it, and the *ledger*
+/// (`SpreadLedger`) records how far each value has spread.
+extension SimulatedCluster {
+    /// Returns the states of all values.
+    ///
+    /// `inFlight` lists the messages in flight, or a sample of them; nil to collect them here.
+    /// If the run hands its trace to a consumer, and does not measure it, the caller must pass the
+    /// `measurements` that it has made from that trace.
+    func valueStates(
+        inFlight: (messages: [Transfer], omittedCount: Int)?, _ measurements: Measurements? = nil
+    ) -> ValueStates {
+        let measurements = measurements ?? simulation.measurements
+        let ledger = measurements.ledger
+
+        // Unless the dashboard observes the run, the ledger may only count the holders of a value.
+        // The simulation's `holdings` then tell which nodes they are.
+        let holdings = simulation.isObserved ? nil : simulation.holdings
+        var incomplete = ledger.incompleteSpreads(holdings)
+
+        // A dormant node has restarted, but its code has not started yet. If it has stored values
+        // on disk, it counts as their holder already, which may make those values complete.
+        if simulation.hasDormantNodes {
+            incomplete = incomplete.map(simulation.includingStoredCopy)
+                .filter { $0.holderCount < ledger.liveCount }
+        }
+
+        return ValueSurvey.states(
+            of: incomplete, among: ledger.acceptedCount, in: self, faults: measurements.faults,
+            inFlight: inFlight)
+    }
+}
