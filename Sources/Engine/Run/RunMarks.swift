@@ -1,14 +1,17 @@
-/// The faults and the changes of settings in a recorded run, which `RunHistory` keeps as *marks*.
+/// The events of a run that are faults or changes of settings, called *marks*. `RunHistory`
+/// collects them as the run advances.
 ///
 /// A run's own `Journal` has only the latest events up to the moment shown. The marks also include
 /// the events after that moment, so they stay the same when the user rewinds.
 struct RunMarks: Sendable {
+    /// The number of marks that are kept, which bounds the memory of a long run.
     private static let maxCount = 10_000
     private static let markedKinds: [Journal.Kind] = [.faults, .changes]
 
     /// The marked events, oldest first; only the newest `maxCount`.
     private(set) var events: [NumberedEvent] = []
-    /// The number of events already searched for marks.
+    /// The number of events already searched for marks. Events are numbered from 0, so this is also
+    /// the number of the next event to search.
     private var searchedCount = 0
 
     /// Adds the marks among the events of `run` that have not been searched yet.

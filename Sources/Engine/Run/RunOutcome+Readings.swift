@@ -1,15 +1,18 @@
-/// Measures the quantities that a sweep's goals and axes ask for, beyond the metrics that every
-/// outcome stores.
+/// Adds values to an outcome beyond the metrics that every outcome stores. A sweep needs them for
+/// the user's goals, such as `detect <= 5s`, and for the axes of its chart.
 ///
 /// A `Quantity` is a metric at some time, and a *reading* is its value in one run. Some readings
 /// are in the run's report. The others, such as `reached at 1.5`, take a second simulation of the
 /// same run.
 extension RunOutcome {
-    /// Creates the outcome of the run in `report`, with the values of `quantities`; nil if
-    /// `isWanted` has returned false. The run is repeated if the report lacks some of them.
+    /// Creates the outcome of the run in `report`, with the values of `quantities`. If the report
+    /// lacks some of them, the run is simulated again. That simulation is cancelled as soon as
+    /// `isWanted` returns false, and the result is then nil.
     package init?(_ report: RunReport, measuring quantities: [Quantity], while isWanted: () -> Bool)
     {
         self.init(report)
+
+        // Unlike a subscript, `updateValue` also stores nil, which means "nothing to measure".
         for quantity in unmeasured(among: quantities) where quantity.isInReport {
             readings.updateValue(quantity.metric.value(in: report), forKey: quantity.key)
         }
@@ -28,7 +31,6 @@ extension RunOutcome {
             return false
         }
 
-        // Unlike a subscript, `updateValue` also stores nil, which means "nothing to measure".
         for quantity in lacking { readings.updateValue(values[quantity], forKey: quantity.key) }
         return true
     }
@@ -38,11 +40,14 @@ extension RunOutcome {
         readings.keys.contains(operand.key) || value(of: operand) != nil
     }
 
-    /// Returns what has yet to be measured for `quantities`: their operands, and the variants of
-    /// the operands that a goal reads in an invalid run.
+    /// Returns what has yet to be measured for `quantities`.
+    ///
+    /// A formula such as `max / median` needs each of its operands. In an invalid run, a goal
+    /// replaces a latency by a variant that counts missing deliveries (see `judged`), so that
+    /// variant is needed too.
     private func unmeasured(among quantities: [Quantity]) -> [Quantity] {
-        let needed = quantities.flatMap(\.operands).flatMap { operand in [operand, judged(operand)]
-        }
+        let operands = quantities.flatMap(\.operands)
+        let needed = operands.flatMap { operand in [operand, judged(operand)] }
         return needed.filter { !hasMeasured($0) }
     }
 }
@@ -55,7 +60,11 @@ extension Quantity {
 
     /// True if the report on a finished run has the value.
     fileprivate var isInReport: Bool {
+        // A sweep's report has no sample of the cluster's state, nor the messages of each value.
         if case .sample = metric.formula { return false }
-        return instant == nil && metric.subject != .valueCosts
+        if metric.subject == .valueCosts { return false }
+
+        let isAtEnd = instant == nil
+        return isAtEnd
     }
 }

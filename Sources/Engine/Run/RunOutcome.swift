@@ -1,5 +1,5 @@
-/// The results that a series, a sweep or a race keeps of each run: a small summary of its
-/// `RunReport`.
+/// A small summary of a `RunReport`. It is kept of each run where many runs are compared: in a
+/// series (one scenario under many seeds), a sweep (many scenarios) or a race.
 ///
 /// An outcome is either made from a report or read from a file of earlier runs. A file stores less
 /// than a report has, and older files store even less, so several properties say what they hold in
@@ -9,8 +9,8 @@ public struct RunOutcome: Hashable, Sendable {
     public let seed: UInt64
     /// A hash of the run's trace.
     public let digest: UInt64
-    /// True if every value reached every node and Maelstrom would accept the run. An early end
-    /// does not make a run invalid.
+    /// True if every value reached every node and Maelstrom would accept the run. Also true if the
+    /// run `endsEarly`, because such a run has no verdict and must not count as invalid.
     public let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
@@ -20,14 +20,15 @@ public struct RunOutcome: Hashable, Sendable {
     /// `values[i]` is the value of `Metric.stored[i]`; nil if there was nothing to measure, or if
     /// the run comes from a file without it.
     let values: [Double?]
-    /// The quantities that were measured for goals, beyond the stored metrics, by `Quantity.key`. A
-    /// value is nil if there was nothing to measure.
+    /// Further values that goals have asked for, such as `reached at 1.5`, by `Quantity.key`. A
+    /// missing key means "not measured", and a nil value means "there was nothing to measure".
     package var readings: [String: Double?] = [:]
     /// The values of the protocol's own metrics.
     package var protocolMetrics: ProtocolMetricValues = [:]
     /// The traffic by kind of message.
     package var kinds: [KindCounts.Entry] = []
-    /// The traffic by outcome; all zero if the run comes from a file.
+    /// The messages by their outcome, such as useful or redundant; all zero if the run comes from a
+    /// file.
     package private(set) var messageOutcomes = OutcomeCounts()
 
     /// The changes and faults of the run; nil if it comes from a file without them.
@@ -38,10 +39,11 @@ public struct RunOutcome: Hashable, Sendable {
     /// True if the stable latencies are zero merely because no client read before the end. Files do
     /// not store this.
     package private(set) var hasOnlyFinalReads = false
-    /// The commands for single messages that were never sent. Files do not store them.
+    /// The script's commands for single messages, such as dropping one, whose message was never
+    /// sent. Files do not store them.
     package private(set) var unusedCommands: [MessageCommand] = []
 
-    /// Creates an outcome. `value` returns each metric that a report has.
+    /// Creates an outcome, calling `value` for each metric of `Metric.stored`.
     @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
@@ -72,35 +74,39 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// Returns the value of `quantity`; nil if it is neither stored nor among the `readings`.
     package func value(of quantity: Quantity) -> Double? {
+        // A quantity such as `max / median` has several operands. Any other is its own operand.
         quantity.value { operand in
             if !readings.isEmpty, let reading = readings[operand.key] { return reading }
+
             // The stored metrics describe only the end of the run.
-            return operand.instant == nil ? operand.metric.value(in: self) : nil
+            let isAtEnd = operand.instant == nil
+            return isAtEnd ? operand.metric.value(in: self) : nil
         }
     }
 
     /// True if the run has messages per operation and stable latencies, which the challenges
     /// compare.
-    public var isMeasured: Bool { isMeasured(by: .stable(1)) }
+    public var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
 
     /// True if the run has messages per operation and `latency`.
     package func isMeasured(by latency: Metric) -> Bool {
         Metric.messagesPerOperation.value(in: self) != nil && latency.value(in: self) != nil
     }
 
-    /// True if both have the same values of the metrics that all versions store.
+    /// True if both agree in `Metric.columns`, the metrics that even the oldest files store.
     package func hasSameMetrics(as other: RunOutcome) -> Bool {
         Metric.columns.allSatisfy { $0.value(in: self) == $0.value(in: other) }
     }
 
-    /// True if both are outcomes of the same run, even if different versions have stored them.
+    /// True if both are outcomes of the same run, even if different versions of the program have
+    /// stored them. Unlike `==`, this ignores the results that older files lack.
     package func isSame(as other: RunOutcome) -> Bool {
         (seed, digest, isValid) == (other.seed, other.digest, other.isValid)
             && hasSameMetrics(as: other)
     }
 
-    /// True if the run is valid, measured, and below all of `limits`. That is no verdict: the run
-    /// may be shorter or easier than the challenge.
+    /// True if the run is valid, measured, and below all of `limits`. That alone does not pass the
+    /// challenge, because the run may be shorter or easier than the challenge requires.
     public func isWithin(_ limits: ChallengeLimits) -> Bool {
         isValid && !endsEarly && isMeasured && limits.excesses(in: self).isEmpty
     }

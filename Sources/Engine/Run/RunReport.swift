@@ -11,8 +11,8 @@ public struct RunReport: Sendable {
     public let scenario: Scenario
     /// A hash of the whole trace.
     public let digest: UInt64
-    /// True if the run was stopped early, so values that seem missing may still have been in
-    /// flight.
+    /// True if the run was stopped early, by its caller (`isInterrupted`) or by its script
+    /// (`endsEarly`). Values that seem missing may then still have been in flight.
     public var isPartial: Bool { isInterrupted || endsEarly }
     /// True if the caller stopped the run before the end that its scenario has.
     package let isInterrupted: Bool
@@ -31,14 +31,16 @@ public struct RunReport: Sendable {
     public let workload: SetFullResults
     /// The true spread of the values, independent of reads.
     public let propagation: Propagation
-    /// The rounds, and the reach of the values.
+    /// The number of gossip rounds, the share of the nodes that values reached, and how the run
+    /// ended.
     package private(set) var epidemic = EpidemicResults()
     /// The results that the protocol gives of itself; empty for real nodes.
     package private(set) var protocolReport = ProtocolReport()
 
     /// True if messages with values still waited for a bandwidth limit at the end.
     package private(set) var hasQueuedValues = false
-    /// A timer that might have sent the missing values; nil if there is none.
+    /// A timer that had yet to fire at the end, and might have sent the missing values; nil if
+    /// there is none.
     package private(set) var lateTimer: LateTimer?
 
     /// The time at which the run ended the remaining faults, and the number of values that reached
@@ -47,9 +49,11 @@ public struct RunReport: Sendable {
 
     /// True if the stable latencies are zero merely because no client read before the end.
     package var hasOnlyFinalReads: Bool {
+        // At the end of a complete run, each node is read once.
         let readCount = traffic.operationCount - traffic.broadcastCount
-        return !isPartial && readCount <= scenario.nodeCount && workload.stableCount > 0
-            && workload.staleCount == 0
+        let hasNoEarlierReads = !isPartial && readCount <= scenario.nodeCount
+        let areLatenciesZero = workload.stableCount > 0 && workload.staleCount == 0
+        return hasNoEarlierReads && areLatenciesZero
     }
 
     /// The number of missing values that no node spreads any more.
@@ -73,14 +77,16 @@ public struct RunReport: Sendable {
     package let deliveredShare: Double?
     /// The values that a live node lacks, by their states; empty for real nodes.
     package private(set) var missingValues: [ValueStates.Group] = []
-    /// A missing value that is worth explaining: a lost one, or else one that is no longer under
-    /// way. Nil if no value is missing.
+    /// A missing value that is worth explaining to the user; nil if there is none. A value that
+    /// Maelstrom calls lost is preferred, and then a value that dissemination has failed to
+    /// deliver.
     package private(set) var missingExample: ValueID?
     /// The value with the highest latency; nil if none has reached all nodes.
     package let slowestValue: ValueID?
     /// The number of values that a live node lacks.
     let missingCount: Int
-    /// The cost of the values that have spread; nil unless the run is watched.
+    /// The cost of the values that have spread; nil unless the run keeps a `WatchLog`, as the
+    /// dashboard's runs do.
     var valueCost: ValueCost?
     /// The results for `coverage(_:)`: until 90 % and 95 % of the live nodes had a value.
     private let coverages: (ninety: Coverage, ninetyFive: Coverage)
@@ -108,11 +114,12 @@ public struct RunReport: Sendable {
     /// True if every value reached every node and Maelstrom would accept the run.
     ///
     /// Maelstrom itself may overlook a value that only some nodes lack, because a later read at
-    /// another node shows it. With push-sum, every estimate must also be within 0.1 % of the mean.
-    /// A run until convergence is judged by its live nodes.
+    /// another node shows it. A protocol with a goal of its own must also meet it: with push-sum,
+    /// every estimate must be within 0.1 % of the mean. A *run until convergence*, which spreads
+    /// one value and ends when the gossip does, is judged by its live nodes.
     public var isValid: Bool {
-        propagation.incomplete.isEmpty && workload.validity != .invalid
-            && protocolReport.progress?.isMet != false
+        let meetsProtocolGoal = protocolReport.progress?.isMet ?? true
+        return propagation.incomplete.isEmpty && workload.validity != .invalid && meetsProtocolGoal
     }
 
     /// Messages between nodes per second of the nodes' lifetime; nil if the lifetime is zero.
@@ -120,7 +127,8 @@ public struct RunReport: Sendable {
         duration > .zero ? Double(traffic.serverSendCount) / duration.inSeconds : nil
     }
 
-    /// Creates the report on a run of `scenario` up to `now`.
+    /// Creates the report on a run of `scenario` up to `now`. If `workload` is given, it replaces
+    /// the checker's results in `measurements`.
     init(
         on measurements: Measurements, workload: SetFullResults? = nil, of scenario: Scenario,
         digest: UInt64, at now: Instant, in phase: RunPhase
@@ -158,18 +166,19 @@ public struct RunReport: Sendable {
             propagation.incomplete.isEmpty ? 0 : max(0, dueCount - deliveries.count)
 
         let spreading = scenario.broadcastProtocol
-        let clock = RoundClock(spreading)
-        coverages = ledger.coverages(on: clock)
+        let roundClock = RoundClock(spreading)
+        coverages = ledger.coverages(on: roundClock)
+
+        // A run by the rules of version 0.7.0 restarts all nodes for its verdict.
         if !scenario.workload.hasLegacyConvergence {
             epidemic.downCount = ledger.nodeCount - ledger.liveCount
         }
 
-        // Gossip in rounds and runs until convergence measure their reach among the live nodes.
-        if scenario.endsAtConvergence || spreading.roundInterval != nil {
-            epidemic.excludedCount = epidemic.downCount
-        }
+        let gossipsInRounds = spreading.roundInterval != nil
+        let countsOnlyLiveNodes = scenario.endsAtConvergence || gossipsInRounds
+        if countsOnlyLiveNodes { epidemic.excludedCount = epidemic.downCount }
         epidemic.reachedShare = ledger.reachedShare(of: ledger.nodeCount - epidemic.excludedCount)
-        epidemic.rounds = clock.flatMap(ledger.meanRounds)
+        epidemic.rounds = roundClock.flatMap(ledger.meanRounds)
     }
 
     /// Returns the time, the rounds and the messages until the values reached `level`.
@@ -182,8 +191,8 @@ public struct RunReport: Sendable {
 
     // MARK: Results of a simulation
 
-    /// Returns the report with the results that only the simulation of `cluster` knows. A run that
-    /// does not measure itself needs `measurements`.
+    /// Returns the report with the results that only the simulation of `cluster` knows. Pass
+    /// `measurements` if they were collected outside the cluster.
     func addingSimulationResults(
         of cluster: SimulatedCluster, _ states: ValueStates, _ measurements: Measurements? = nil
     ) -> RunReport {
@@ -237,15 +246,19 @@ public struct RunReport: Sendable {
 
         guard scenario.endsAtConvergence, !isPartial else { return }
         epidemic.ending = cluster.simulation.convergence.ending ?? endingAtLimit(of: cluster)
-        // All live nodes may have had the value before one of them restarted.
+
+        // All live nodes may have had the value at one time, which gave a number of rounds. If a
+        // node has restarted without the value since, the run has not converged after all.
         if scenario.judgesLiveNodes, !propagation.incomplete.isEmpty { epidemic.rounds = nil }
     }
 
-    /// Returns the ending of a run that went on until its time limit, for example because redundant
-    /// copies were still in flight.
+    /// Returns the ending of a run until convergence that went on until its time limit. The value
+    /// may still have reached all nodes or died out, for example if only redundant copies kept the
+    /// run going.
     private func endingAtLimit(of cluster: SimulatedCluster) -> RunEnding {
         let spreading = cluster.simulation.current.broadcastProtocol
-        guard scenario.judgesLiveNodes, spreading.traits.goal == nil else { return .limit }
+        let hasOwnGoal = spreading.traits.goal != nil
+        guard scenario.judgesLiveNodes, !hasOwnGoal else { return .limit }
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
 
         let hasDiedOut = !spreading.repairsLosses && missingValues.allSatisfy(\.state.hasStopped)
@@ -259,7 +272,7 @@ extension TimeSpan {
 }
 
 extension SimulatedCluster {
-    /// The report on the run so far, if it is measured.
+    /// The report on the run so far. The cluster must have been created with `isMeasured`.
     var report: RunReport {
         let states = valueStates
         var report = RunReport(

@@ -11,7 +11,9 @@ public struct SeriesReport: Sendable {
     /// Creates the report on `outcomes`; the seed of `outcomes[i]` is the scenario's seed plus i.
     public init(scenario: Scenario, requestedCount: Int, outcomes: [RunOutcome]) {
         precondition(
-            outcomes.enumerated().allSatisfy { $1.seed == scenario.seed + UInt64($0) },
+            outcomes.enumerated().allSatisfy { index, run in
+                run.seed == scenario.seed + UInt64(index)
+            },
             "the runs of a series need consecutive seeds from \(scenario.seed)")
         self.scenario = scenario
         self.requestedCount = requestedCount
@@ -27,7 +29,8 @@ public struct SeriesReport: Sendable {
     /// The seeds of the runs that are not valid, ascending.
     public var invalidSeeds: [UInt64] { outcomes.lazy.filter { !$0.isValid }.map(\.seed) }
 
-    /// The share of valid runs among those that have a verdict.
+    /// The share of valid runs, with its confidence interval. Runs that their script ended early
+    /// have no verdict, and are left out.
     public var validShare: MeanEstimate {
         let judged = outcomes.judged
         return MeanEstimate(successCount: judged.count(where: \.isValid), of: judged.count)

@@ -14,7 +14,9 @@ extension SimulatedCluster: WatchedCluster {
     }
 
     /// The largest cluster for which a snapshot counts the values that wait for a batch.
-    private static let maxCountedNodes = 400
+    private static let maxNodesWithWaitingCounts = 400
+    /// The number of newest values that a protocol's monitor may inspect in a snapshot.
+    private static let maxMonitoredValues = 1_000
 
     func snapshot(newest: Int) -> ClusterSnapshot {
         let inFlight = simulation.messagesInFlight(atMost: ClusterSnapshot.mostMessages)
@@ -31,7 +33,8 @@ extension SimulatedCluster: WatchedCluster {
         snapshot.faults = simulation.faults.map(\.fault)
         snapshot.isHealable = simulation.faults.contains(where: \.isManuallyHealable)
 
-        if current.broadcastProtocol.batching != .eager, nodes.all.count <= Self.maxCountedNodes {
+        let sendsBatches = current.broadcastProtocol.batching != .eager
+        if sendsBatches, nodes.all.count <= Self.maxNodesWithWaitingCounts {
             snapshot.waitingCounts = nodes.all.map(\.waitingCount)
         }
         addProtocolState(to: &snapshot)
@@ -39,7 +42,8 @@ extension SimulatedCluster: WatchedCluster {
         return snapshot
     }
 
-    /// Gives each message of `snapshot` its wait in the queue of its sender's uplink.
+    /// Gives each message of `snapshot` the time that it waits in its sender's *uplink*, the queue
+    /// in which messages wait for a bandwidth limit.
     private func addQueuingDelays(to snapshot: inout ClusterSnapshot) {
         let uplinks = simulation.watchLog.uplinks
         guard !uplinks.isEmpty else { return }
@@ -55,39 +59,44 @@ extension SimulatedCluster: WatchedCluster {
     private func addProtocolState(to snapshot: inout ClusterSnapshot) {
         guard let monitor = simulation.convergence.monitor else { return }
 
-        // Prepare the monitor's view of the cluster.
-        let ledger = measurements.ledger
-        let states = snapshot.valueStates
-        let lastChange = snapshot.statistics.since
-        let newestFirst = (0..<ledger.valueCount).suffix(1_000).reversed().lazy.map(ValueID.init)
-        var cluster = simulation.monitored(nodes)
-        cluster.recentValues = snapshot.recentValues
-        cluster.isOnItsWay = { states.state(of: $0) == .inFlight }
-        cluster.values = AnySequence(
-            newestFirst.filter(ledger.isAccepted).map(ledger.spread).prefix {
-                $0.acceptedAt >= lastChange
-            })
-        cluster.isUnderLoad = current.workload.isConcurrent
-        cluster.copyCount = watchLog.costs.copyCount
-        cluster.detection = latestDetection(names: snapshot.names)
+        let monitored = monitoredCluster(for: snapshot)
+        snapshot.protocolState = monitor.state(of: monitored)
 
-        snapshot.protocolState = monitor.state(of: cluster)
-
-        // If the protocol chooses its own links, they replace the links of the topology.
+        // The nodes of a protocol file (a protocol written in Python) may form a topology of their
+        // own. If it is recognized, the map draws it in place of the scenario's topology.
         let spreading = current.broadcastProtocol
         let isProtocolFile = spreading.traits.file != nil
         if isProtocolFile {
             snapshot.ignoresTopology = spreading.fileIgnoresTopology
-            snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: cluster))
-            if let own = snapshot.observedOverlay {
-                snapshot.neighbors = own.neighbors(nodeCount: current.nodeCount)
+            snapshot.observedOverlay = overlayOfFile(chosen: monitor.links(in: monitored))
+            if let observed = snapshot.observedOverlay {
+                snapshot.neighbors = observed.neighbors(nodeCount: current.nodeCount)
             }
         }
-        if let links = snapshot.protocolState.links,
-            spreading.routing == .own(current.overlay) || isProtocolFile
-        {
-            snapshot.neighbors = links
-        }
+
+        // If the protocol reports the exact links that its nodes have chosen, those take priority.
+        guard let chosenLinks = snapshot.protocolState.links else { return }
+        let runsOnOwnTopology = spreading.routing == .own(current.overlay)
+        if runsOnOwnTopology || isProtocolFile { snapshot.neighbors = chosenLinks }
+    }
+
+    /// Returns the monitor's view of the cluster, with the details that only a snapshot provides.
+    private func monitoredCluster(for snapshot: ClusterSnapshot) -> MonitoredCluster {
+        let ledger = measurements.ledger
+        let states = snapshot.valueStates
+        let lastChange = snapshot.statistics.since
+        let newestFirst = (0..<ledger.valueCount).suffix(Self.maxMonitoredValues).reversed()
+        let spreadsSinceChange = newestFirst.lazy.map(ValueID.init)
+            .filter(ledger.isAccepted).map(ledger.spread).prefix { $0.acceptedAt >= lastChange }
+
+        var cluster = simulation.monitored(nodes)
+        cluster.recentValues = snapshot.recentValues
+        cluster.isOnItsWay = { states.state(of: $0) == .inFlight }
+        cluster.values = AnySequence(spreadsSinceChange)
+        cluster.isUnderLoad = current.workload.isConcurrent
+        cluster.copyCount = watchLog.costs.copyCount
+        cluster.detection = latestDetection(names: snapshot.names)
+        return cluster
     }
 
     /// Returns the fields and chosen links of `node`; nil if it is down or does not exist.

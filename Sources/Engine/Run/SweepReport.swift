@@ -3,6 +3,9 @@
 /// Each scenario with its runs is a `Combination`. The report compares the combinations on two
 /// `axes`, by default latency and messages per operation, and finds the best trade-offs (`front`)
 /// and the cheapest combination that meets a challenge (`cheapest`).
+///
+/// The challenges are those of Gossip Glomers. Only 3d and 3e have *limits* on messages and
+/// latency, and these two prescribe the same cluster and load.
 public struct SweepReport: Sendable {
     /// A scenario and its runs, which differ only in their seeds.
     public struct Combination: Sendable {
@@ -20,15 +23,19 @@ public struct SweepReport: Sendable {
         /// True if there are runs and none of them is invalid.
         public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
 
-        /// True if there are runs and none has failed, not even before an early end.
-        private var isSound: Bool { !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed) }
+        /// True if there are runs and none has failed. This is stricter than `isValid`: a run that
+        /// ended early counts as valid, but has failed if a missing value had already stopped
+        /// spreading.
+        private var isFreeOfFailures: Bool {
+            !outcomes.isEmpty && !outcomes.contains(where: \.hasFailed)
+        }
 
-        /// The number of runs that measured both statistics of the Pareto front.
+        /// The number of runs that measured both messages per operation and stable latencies.
         public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
 
-        /// True if no run has failed, and all have measured both statistics of the Pareto front.
-        /// Only such combinations can be compared.
-        public var isComparable: Bool { isSound && measuredCount == outcomes.count }
+        /// True if no run has failed, and all have measured messages per operation and stable
+        /// latencies.
+        public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 
         /// Returns the mean of `quantity` over the runs in which it is known and finite.
         package func mean(of quantity: Quantity) -> MeanEstimate {
@@ -42,7 +49,7 @@ public struct SweepReport: Sendable {
 
         /// True if no run has failed, and all have the quantities of both `axes`.
         package func isComparable(by axes: Axes) -> Bool {
-            isSound && measuredCount(by: axes) == outcomes.count
+            isFreeOfFailures && measuredCount(by: axes) == outcomes.count
         }
 
         /// Returns the value of `quantity`, whose operands may be settings or results of the run;
@@ -85,9 +92,10 @@ public struct SweepReport: Sendable {
     public let combinations: [Combination]
     /// The axes that the user has chosen; nil for the default `axes`.
     package var chosenAxes: Axes?
-    /// The challenges that were named for the combinations, by their scenarios with seed 0.
+    /// The challenge that the user has named for a combination, if any. The key is the
+    /// combination's scenario with its seed set to 0, so that the seed does not matter.
     package var chosenChallenges: [Scenario: BroadcastChallenge] = [:]
-    /// The presets that were named for the combinations, by their scenarios with seed 0.
+    /// The preset that the user has named for a combination, if any, with the same keys.
     package var chosenPresets: [Scenario: String] = [:]
     /// True if some runs of the sweep are known to be missing.
     package var isPartial = false
@@ -97,7 +105,8 @@ public struct SweepReport: Sendable {
         self.combinations = combinations
     }
 
-    /// True if the challenge's limits and the reference curve apply to every scenario.
+    /// True if the sweep has the default axes, and every scenario has the cluster and load of 3d
+    /// and 3e. Their limits and the `ReferenceCurve` then apply.
     public var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
@@ -107,20 +116,22 @@ public struct SweepReport: Sendable {
     /// the load of 3d and 3e, and no other challenge was chosen, it is judged in both.
     package var challenges: [BroadcastChallenge] {
         let chosen = BroadcastChallenge.all.filter(chosenChallenges.values.contains)
-        let haveLimits = chosen.allSatisfy { $0.limits != nil }
-        return haveLimits && isChallenge ? BroadcastChallenge.withLimits : chosen
+        let isNoOtherChosen = chosen.allSatisfy { $0.limits != nil }
+        return isNoOtherChosen && isChallenge ? BroadcastChallenge.withLimits : chosen
     }
 
-    /// Returns true unless `combination` was made for another challenge, with a different load.
+    /// Returns true if `combination` takes part in `challenge`. A combination that was made for one
+    /// challenge takes part in no other, except that 3d and 3e accept each other's combinations.
     package func enters(_ combination: Combination, in challenge: BroadcastChallenge) -> Bool {
         guard let own = chosenChallenges[combination.scenario.seeded(0)] else { return true }
-        return own == challenge || (own.limits != nil && challenge.limits != nil)
+        let areBoth3dOr3e = own.limits != nil && challenge.limits != nil
+        return own == challenge || areBoth3dOr3e
     }
 
     /// The latency by which combinations are compared: the maximum propagation latency or, for the
     /// challenges, Maelstrom's estimate of it.
     package var latency: Metric {
-        isChallenge ? .stable(1) : .latency(1)
+        isChallenge ? .maxStableLatency : .maxLatency
     }
 
     /// The chosen axes, or else `latency` as x and messages per operation as y.
@@ -128,10 +139,10 @@ public struct SweepReport: Sendable {
         chosenAxes ?? Axes(x: Quantity(latency), y: Quantity(.messagesPerOperation))
     }
 
-    /// The Pareto front: indices in `combinations`, by ascending latency. O(c log c).
+    /// The Pareto front: indices in `combinations`, by ascending x. O(c log c) for c combinations.
     ///
     /// It holds the comparable combinations that are not dominated. A combination dominates another
-    /// if it is lower in mean messages per operation or mean `latency`, and higher in neither.
+    /// if its mean is lower on one of the `axes`, and higher on neither.
     public var front: [Int] { front(among: Array(combinations.indices)) }
 
     /// Returns the Pareto front of some combinations on the `axes`, by ascending x.

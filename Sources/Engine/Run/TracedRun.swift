@@ -3,7 +3,8 @@
 ///
 /// Call `nextPiece` until it returns nil.
 public struct TracedRun: Sendable {
-    /// The maximum number of steps in a piece, needed because some steps produce no event.
+    /// The most steps of the simulation for one piece. Some steps add no event to the trace, so
+    /// without this limit a call of `nextPiece` might not return for a long time.
     private static let maxSteps = 100_000
 
     private var cluster: SimulatedCluster
@@ -11,8 +12,8 @@ public struct TracedRun: Sendable {
     /// The number of events returned so far.
     public private(set) var eventCount = 0
 
-    /// Creates a run of `scenario` at its start. A piece ends with the event that brings
-    /// it to `pieceLength` events, 1 or more.
+    /// Creates a run of `scenario` at its start. A piece ends as soon as it has at least
+    /// `pieceLength` events. `pieceLength` must be 1 or more.
     public init(_ scenario: Scenario, pieceLength: Int = 4_096) {
         precondition(pieceLength > 0, "a piece needs 1 event or more, not \(pieceLength)")
         cluster = SimulatedCluster(scenario, isMeasured: false)
@@ -22,10 +23,10 @@ public struct TracedRun: Sendable {
     /// The cluster's time.
     public var now: Instant { cluster.now }
 
-    /// The digest of the trace returned so far.
+    /// A hash of the trace returned so far.
     public var digest: UInt64 { cluster.simulation.digest.value }
 
-    /// The numbers that a protocol file has recorded so far; nil if there are none.
+    /// The numbers that a protocol written in Python has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
 
     /// The course of the scenario's script so far.
@@ -39,16 +40,18 @@ public struct TracedRun: Sendable {
     /// Returns the next events; empty if nothing happens for a long time, and nil at the end. A
     /// workload without a time limit never ends.
     package mutating func nextPiece() -> [TimedEvent]? {
-        guard cluster.nextInstant != nil else { return nil }
+        let isOver = cluster.nextInstant == nil
+        if isOver { return nil }
 
+        // The simulation buffers its events until `takeTrace` removes them.
         for _ in 0..<Self.maxSteps {
-            guard cluster.simulation.events.count < pieceLength,
-                cluster.step(until: .distantFuture)
-            else { break }
+            let isPieceFull = cluster.simulation.events.count >= pieceLength
+            if isPieceFull { break }
+            guard cluster.step(until: .distantFuture) else { break }
         }
 
-        let entries = cluster.takeTrace()
-        eventCount += entries.count
-        return entries
+        let piece = cluster.takeTrace()
+        eventCount += piece.count
+        return piece
     }
 }

@@ -1,8 +1,8 @@
 /// The cluster behind a `WatchedRun`: a simulation, or the recorded trace of real nodes.
 ///
-/// Measurements and node values come from the trace in both cases. A snapshot of a simulation also
-/// reads state that the trace lacks, such as pending batches and the state of the protocol.
-/// Messages in flight and active faults come from the simulation, too.
+/// In both cases, the measurements and the values that each node holds are computed from the trace,
+/// the list of the run's events. A snapshot of a simulation also reads the simulator's own state:
+/// pending batches, the state of the protocol, messages in flight and active faults.
 protocol WatchedCluster: Sendable {
     var now: Instant { get }
     /// The number of events that have happened.
@@ -12,7 +12,7 @@ protocol WatchedCluster: Sendable {
     var scenario: Scenario { get }
     /// The scenario with the changes made since.
     var current: Scenario { get }
-    /// The digest of the trace so far.
+    /// A hash of the trace so far.
     var digest: UInt64 { get }
     /// The counts and latencies from which reports are made.
     var measurements: Measurements { get }
@@ -28,20 +28,21 @@ protocol WatchedCluster: Sendable {
     /// Runs all events that are due at `instant` or before, and moves the clock there.
     mutating func run(until instant: Instant)
 
-    /// Runs to a moment that the run has reached before.
+    /// Runs until `eventCount` events have happened, and moves the clock to `instant`. This replays
+    /// a run up to a known moment, which may lie between two events that are due at the same time.
     mutating func run(to instant: Instant, eventCount: Int)
     /// Carries out a command at once. A recording ignores it.
     mutating func apply(_ command: LiveCommand)
-    /// Returns the visible state, with the spread of the `newest` values.
+    /// Returns the state that the dashboard draws. `newest` is the number of recent values whose
+    /// spread it includes.
     func snapshot(newest: Int) -> ClusterSnapshot
     /// Returns the spread of `value`, which some node must have accepted.
     func spread(of value: ValueID) -> ValueSpread
 }
 
 extension ClusterSnapshot {
-    /// Creates the snapshot of `cluster` with the spread of the `newest` values, but no messages.
-    ///
-    /// The nodes' values are known from the trace, so the nodes are not read.
+    /// Creates the part of a snapshot that simulated and real nodes have in common, which excludes
+    /// the messages in flight. `newest` is the number of recent values whose spread it includes.
     init(
         of cluster: some WatchedCluster, _ states: ValueStates, nodeStates: [NodeState],
         blockedLinks: BlockedLinks,
@@ -61,6 +62,8 @@ extension ClusterSnapshot {
 
         use(states)
         disturbances = cluster.measurements.disturbances
+
+        // The topology names the nodes, and a latency map may divide them into groups.
         names = scenario.overlay.nodeNames
         names.groups = scenario.network.latencyMap?.division
     }

@@ -12,8 +12,11 @@ package struct UndisturbedValues: Hashable, Sendable {
 /// The deliveries that are still missing, for the dashboard's comparisons. A *delivery* is the
 /// arrival of one value at one node, and a `Backlog` counts the deliveries that have not happened.
 extension WatchedRun {
-    /// Returns the backlog of `values`, and the deliveries of the `earlier` values that a fault
-    /// delays. `snapshot` must be that of this moment. O(incomplete values).
+    /// Returns the missing deliveries of the values with the numbers `values`. `snapshot` must be
+    /// that of this moment. O(incomplete values).
+    ///
+    /// Of the `earlier` values, only the deliveries that a fault delays are added. A comparison of
+    /// the times before and since a cut counts those as "since", although their values are older.
     package func backlog(
         of values: Range<Int>, andDelaysOf earlier: Range<Int> = 0..<0, in snapshot: ClusterSnapshot
     ) -> Backlog {
@@ -21,9 +24,9 @@ extension WatchedRun {
         var backlog = Backlog()
 
         func add(_ value: IncompleteValue, lackingCount: Int) {
+            // A delayed node is on a *detour* if the value can reach it while the fault lasts.
             let reachable =
                 hasObstacles ? snapshot.valueStates.reachableNodes(of: value.entry) : NodeSet()
-            // These nodes get the value late, but it can still reach them in spite of the fault.
             let detourCount = value.delayedNodes.intersection(reachable).count
             backlog.add(
                 lackingCount: lackingCount, delayedCount: value.delayedNodes.count,
@@ -46,21 +49,20 @@ extension WatchedRun {
     package func undisturbedValues(of period: RunPeriod, in snapshot: ClusterSnapshot)
         -> UndisturbedValues
     {
-        // The period has already added up the complete values that had no late delivery.
+        // Start with the complete values. `period.timely` has added up those that no fault delayed.
         var values = UndisturbedValues(
             count: period.timely.propagation.count,
             deliveries: period.timely.deliveriesOfWholeValues)
 
         // Add the incomplete values since the latest change of settings that no fault delays.
         let latenciesByValue = cluster.measurements.undisturbedLatencies
-        let recent = period.values.clamped(
-            to: cluster.measurements.periods.firstValueOfSettings..<Int.max)
+        let firstSinceChange = cluster.measurements.periods.firstValueOfSettings
+        let sinceChange = period.values.clamped(to: firstSinceChange..<Int.max)
 
-        for value in incompleteValues(among: recent, in: snapshot) {
-            guard value.delayedNodes.isEmpty, let latencies = latenciesByValue[value.entry.value]
-            else {
-                continue
-            }
+        for value in incompleteValues(among: sinceChange, in: snapshot) {
+            guard value.delayedNodes.isEmpty else { continue }
+            // A value that has already had a late delivery has no entry.
+            guard let latencies = latenciesByValue[value.entry.value] else { continue }
             values.count += 1
             for latency in latencies { values.deliveries.record(latency, count: 1) }
             values.backlog.add(
@@ -92,11 +94,11 @@ extension WatchedRun {
         let values = values.clamped(to: 0..<measurements.ledger.valueCount)
         return snapshot.valueStates.incomplete.compactMap { entry in
             guard values.contains(entry.value.index) else { return nil }
-            let heldUp = measurements.deliveryLog?.heldUpNodes(
+            let delayedNodes = measurements.deliveryLog?.heldUpNodes(
                 of: measurements.ledger.spread(of: entry.value), in: entry.state, at: now)
             return IncompleteValue(
                 entry: entry, lackingCount: liveCount - entry.holders.count,
-                delayedNodes: heldUp?.subtracting(down) ?? NodeSet(),
+                delayedNodes: delayedNodes?.subtracting(down) ?? NodeSet(),
                 hasStopped: entry.state.hasStopped || snapshot.phase == .finished)
         }
     }

@@ -1,6 +1,7 @@
 /// A look into the future of a value, for the dashboard's view of its broadcast tree.
 extension WatchedRun {
-    /// Returns the arrivals that `value` will have unless a command intervenes; nil if it has none.
+    /// Returns when and from where `value` will have reached each node, unless the user intervenes.
+    /// Returns nil if no node has the value yet, or if its arrivals are too old to be kept.
     ///
     /// A copy of the run continues until all nodes have the value, until no node has learned it for
     /// `patience`, or for about `eventLimit` events. For real nodes, it ends with the recording.
@@ -20,7 +21,8 @@ extension WatchedRun {
             let deadline = latestArrival + patience
             var stepCount = 0
             while stepCount < sliceLength, future.step(until: deadline) { stepCount += 1 }
-            if stepCount == 0 { break }
+            let hasNoEventBeforeDeadline = stepCount == 0
+            if hasNoEventBeforeDeadline { break }
         }
         return future.cluster.watchLog.arrivals[value]
     }

@@ -13,7 +13,8 @@ extension WatchedRun {
     /// True if older messages can be reached only by rewinding.
     package var hasForgottenMessages: Bool { log.isTruncated }
 
-    /// Returns the message with this number; nil if it is not sent yet, or too old.
+    /// Returns the message with this number; nil if it is not sent yet, or too old. Messages
+    /// between nodes have numbers of their own, apart from the numbers of events.
     package func message(number: Int) -> MessageRecord? {
         log[number: number].flatMap { withBodies([$0]).first }
     }
@@ -39,7 +40,8 @@ extension WatchedRun {
     /// Returns the time for which the oldest value of a batch had waited at its sender; nil for
     /// other messages, and if it is unknown.
     package func batchWait(of record: MessageRecord) -> TimeSpan? {
-        guard record.number != nil, record.content.kind == .dissemination,
+        let isBetweenNodes = record.number != nil
+        guard isBetweenNodes, record.content.kind == .dissemination,
             let oldestValue = record.content.values.first
         else { return nil }
 
@@ -56,7 +58,8 @@ extension WatchedRun {
     /// The course of the recovery from a partition; nil if no link was ever cut.
     package var recovery: PartitionRecovery? { cluster.measurements.periods.recovery }
 
-    /// Returns the present or the latest busy period of a node's uplink.
+    /// Returns the present or the latest busy period of a node's *uplink*, the queue in which its
+    /// messages wait for a bandwidth limit.
     package func uplink(of node: NodeID) -> Uplink {
         Uplink(cluster.watchLog.uplinks[node], ledger: cluster.measurements.ledger)
     }
@@ -72,8 +75,10 @@ extension WatchedRun {
 
     /// Returns the number of the first event whose message may be shown under `filter`.
     ///
-    /// The log keeps the messages of clients and of nodes separately, so one kind reaches further
-    /// back. A diagram that had only that kind at its top would mislead.
+    /// The log discards old messages of clients and of nodes separately, so one kind may reach
+    /// further back than the other. A diagram of that time would suggest that the other kind was
+    /// never sent. So the diagram begins where the log has both kinds, unless it shows only the
+    /// messages in flight.
     private func firstShownEvent(for filter: MessageFilter) -> Int {
         filter == .inFlight ? 0 : log.firstCompleteEvent
     }
@@ -92,7 +97,7 @@ extension WatchedRun {
     }
 
     /// Selects all messages from or to a single node. For several nodes, it selects the messages
-    /// among them, and between them and a service.
+    /// among them, and between them and a service, such as a key-value store.
     private func criteria(forMessagesOf nodes: NodeSet) -> Criteria {
         let isSingleNode = nodes.count == 1
         let nodeCount = currentScenario.nodeCount
@@ -110,11 +115,13 @@ extension WatchedRun {
 
     /// Selects the messages that carry `value`, and the control messages that name it.
     private func criteria(forMessagesWith value: ValueID) -> Criteria {
-        let path = arrivals(of: value)
+        let history = arrivals(of: value)
+        let arrivalCount = history?.arrivals.count ?? 0
 
-        // Anti-entropy repeats a value for ever, which matters only until all nodes have it.
-        let isComplete = (path?.arrivals.count ?? 0) >= currentScenario.nodeCount
-        let spreadingEnd = isComplete ? (path?.arrivals.last?.at ?? now) : now
+        // Anti-entropy may repeat a value for ever. Its messages are therefore selected only until
+        // all nodes have the value.
+        let isComplete = arrivalCount >= currentScenario.nodeCount
+        let spreadingEnd = isComplete ? (history?.arrivals.last?.at ?? now) : now
 
         let isMatch = { (record: MessageRecord) -> Bool in
             let content = record.content
@@ -123,8 +130,9 @@ extension WatchedRun {
             return isRelevant && content.carries(value)
         }
 
-        // The client's request may have waited until its time-out.
-        let earliestRequest = path.map { $0.acceptedAt - Simulation.clientTimeout } ?? .zero
+        // The first message with the value is the client's request, which was sent before a node
+        // accepted the value. The search therefore starts one client time-out earlier.
+        let earliestRequest = history.map { $0.acceptedAt - Simulation.clientTimeout } ?? .zero
         return (earliestRequest, isMatch)
     }
 

@@ -1,11 +1,13 @@
 /// The parts of a run between its changes, which the dashboard compares with each other.
 ///
-/// The `PeriodLog` begins a new period at every change. The properties here present them in two
-/// ways: a *stretch* ends at any change, and `currentPeriod` spans changes of the clients' load.
+/// The `PeriodLog` begins a new *period* whenever the topology, the protocol, the network or the
+/// clients' load changes, except when anti-entropy is merely added to repair a fault. `stretches`
+/// lists these periods one by one, with their statistics. `currentPeriod` joins the latest periods
+/// that differ only in their load.
 ///
-///     changes           topology          rate              now
-///     stretches     ├──────┼────────────────┼────────────────┤
-///     currentPeriod        ├─────────────────────────────────┤
+///     changes                topology       rate          now
+///     stretches       ├─────────┼────────────┼─────────────┤
+///     currentPeriod             ├──────────────────────────┤
 extension WatchedRun {
     private var periods: PeriodLog { cluster.measurements.periods }
 
@@ -21,18 +23,22 @@ extension WatchedRun {
         ]
     }
 
-    /// The period since the latest change of topology, protocol or network, under any load.
-    package var currentPeriod: RunPeriod { periods.joinedPeriod(at: periods.ended.count) }
+    /// The period since the latest change of topology, protocol or network, across changes of load.
+    package var currentPeriod: RunPeriod {
+        let currentIndex = periods.ended.count
+        return periods.joinedPeriod(at: currentIndex)
+    }
 
     /// The time of the latest change of topology, protocol or network, and the period before it;
     /// nil if there was none.
     package var latestSettingsChange: (at: Instant, before: RunPeriod)? {
         let ended = periods.ended
+        // Each ended period records the change that ended it.
         guard let changeIndex = ended.lastIndex(where: { !$0.change.changesLoad }) else {
             return nil
         }
 
-        // Several changes may come at the same time, with empty periods between them.
+        // Several changes may come at the same time, with empty periods between them. Skip those.
         let beforeIndex = ended[...changeIndex].lastIndex { !$0.isEmpty } ?? changeIndex
         return (ended[changeIndex].end, periods.joinedPeriod(at: beforeIndex))
     }

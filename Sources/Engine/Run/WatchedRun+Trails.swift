@@ -7,7 +7,7 @@ package struct MessageTrail: Hashable, Sendable {
     package enum Result: CaseIterable, Hashable, Sendable {
         /// It was a repair, and brought values that a fault had held up.
         case repaired
-        /// A cut stopped it.
+        /// A cut (a fault that blocks links) stopped it.
         case stopped
         /// It brought its receiver a new value.
         case useful
@@ -21,12 +21,13 @@ package struct MessageTrail: Hashable, Sendable {
     package let destination: NodeID
     package let kind: Message.Kind
     package let result: Result
-    /// True if the message carried the value that the map follows.
+    /// True if the message carried the *focus*, the value whose spread the map shows.
     package var hasFocus = false
     /// The number of values that a repair has brought; 0 for any other result.
     package var repairedCount = 0
 
-    /// Returns true if both trails would have the same line.
+    /// Returns true if both trails would be drawn as the same line. Each direction between two
+    /// nodes has two lines: one for spreading new values, and one for all other messages.
     fileprivate func hasSameLine(as other: MessageTrail) -> Bool {
         source == other.source && destination == other.destination
             && (kind == .dissemination) == (other.kind == .dissemination)
@@ -35,9 +36,10 @@ package struct MessageTrail: Hashable, Sendable {
 
 /// The simulated times that decide which messages leave a trail, and for how long.
 package struct TrailTimes: Hashable, Sendable {
-    /// A message that takes at least this long is seen in flight, and leaves no trail.
+    /// The simulated time of one frame. A message that takes at least this long is seen in flight,
+    /// and leaves no trail.
     package let frame: TimeSpan
-    /// The life of an ordinary trail.
+    /// The time for which an ordinary trail stays after its message has arrived or was dropped.
     let life: TimeSpan
 
     package init(frame: TimeSpan, life: TimeSpan) {
@@ -55,11 +57,11 @@ package struct TrailTimes: Hashable, Sendable {
 }
 
 extension WatchedRun {
-    /// The largest cluster that a picture can show with its links.
-    private static let largestWithTrails = 2_000
+    /// The largest cluster that gets trails.
+    private static let maxNodesWithTrails = 2_000
 
-    /// Returns the trails at the present moment: at most one for each direction between two nodes
-    /// and each kind of message. They are in order of importance, and then newest first.
+    /// Returns the trails at the present moment, at most one for each line (see `hasSameLine`).
+    /// They are in order of importance, and then newest first.
     ///
     /// They come from the logs, so a moment has the same trails however the run has got there.
     package func trails(_ times: TrailTimes, following focus: ValueID?) -> [MessageTrail] {
@@ -68,13 +70,15 @@ extension WatchedRun {
 
         let scenario = currentScenario
         let network = scenario.network
-        let areAllSlow =
+        let areAllSeenInFlight =
             network.latency.distribution == .constant
             && network.meanLatencies.lowerBound >= times.frame
-        guard !areAllSlow, scenario.nodeCount <= Self.largestWithTrails else { return [] }
+        guard !areAllSeenInFlight, scenario.nodeCount <= Self.maxNodesWithTrails else { return [] }
 
-        // A few floods light up all links, so older messages would add nothing.
-        let recent = recentTrails(among: 64 + 8 * scenario.nodeCount, times, following: focus)
+        // Only the newest messages are examined: enough for a few floods of a sparse topology.
+        // Those floods already use every link, so older messages would add few lines.
+        let examinedCount = 64 + 8 * scenario.nodeCount
+        let recent = recentTrails(among: examinedCount, times, following: focus)
         return Self.mostImportantPerLine(
             of: repairTrails(times) + recent, nodeCount: scenario.nodeCount)
     }
@@ -103,11 +107,14 @@ extension WatchedRun {
     private func recentTrails(among count: Int, _ times: TrailTimes, following focus: ValueID?)
         -> [MessageTrail]
     {
-        let start = now - times.life
+        // A message has a trail if it ended after `fadedUntil`, and took less than a frame.
+        let fadedUntil = now - times.life
+        let earliestSending = fadedUntil - times.frame
+
         var trails: [MessageTrail] = []
-        cluster.watchLog.messages.forEachNewest(count, since: start - times.frame) { record in
+        cluster.watchLog.messages.forEachNewest(count, since: earliestSending) { record in
             guard let end = record.endedAt else { return }
-            let hasFaded = end <= start
+            let hasFaded = end <= fadedUntil
             let wasSeenInFlight = end - record.sentAt >= times.frame
             if hasFaded || wasSeenInFlight || record.content.isEmptyBatch { return }
 
@@ -134,6 +141,7 @@ extension WatchedRun {
             guard isRecent, wasTooQuick, let value = entry.oldestNewValue,
                 let lateNodes = cluster.measurements.deliveryLog?.lateNodes(of: value)
             else { return false }
+            // `lateNodes` are the nodes to which a fault has delayed the value.
             return lateNodes.contains(entry.destination)
         }
         let stopped = log.stopped.filter {
@@ -148,8 +156,11 @@ extension WatchedRun {
         }
     }
 
-    /// Returns true if a link is too fast for its messages to be seen. A message can be dropped at
-    /// once on any link, but must not stand out among messages that are seen in flight.
+    /// Returns true if a link is too fast for its messages to be seen.
+    ///
+    /// A message may be dropped the moment that it is sent, so its own time says nothing about its
+    /// link. On a slow link, its trail would stand out among messages that are seen in flight. So a
+    /// dropped message gets a trail only on a fast link.
     private func isFast(from source: NodeID, to destination: NodeID, _ times: TrailTimes) -> Bool {
         currentScenario.network.latency(from: source, to: destination).mean < times.frame
     }

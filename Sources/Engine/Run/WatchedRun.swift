@@ -4,8 +4,11 @@
 /// This type runs the cluster and answers questions about its present moment. The queries on
 /// messages, trails, periods and backlogs are in extensions. A run only goes forward, but it is a
 /// value type, so `RunHistory` can keep copies as checkpoints for rewinding.
+///
+/// A *protocol file* is a protocol that the user has written in Python, and that simulated nodes
+/// run.
 public struct WatchedRun: Sendable {
-    /// An event at which a single step ends.
+    /// The kind of event at which the run stops when the user steps through it.
     public enum Milestone: Hashable, Sendable {
         /// The next event of any kind.
         case event
@@ -63,8 +66,8 @@ public struct WatchedRun: Sendable {
     /// Creates the run of `recording`, at its start.
     init(_ recording: Recording) { cluster = RecordedCluster(recording) }
 
-    /// Adds the events of real nodes that have been recorded since the run was created. Does
-    /// nothing in a simulation.
+    /// Replaces the run's recording of real nodes with `recording`, a later state of it that may
+    /// have more events. Does nothing in a simulation.
     mutating func learn(of recording: Recording) {
         guard var recorded = cluster as? RecordedCluster else { return }
         recorded.recording = recording
@@ -72,7 +75,7 @@ public struct WatchedRun: Sendable {
     }
 
     /// The same moment without the recorded events of real nodes, so that their memory can be
-    /// freed. Call `learn` before running it further.
+    /// freed. Call `learn(of:)` before running it further.
     var withoutRecording: WatchedRun {
         guard var recorded = cluster as? RecordedCluster else { return self }
         recorded.recording.forget(before: .max)
@@ -121,7 +124,9 @@ public struct WatchedRun: Sendable {
         cluster.run(to: moment.instant, eventCount: moment.eventCount)
     }
 
-    /// Returns the number of milestones of a kind so far; 0 for events.
+    /// Returns the number of milestones of a kind so far. A single step ends when this number
+    /// grows. It is always 0 for `.event`, because `RunHistory` then stops at any event without
+    /// counting.
     func count(of milestone: Milestone) -> Int {
         switch milestone {
         case .event: 0
@@ -153,6 +158,7 @@ public struct WatchedRun: Sendable {
 
         let latestEventBytes = 400_000 + journal.contentBytes
         let nodeBytes = nodeCount * 250
+        // Value records and holdings both have one bit for each pair of a node and a value.
         let valueRecordBytes = copiedCount * (250 + nodeCount / 8)
         let holdingBytes = nodeCount * measurements.ledger.valueCount / 8
         let arrivalBytes = cluster.watchLog.arrivals.bytes(
@@ -169,8 +175,10 @@ public struct WatchedRun: Sendable {
 
     /// The report on the run so far.
     public var report: RunReport {
-        // A run that a protocol file has broken off is partial.
-        let phase = failure == nil ? phase : .operating
+        // A mistake in a protocol file ends the run before its time. The report must call such a
+        // run partial, which it does for any phase but `.finished`.
+        let hasFailed = failure != nil
+        let phase = hasFailed ? .operating : phase
         var report = RunReport(on: measurements, of: scenario, digest: digest, at: now, in: phase)
         let states = cluster.valueStates
         report.valueCost = cluster.valueCost(of: report.traffic, since: .zero, states)
@@ -187,7 +195,8 @@ public struct WatchedRun: Sendable {
         return WatchedRun(simulated).report
     }
 
-    /// Returns the visible state of the cluster, with the spread of the `newest` values.
+    /// Returns the state that the dashboard draws. `newest` is the number of recent values whose
+    /// spread it includes.
     public func snapshot(newest: Int) -> ClusterSnapshot {
         cluster.snapshot(newest: newest)
     }
@@ -205,8 +214,9 @@ public struct WatchedRun: Sendable {
             .filter(ledger.isAccepted).map(cluster.spread)
     }
 
-    /// Returns the accepted values as ranges with equal holders, ascending. Of the values after the
-    /// first that a live node lacks, only the newest `limit` are included.
+    /// Returns the accepted values in ascending ranges, where the same nodes hold all values of a
+    /// range. Apart from a first range of old values that all live nodes hold, only the newest
+    /// `limit` values are included.
     package func heldRanges(limit: Int) -> [HeldRange] { cluster.heldRanges(limit: limit) }
 
     /// Returns the fields and chosen links of a node; nil if it is down or real.
@@ -222,14 +232,15 @@ public struct WatchedRun: Sendable {
         (cluster as? SimulatedCluster)?.memberView(of: node)
     }
 
-    /// Returns the rumour about a node that may be dead, preferably `favorite`; nil if there is
-    /// none, or if all nodes have agreed for `memory`.
+    /// Returns the failure detector's rumour that some node may be dead, preferring a rumour about
+    /// `favorite`. Returns nil if there is none, or if all nodes have agreed on it for the time
+    /// `memory`.
     package func failureRumor(about favorite: NodeID?, memory: TimeSpan) -> FailureRumor? {
         (cluster as? SimulatedCluster)?.failureRumor(about: favorite, memory: memory)
     }
 
-    /// The time of the next value if clients send values at a fixed interval; nil if they do not,
-    /// or have sent the last one.
+    /// The time of the next value if clients send values at a fixed interval that is long enough to
+    /// watch each value; nil if they do not, or have sent the last one.
     package var nextValueTime: Instant? {
         guard currentScenario.workload.hasSeparateValues, phase == .operating else { return nil }
         return (cluster as? SimulatedCluster)?.simulation.nextOperation

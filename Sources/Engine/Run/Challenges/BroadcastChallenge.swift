@@ -28,8 +28,9 @@ package struct BroadcastChallenge: Hashable, Sendable {
         all.first { $0.name == name }
     }
 
-    /// Returns the challenges in which a run of `scenario` is judged: the `chosen` challenge, or
-    /// else those whose load it has.
+    /// Returns the challenges in which a run of `scenario` is judged: the challenge that the user
+    /// has `chosen`. Without a choice, they are 3d and 3e if the scenario has their cluster and
+    /// load, and otherwise none.
     package static func judging(_ scenario: Scenario, chosen: BroadcastChallenge?)
         -> [BroadcastChallenge]
     {
@@ -37,7 +38,8 @@ package struct BroadcastChallenge: Hashable, Sendable {
         return ChallengeLimits.areMeant(for: scenario) ? withLimits : []
     }
 
-    /// Gives `scenario` the challenge's size, clients, latency and partitions.
+    /// Gives `scenario` the challenge's size, clients, latency and partitions. The other settings
+    /// of the clients, the network and the recovery period return to their defaults.
     package func apply(to scenario: inout Scenario) {
         let defaults = Scenario()
         scenario.workload = defaults.workload

@@ -12,34 +12,36 @@ package struct ChallengeEvidence {
     private(set) var measure: (Metric) -> Double?
     /// The delays of the machine that ran real nodes; nil in a simulation, or if they are unknown.
     package var lateness: Lateness?
-    /// The time that the longest path spends on links, which an idle machine could not shorten; nil
-    /// if it is unknown.
+    /// The time that a value spends on links between the two most distant nodes; nil if it is
+    /// unknown. Even on an idle machine, that value could not arrive sooner.
     package var longestPathTime: TimeSpan?
     /// The failures and gaps that do not follow from the scenario or the metrics.
     package var failures: [ChallengeVerdict.Failure] = []
     package var gaps: [ChallengeVerdict.Gap] = []
 
-    /// Creates the evidence from the metrics of a whole run. `isValid` is nil unless the run has
-    /// ended with a verdict.
+    /// Creates the evidence from the metrics of a whole run. `isValid` is nil if the run is
+    /// unfinished, and so is neither valid nor invalid.
     package init(
         _ scenario: Scenario, _ disturbances: Disturbances, isValid: Bool?,
         measuring measure: @escaping (Metric) -> Double?
     ) {
         self.scenario = scenario
         self.disturbances = disturbances
-        // After a change, the metrics of the whole run mix two settings.
+        // After a change of settings, the metrics of the whole run mix the old and the new setting.
+        // They then count as not measured.
         self.measure = { disturbances.hasChanges ? nil : measure($0) }
 
-        if isValid == nil {
+        if let isValid {
+            if !isValid { failures = [.invalid] }
+        } else {
             gaps = [.unfinished]
-        } else if isValid == false {
-            failures = [.invalid]
         }
     }
 
     /// Creates the evidence of one run in a series, a sweep or a race. `scenario` may have any
     /// seed.
     package init(_ outcome: RunOutcome, of scenario: Scenario) {
+        // Older files of runs do not store the disturbances.
         let disturbances =
             outcome.disturbances ?? Disturbances(reconstructing: scenario.seeded(outcome.seed))
         let isValid: Bool? = outcome.endsEarly ? nil : outcome.isValid
@@ -52,8 +54,10 @@ package struct ChallengeEvidence {
         self.init(report.scenario, report.disturbances, isValid: isValid) { $0.value(in: report) }
     }
 
-    /// Creates the evidence so far. Until the end, it has the metrics since the last change.
+    /// Creates the evidence of the run that the dashboard shows, which may still be going on. Until
+    /// the run ends, the evidence has the metrics since the last change of settings.
     package init(_ snapshot: ClusterSnapshot) {
+        // Begin with a run that has no metrics and no failures. The steps below may add them.
         let isFinished = snapshot.phase == .finished && !snapshot.endsEarly
         self.init(
             snapshot.scenario, snapshot.disturbances, isValid: isFinished ? true : nil,
@@ -62,8 +66,10 @@ package struct ChallengeEvidence {
         // The snapshot's statistics begin at the last change, so they cannot judge a whole run that
         // had changes.
         let statistics = snapshot.statistics
+        let hasStableLatencies = statistics.stable.count > 0
         let isFinishedWithChanges = isFinished && snapshot.disturbances.hasChanges
-        if statistics.stable.count > 0, !isFinishedWithChanges {
+        if hasStableLatencies, !isFinishedWithChanges {
+            // A metric without a value counts as 0, which exceeds no limit.
             measure = { $0.value(in: statistics) ?? 0 }
         }
 
@@ -73,11 +79,12 @@ package struct ChallengeEvidence {
         }
     }
 
-    /// Returns true unless a busy machine may be the only reason for `excess`, a missed limit.
+    /// Returns true if `excess`, a missed limit, is the fault of the nodes. Returns false if a busy
+    /// machine may be the only reason for it.
     func proves(_ excess: ChallengeLimits.Excess) -> Bool {
         guard let lateness, let duration = scenario.workload.timeLimit else { return true }
 
-        let isMaxLatency = excess.metric == .stable(1)
+        let isMaxLatency = excess.metric == .maxStableLatency
         let isPathTooLong = isMaxLatency && (longestPathTime?.inMilliseconds ?? 0) > excess.limit
         return isPathTooLong || !lateness.canExplain(excess, in: duration)
     }

@@ -44,8 +44,9 @@ public struct ChallengeLimits: Hashable, Sendable {
     /// The metrics with their exclusive upper limits.
     var bounds: [(metric: Metric, limit: Double)] {
         [
-            (.messagesPerOperation, messagesPerOperation), (.stable(0.5), median.inMilliseconds),
-            (.stable(1), maximum.inMilliseconds),
+            (.messagesPerOperation, messagesPerOperation),
+            (.medianStableLatency, median.inMilliseconds),
+            (.maxStableLatency, maximum.inMilliseconds),
         ]
     }
 
@@ -61,6 +62,8 @@ public struct ChallengeLimits: Hashable, Sendable {
 
     /// True if `scenario` has the cluster and the load for which the limits are meant.
     public static func areMeant(for scenario: Scenario) -> Bool {
-        challenge3d.rules.gapsInLoad(of: scenario).isEmpty
+        // Both challenges prescribe the same cluster and load, so the rules of either will do.
+        let differences = challenge3d.rules.gapsInLoad(of: scenario)
+        return differences.isEmpty
     }
 }

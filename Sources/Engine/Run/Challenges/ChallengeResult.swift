@@ -15,12 +15,16 @@ package struct ChallengeResult: Hashable, Sendable {
     /// The verdict on all runs together, which is the worst: not passed, then not judged, then
     /// passed.
     ///
-    /// There is one exception. Random partitions spare some seeds, and a run that lacks only a
-    /// partition does not count against the runs that have passed.
+    /// There is one exception. Partitions come at random, so under some seeds no partition
+    /// separates the nodes for long enough. A run that is not judged for this reason alone is
+    /// ignored if another run has passed.
     package var verdict: ChallengeVerdict {
         if let failed = verdicts.first(where: { !$0.failures.isEmpty }) { return failed }
 
-        let notJudged = verdicts.first { $0 != .passed && $0.gaps != [.noPartitions] }
+        let notJudged = verdicts.first { verdict in
+            let lacksOnlyPartition = verdict.gaps == [.noPartitions]
+            return verdict != .passed && !lacksOnlyPartition
+        }
         if let notJudged { return notJudged }
 
         if passedCount > 0 { return .passed }

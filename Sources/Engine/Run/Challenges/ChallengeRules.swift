@@ -3,18 +3,20 @@
 /// The rules compare a run with the run that the challenge requires. Each difference that keeps the
 /// run from being judged, such as too few nodes, is a *gap*. A missed condition is a *failure*.
 ///
-/// A challenge with limits needs exactly its size, load and duration, because the metrics depend on
-/// them. Any other challenge is also passed by a larger, busier or longer run.
+/// A challenge with limits on messages and latency needs exactly its size, load and duration,
+/// because the metrics depend on them. Any other challenge is also passed by a larger, busier or
+/// longer run.
 package struct ChallengeRules: Sendable {
     package typealias Gap = ChallengeVerdict.Gap
 
-    /// The shortest time for which a partition must separate nodes to test them. A stored test
-    /// without such a partition stays valid, but is not judged in the challenge.
+    /// The shortest time for which a partition must separate nodes to test them. A run without such
+    /// a partition may be valid, but is not judged in a challenge that requires partitions.
     package static let minSeparation = TimeSpan.seconds(1)
 
     /// The run that the challenge's command describes.
     private let required: Scenario
     private let limits: ChallengeLimits?
+    private var hasLimits: Bool { limits != nil }
 
     package init(_ scenario: Scenario, limits: ChallengeLimits?) {
         required = scenario
@@ -26,9 +28,11 @@ package struct ChallengeRules: Sendable {
     package func verdict(on run: ChallengeEvidence) -> ChallengeVerdict {
         var failures = run.failures
         var gaps: [Gap] = gapsInLoad(of: run.scenario) + gapsInFaults(of: run)
-        // The limits mean nothing under another load or with faults. They do apply to a run that is
-        // unfinished or has the gaps below, which can therefore fail, but not pass.
-        let doLimitsApply = (gaps + run.gaps).allSatisfy { $0 == .unfinished }
+
+        // The limits mean nothing under another load, with faults, or with other options. They are
+        // still checked in a run that is unfinished, or that has changes or other times. Such a run
+        // can fail by missing a limit, but its gap keeps it from passing.
+        let doLimitsApply = gaps.isEmpty && run.gaps.allSatisfy { $0 == .unfinished }
 
         if run.disturbances.hasChanges { gaps.append(.changed) }
         let timeGaps = gapsInTime(of: run.scenario)
@@ -52,7 +56,9 @@ package struct ChallengeRules: Sendable {
     private func check(_ limits: ChallengeLimits, in run: ChallengeEvidence, hasRequiredTimes: Bool)
         -> (failures: [ChallengeVerdict.Failure], gaps: [Gap])
     {
-        // Periodic messages in the recovery period weigh more in a shorter run.
+        // Periodic messages go on in the recovery period, when there are no operations. They raise
+        // the messages per operation of a short run more than those of a long run. So if a finished
+        // run has other times than required, only its latencies are compared.
         let isCostComparable = hasRequiredTimes || run.gaps.contains(.unfinished)
         func comparableValue(of metric: Metric) -> Double? {
             isCostComparable || metric.isTime ? run.measure(metric) : nil
@@ -60,10 +66,13 @@ package struct ChallengeRules: Sendable {
         let excesses = limits.excesses(measuring: comparableValue)
         let proven = excesses.filter(run.proves)
 
-        // A busy machine can cause a miss, and it can also hide one.
         var gaps: [Gap] = []
         if let lateness = run.lateness {
+            // A busy machine may have caused these misses.
             let unproven = excesses.filter { !proven.contains($0) }
+
+            // It may also have lowered the metrics. A limit that was kept is doubtful if it would
+            // be missed with the hidden amount added back.
             let worstCase = limits.excesses(measuring: { metric in
                 comparableValue(of: metric).map { $0 + lateness.hidden.amount(of: metric) }
             })
@@ -77,15 +86,14 @@ package struct ChallengeRules: Sendable {
             }
         }
 
-        if limits.bounds.contains(where: { run.measure($0.metric) == nil }) {
-            gaps.append(.unmeasured)
-        }
+        let lacksMetric = limits.bounds.contains { run.measure($0.metric) == nil }
+        if lacksMetric { gaps.append(.unmeasured) }
         return (proven.map { .excess($0) }, gaps)
     }
 
     /// Returns true if `value` is at least `required` or, in a challenge with limits, equal to it.
     private func suffices<Value: Comparable>(_ value: Value, for required: Value) -> Bool {
-        limits == nil ? value >= required : value == required
+        hasLimits ? value == required : value >= required
     }
 
     /// Returns the differences in the cluster's size, the clients and the links.
@@ -99,11 +107,13 @@ package struct ChallengeRules: Sendable {
         if scenario.endsAtConvergence {
             gaps.append(.option("until-converged"))
         } else if workload.isPaced {
+            // One of two options makes clients follow a schedule instead of the rate.
             gaps.append(.option(workload.rest == nil ? "value-interval" : "rest"))
         } else if !suffices(workload.rate, for: required.workload.rate) {
             gaps.append(.rate(workload.rate, required: required.workload.rate))
         }
 
+        // Without a `clientCount`, there is one client per node.
         let requiredClientsPerNode =
             (required.workload.clientCount ?? required.nodeCount) / required.nodeCount
         let clientCount = workload.clientCount ?? scenario.nodeCount
@@ -113,7 +123,7 @@ package struct ChallengeRules: Sendable {
 
         // Only a challenge with limits prescribes the latency of the links.
         let network = scenario.network
-        if limits != nil, network.latency != required.network.latency || !network.hasEqualLinks {
+        if hasLimits, network.latency != required.network.latency || !network.hasEqualLinks {
             let hasOtherDistribution =
                 network.latency.distribution != required.network.latency.distribution
             gaps.append(.option(hasOtherDistribution ? "latency-dist" : "latency"))
@@ -141,7 +151,7 @@ package struct ChallengeRules: Sendable {
     /// has not been tested by one.
     private func gapsInFaults(of run: ChallengeEvidence) -> [Gap] {
         let scenario = run.scenario
-        if limits != nil {
+        if hasLimits {
             let hasFaults =
                 scenario.hasFaults || scenario.network.loss > 0 || run.disturbances.hasFaults
             return hasFaults ? [.faults] : []
@@ -156,7 +166,7 @@ package struct ChallengeRules: Sendable {
 }
 
 extension ChallengeLimits {
-    /// The rules of the challenge, whose run is the default scenario.
+    /// The rules of the challenge. The default scenario is the run that 3d and 3e require.
     var rules: ChallengeRules { ChallengeRules(Scenario(), limits: self) }
 
     /// True if the challenge also asks for a second, valid run with partitions.

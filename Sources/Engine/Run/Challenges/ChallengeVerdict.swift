@@ -1,9 +1,12 @@
-/// The result of a run in one of the Gossip Glomers challenges.
+/// The result of a run in one of the Gossip Glomers challenges, as `ChallengeRules` decides it.
+///
+/// Real nodes, unlike simulated ones, are measured on a machine that may be busy with other work.
+/// `Lateness` is the time that they lost that way, which can leave a limit undecided.
 package enum ChallengeVerdict: Hashable, Sendable {
     /// Every condition was checked, and met.
     case passed
-    /// A condition was missed. `doubt` names further limits that could not be judged, because the
-    /// machine that ran real nodes was busy.
+    /// A condition was missed. If a busy machine has left further limits undecided, `doubt` is the
+    /// `busyMachine` or `doubtfulPass` gap that names them.
     case notPassed([Failure], doubt: Gap? = nil)
     /// Nothing failed, but the run could not check every condition.
     case notJudged([Gap])
@@ -28,13 +31,13 @@ package enum ChallengeVerdict: Hashable, Sendable {
         case duration(TimeSpan?, required: TimeSpan)
         /// The quiet time before the final reads.
         case recovery(TimeSpan, required: TimeSpan)
-        /// The option with this name differs from the challenge's.
+        /// The command-line option with this name, such as `latency`, differs from the challenge's.
         case option(String)
         /// Settings were changed during the run.
         case changed
         /// The run has faults, and the limits are for runs without any.
         case faults
-        /// The challenge has random partitions, and none has separated nodes for long enough.
+        /// The challenge requires random partitions, but none has separated nodes for long enough.
         case noPartitions
         /// These limits were missed, but the machine was late by enough to explain that.
         case busyMachine(Lateness, [ChallengeLimits.Excess])
@@ -48,9 +51,10 @@ package enum ChallengeVerdict: Hashable, Sendable {
 
         /// True if an idle machine would close the gap.
         package var isBusyMachine: Bool {
-            if case .busyMachine = self { return true }
-            if case .doubtfulPass = self { return true }
-            return false
+            switch self {
+            case .busyMachine, .doubtfulPass: true
+            default: false
+            }
         }
     }
 

@@ -3,6 +3,7 @@ extension Disturbances {
     /// by simulating its scenario again with idle nodes. `ChallengeEvidence` needs them for the
     /// verdict.
     package init(reconstructing scenario: Scenario) {
+        // Without faults or a script of commands, nothing can have disturbed the run.
         self.init()
         guard scenario.hasFaults || scenario.script != nil else { return }
 
@@ -11,13 +12,17 @@ extension Disturbances {
         idle.workload.rate = 0
         idle.broadcastProtocol = BroadcastProtocol(.gossipOnly)
 
-        // Every scripted change is replaced by a change that keeps the nodes idle.
+        // A scripted change of settings must still be recorded, but could make the nodes busy
+        // again. So each is replaced by a harmless change, which sets the rate to 0.
         idle.script = scenario.script(transformedBy: { command in
             if case .change = command { .change(.rate(0)) } else { command }
         })
         self = Experiment(idle).run().disturbances
 
-        // A command for a single message counts as a fault too.
-        for case (_, .message) in scenario.scriptedCommands { hasFaults = true }
+        // A command for a single message, such as dropping it, counts as a fault too. The idle run
+        // may never send that message, so look for such commands in the script.
+        for (_, command) in scenario.scriptedCommands {
+            if case .message = command { hasFaults = true }
+        }
     }
 }

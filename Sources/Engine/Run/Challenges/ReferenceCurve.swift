@@ -1,45 +1,69 @@
-/// The messages per operation of an efficient hub on the challenge's cluster: 25 nodes, 100 ms
-/// apart, 100 operations per second. It is a model of three ways to use a hub, not a lower bound.
+/// The messages per operation that a well-tuned design needs for a given latency, on the cluster of
+/// challenges 3d and 3e: 25 nodes, 100 ms apart, and 100 operations per second. Charts draw this
+/// curve beside the measured runs.
 ///
-/// The curve uses the propagation latency, whereas a sweep on this cluster plots the stable
-/// latency, which the challenges limit. That favours the measured points by up to one hop.
+/// It models two designs, and is not a lower bound. Either each node sends its clients' values
+/// directly to all others, or all values go through one node, the *hub*. In both, a sender works in
+/// *cycles*: it is idle until it gets a new value, waits for more, and then sends one batch.
+///
+///     ├──── idle ────┼──── wait ────┤
+///                first value      batch
+///
+/// The curve's latency is the true time until all nodes have a value. The measured runs have
+/// Maelstrom's estimate from the clients' reads instead, which favours them by up to one hop.
 public enum ReferenceCurve {
     /// The shortest possible latency, one hop.
     public static let shortestLatency = TimeSpan.milliseconds(100)
 
-    /// The time of two hops, in seconds.
+    private static let nodeCount = 25.0
+    private static let operationsPerSecond = 100.0
+
+    // The times below are in seconds.
+    private static let oneHop = 0.1
     private static let twoHops = 0.2
+    /// The mean time until a node gets a value from a client. Half of the operations are
+    /// broadcasts, so each of the 25 nodes gets two values per second.
+    private static let idleTimeAtNode = 0.5
+    /// The mean time until the hub gets a value. It gets all 50 values per second.
+    private static let idleTimeAtHub = 0.02
 
     /// Returns the messages per operation if every value reaches every node within `latency`; nil
     /// below `shortestLatency`. Never increases with `latency`.
     public static func messagesPerOperation(within latency: TimeSpan) -> Double? {
         guard latency >= shortestLatency else { return nil }
         let seconds = latency.inSeconds
-        let direct = direct(within: min(seconds, twoHops))
-        return seconds < twoHops ? direct : min(direct, byHub(within: seconds))
+        if seconds < twoHops { return directCost(within: seconds) }
+
+        // With little time beyond two hops, the hub can hardly batch and still costs more than
+        // sending directly. The curve stays level until the hub is cheaper.
+        return min(directCost(within: twoHops), hubCost(within: seconds))
     }
 
-    /// Returns the cost with one hop: the origin sends to all nodes when its timer fires.
-    ///
-    /// Half of the operations are broadcasts, so a node gets a new value after 0.5 s on average. It
-    /// then waits for `seconds - 0.1`, and sends 24 messages. The cost is 25 nodes × 24 messages
-    /// per such cycle / 100 operations per second.
-    private static func direct(within seconds: Double) -> Double { 6 / (seconds - 0.1 + 0.5) }
+    /// Returns the cost with one hop: in each cycle, every node sends to all others.
+    private static func directCost(within seconds: Double) -> Double {
+        let wait = seconds - oneHop
+        return cost(ofMessages: nodeCount * (nodeCount - 1), perCycleOf: wait + idleTimeAtNode)
+    }
 
-    /// Returns the cost with two hops, through a hub whose timer starts with the first waiting
-    /// value. The other nodes send to it at once or, if that is cheaper, in batches too.
-    ///
-    /// Each cost is 24 messages per cycle / 100 operations per second. A cycle is a wait plus the
-    /// mean time until the next value comes: 0.5 s at another node, and 0.02 s at the hub.
-    private static func byHub(within seconds: Double) -> Double {
-        // The time beyond two hops can be spent waiting, at the other nodes or at the hub. This
-        // split minimizes the sum of both costs.
+    /// Returns the cost with two hops: every other node sends to the hub, and the hub to all
+    /// others.
+    private static func hubCost(within seconds: Double) -> Double {
+        // The time beyond two hops can be spent waiting, at the other nodes or at the hub. Both
+        // hops take the same number of messages per cycle, so the sum of their costs is lowest if
+        // the two cycles are as nearly equal as possible.
         let slack = seconds - twoHops
-        let waitAtNodes = min(slack, max(0, (2 * slack + 2 * 0.02 - 1) / 4))
+        let waitForEqualCycles = (slack + idleTimeAtHub - idleTimeAtNode) / 2
+        let waitAtNodes = min(slack, max(0, waitForEqualCycles))
         let waitAtHub = slack - waitAtNodes
 
-        let costToHub = 0.48 / (1 + 2 * waitAtNodes)  // 0.24 / (0.5 + waitAtNodes)
-        let costFromHub = 0.24 / (waitAtHub + 0.02)
+        let costToHub = cost(ofMessages: nodeCount - 1, perCycleOf: idleTimeAtNode + waitAtNodes)
+        let costFromHub = cost(ofMessages: nodeCount - 1, perCycleOf: idleTimeAtHub + waitAtHub)
         return costToHub + costFromHub
+    }
+
+    /// Returns the messages per operation if `messageCount` messages are sent every `seconds`.
+    private static func cost(ofMessages messageCount: Double, perCycleOf seconds: Double) -> Double
+    {
+        messageCount / operationsPerSecond / seconds
     }
 }

@@ -3,19 +3,20 @@
 ///
 /// The values before the change would not be a fair baseline, because they also differ in their
 /// origins, load and gossip. Instead, two copies of the cluster continue from before the change,
-/// with the same requests, gossip, loss rate and dead nodes. A value that spans the change or meets
-/// another fault is on neither side. A loss rate and a node that stays down are conditions of both
-/// sides, however: leaving out the values that they delay would hide the failures of the more
-/// fragile setting.
+/// with the same requests. The *baseline* side keeps the old setting, and the *changed* side gets
+/// the new one. The *live run*, which the user watches, is never touched.
 ///
-/// The *live run*, which the user watches, is never touched. The changed side is a copy of it,
-/// because a value's course depends on later requests, which may share its batches. That copy goes
-/// ahead of the clock to supply them, on the assumption that no command follows. If one does, both
-/// sides return to a checkpoint before it.
+/// A value that spans the change or meets a fault is left out on both sides. A loss rate and nodes
+/// that stay down do not count as faults here. Leaving out the values that they delay would hide
+/// the failures of the more fragile setting.
 ///
-/// `PairedRun` simulates the two sides and collects their values in samples. This type adds up the
-/// samples into a `ControlledResult`. The result is a function of the commands up to the moment
-/// shown, so everything here is a cache, which any seek or command leaves valid.
+/// Both sides run ahead of the live run's clock, because a value's course depends on later
+/// requests, which may share its batches. They assume that the user gives no further command. If
+/// the user does, both sides return to a checkpoint before that command.
+///
+/// `PairedRun` simulates the two sides, and groups their finished values into *samples*. This type
+/// adds up the samples into a `ControlledResult`. The result depends only on the commands up to the
+/// moment shown, so the experiment remains usable after any seek or command.
 package struct ControlledExperiment: Sendable {
     /// The sum of the first samples, which saves adding them again in each frame.
     private struct Tally {
@@ -28,12 +29,13 @@ package struct ControlledExperiment: Sendable {
     /// The largest cluster that gets a control. Merely copying a larger one would stall the screen.
     private static let maxNodeCount = 20_000
     private static let maxCheckpointCount = 4
+    /// The least simulated time between two checkpoints.
     private static let checkpointInterval = TimeSpan.seconds(1)
 
     private(set) var runs: PairedRun
     /// Earlier states of `runs`, oldest first.
     private var checkpoints: [PairedRun] = []
-    /// The commands that the runs follow.
+    /// The user's commands up to the moment shown, which both sides replay.
     private var commands: [RunHistory.Entry]
     private var tally: Tally?
 
@@ -44,7 +46,7 @@ package struct ControlledExperiment: Sendable {
             && scenario.nodeCount == change.previous.nodeCount
     }
 
-    /// Prepares the experiment, which must be possible, for the latest `change` in `history`.
+    /// Prepares the experiment for the latest `change` in `history`. `isPossible` must be true.
     package init(of change: SettingChange, in history: RunHistory) {
         runs = PairedRun(of: change, in: history)
         commands = Array(history.appliedEntries)
@@ -55,20 +57,21 @@ package struct ControlledExperiment: Sendable {
     /// Simulates in small steps while `shouldContinue` returns true, and returns the result for the
     /// moment that `history` shows. If the steps were too few, it has fewer values.
     ///
-    /// `countsMessages` asks for the costs. They cover a few hundred values, even if the clock has
-    /// not reached those yet. The values so far would not do: in slow motion, the first of them
-    /// takes ten seconds with long batches, and the share of anti-entropy settles only after a
-    /// whole gossip interval.
+    /// If `countsMessages`, the result also has the costs of the *forecast*: up to a few hundred
+    /// values after the change, even if the clock has not reached them yet. Counting only the
+    /// values so far would not do. In slow motion with long batches, the user would wait ten
+    /// seconds for the first value, and the share of anti-entropy settles only after a whole gossip
+    /// interval.
     package mutating func result(
         for history: RunHistory, countsMessages: Bool, while shouldContinue: () -> Bool
     ) -> ControlledResult {
         let now = history.run.now
         adoptCommands(of: history)
-        while checkpoints.count > 1, checkpoints[1].horizon < now { checkpoints.removeFirst() }
+        discardCheckpoints(supersededAt: now)
 
         while isBehind(now, countsMessages: countsMessages), shouldContinue() {
             runs.step(through: commands)
-            keepCheckpoint()
+            addCheckpointIfDue()
         }
 
         let finished = finishedSamples(in: history.run)
@@ -81,6 +84,7 @@ package struct ControlledExperiment: Sendable {
         result.isFull = runs.isCutShort && finished.sampleCount == runs.samples.count
         result.hasOmissions = runs.firstOmission.map { $0 <= now } ?? false
         if countsMessages {
+            // The first sample may be shown before it has finished.
             let shownCount = result.values.isEmpty ? 0 : max(1, finished.sampleCount)
             result.costs = costs(ofAtLeast: shownCount)
         }
@@ -88,24 +92,24 @@ package struct ControlledExperiment: Sendable {
     }
 
     /// Returns true if the runs need more steps: to apply a command, to finish the values up to
-    /// `now`, or to complete the *forecast*, the values whose messages are counted ahead of the
-    /// clock.
+    /// `now`, or to complete the forecast.
     private func isBehind(_ now: Instant, countsMessages: Bool) -> Bool {
         guard !runs.isCutShort else { return false }
         return runs.commandCount < commands.count || runs.settledUntil <= now
-            || (countsMessages && !runs.hasForecast)
+            || (countsMessages && !runs.isForecastComplete)
     }
 
     /// Returns the sum of the samples that the live `run` has finished.
     ///
     /// After the first sample, a value enters the histograms only once the live run has finished it
-    /// and all earlier values. A value that is still spreading would have its maximum only on the
-    /// baseline, which is ahead, and so favour the new setting.
+    /// and all earlier values. The baseline shows all deliveries of a value at once, but the
+    /// changed side only those up to now. A value that is still spreading would therefore lack its
+    /// slowest deliveries on the changed side, and make the new setting look faster.
     private mutating func finishedSamples(in run: WatchedRun) -> Tally {
         let now = run.now
 
-        // After a rewind, the tally contains values that have not finished yet. An empty tally does
-        // not know its first value.
+        // Start again after a rewind, when the tally contains values that have not finished yet.
+        // Also replace an empty tally, which may have been made before `firstValue` was known.
         if let old = tally, old.sampleCount == 0 || old.end > now { tally = nil }
         var sum = tally.take() ?? Tally(result: emptyResult(in: run))
 
@@ -119,6 +123,7 @@ package struct ControlledExperiment: Sendable {
         return sum
     }
 
+    /// Returns a result without values, which begins at the first compared value if that has begun.
     private func emptyResult(in run: WatchedRun) -> ControlledResult {
         var firstValue = 0
         if let first = runs.samples.first, first.start <= run.now {
@@ -131,9 +136,13 @@ package struct ControlledExperiment: Sendable {
     /// more; nil until the forecast is complete.
     private func costs(ofAtLeast sampleCount: Int) -> Pair<SpreadingCost>? {
         let count = max(sampleCount, runs.forecastCount)
-        guard count > 0, !isBehind(change.start, countsMessages: true) else { return nil }
+        guard count > 0 else { return nil }
 
-        // The samples of the warm-up have no costs.
+        // The costs do not depend on the clock, so the runs need only have passed the change.
+        guard !isBehind(change.start, countsMessages: true) else { return nil }
+
+        // Each sample has the totals up to itself. They leave out the first values of a steady
+        // stream, whose messages are not typical, and so may still be empty.
         let totals = runs.samples[count - 1].totals
         return totals.changed.valueCount > 0 ? totals : nil
     }
@@ -151,15 +160,21 @@ package struct ControlledExperiment: Sendable {
         commands = Array(present)
         tally = nil
 
+        // Nothing after a run's `horizon` has been simulated, so a later difference does no harm.
         guard runs.horizon >= divergence else { return }
         checkpoints.removeAll { $0.horizon >= divergence }
         runs = checkpoints.last ?? PairedRun(of: change, in: history)
     }
 
-    private mutating func keepCheckpoint() {
-        guard checkpoints.count < Self.maxCheckpointCount,
-            runs.horizon >= (checkpoints.last?.horizon ?? change.start) + Self.checkpointInterval
-        else { return }
-        checkpoints.append(runs)
+    /// Keeps only the newest of the checkpoints before `now`, and all later checkpoints. A command
+    /// at `now` would return to that newest checkpoint.
+    private mutating func discardCheckpoints(supersededAt now: Instant) {
+        while checkpoints.count > 1, checkpoints[1].horizon < now { checkpoints.removeFirst() }
+    }
+
+    private mutating func addCheckpointIfDue() {
+        guard checkpoints.count < Self.maxCheckpointCount else { return }
+        let previous = checkpoints.last?.horizon ?? change.start
+        if runs.horizon >= previous + Self.checkpointInterval { checkpoints.append(runs) }
     }
 }

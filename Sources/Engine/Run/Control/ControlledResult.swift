@@ -9,9 +9,11 @@ package struct ControlledResult: Hashable, Sendable {
     package struct Figures: Hashable, Sendable {
         /// The settings and the latencies.
         package fileprivate(set) var period: RunPeriod
-        /// The deliveries that have not happened. Those of a stalled value are `heldUp`.
+        /// The deliveries that have not happened. If a value has stalled (it has not moved for a
+        /// long time, but still might), its deliveries count as `heldUp`.
         package fileprivate(set) var backlog = Backlog()
-        /// True if anti-entropy has brought a node a finished value before the dissemination did.
+        /// True if some value that has made its last delivery reached a node by way of
+        /// anti-entropy, rather than by the protocol's own forwarding alone.
         package fileprivate(set) var hasShortcut = false
         /// True if the slowest value has reached its last node by way of anti-entropy.
         package fileprivate(set) var isSlowestByGossip = false
@@ -24,17 +26,19 @@ package struct ControlledResult: Hashable, Sendable {
     package private(set) var origins = NodeSet()
     /// True if a node was down, on both sides, while some value spread.
     package private(set) var hasDownNodes = false
-    /// The values that the changed side has given up before they had reached all nodes.
+    /// The values that the changed side has *given up*: they stopped or stalled before they had
+    /// reached all nodes, and their records were closed.
     private var givenUp: [ValueRecord] = []
 
-    /// The messages of these values and of the next ones; nil until they are counted, and if nobody
-    /// has asked for them.
+    /// The messages on each side, which may include those of values that the clock has not reached
+    /// yet; nil until they are counted, or if the caller has not asked for them.
     package internal(set) var costs: Pair<SpreadingCost>?
     /// True if a value was left out, because it has met a fault.
     package internal(set) var hasOmissions = false
-    /// True if later values will not be compared.
+    /// True if later values will not be compared, for example because the experiment has reached
+    /// its limit of values.
     package internal(set) var isFull = false
-    /// True if the runs have yet to catch up with the moment.
+    /// True if the simulation of the two sides needs more steps to complete this result.
     package internal(set) var isBehind = false
 
     /// Creates a result without values. Their numbers will begin at `firstValue`.
@@ -68,7 +72,8 @@ package struct ControlledResult: Hashable, Sendable {
         where changed.requestedAt <= now {
             _ = values.insert(changed.value)
             origins.insert(changed.origin)
-            if changed.receiverCount < nodeCount - 1 { hasDownNodes = true }
+            let liveNodeCount = changed.receiverCount + 1  // the receivers and the origin
+            if liveNodeCount < nodeCount { hasDownNodes = true }
             if changed.givenUpAt != nil { givenUp.append(changed) }
 
             sides.baseline.add(baseline, until: .distantFuture)
@@ -81,8 +86,9 @@ extension ControlledResult.Figures {
     /// Adds the deliveries of one value up to `now`. The others go to the backlog.
     fileprivate mutating func add(_ record: ValueRecord, until now: Instant) {
         let start = record.acceptedAt ?? record.requestedAt
-        // True if the last delivery that the value ever makes has happened.
+        // The record is final, so `progressAt` is the time of the last delivery that it has.
         let isOver = record.progressAt <= now
+
         let latencies = isOver ? record.latencies : record.latencies.filter { start + $0 <= now }
         for latency in latencies { period.recordDeliveries(1, after: latency) }
         if isOver, !record.reachedByGossip.isEmpty { hasShortcut = true }
@@ -91,8 +97,11 @@ extension ControlledResult.Figures {
             period.record(
                 RunPeriod.Completion(value: record.value, latency: latencies.last ?? .zero),
                 stableLatency: record.stableLatency, timelyLatencies: [])
-            if period.slowest?.value == record.value { isSlowestByGossip = record.isLastByGossip }
+            let isSlowestSoFar = period.slowest?.value == record.value
+            if isSlowestSoFar { isSlowestByGossip = record.isLastByGossip }
         } else {
+            // Until the value's last delivery, the lacking deliveries are merely pending. After it,
+            // they are missing if the value has stopped, and otherwise held up.
             let lackingCount = record.receiverCount - latencies.count
             backlog.add(
                 lackingCount: lackingCount, delayedCount: isOver ? lackingCount : 0, detourCount: 0,

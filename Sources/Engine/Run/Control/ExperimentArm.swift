@@ -1,19 +1,28 @@
 /// One side of a `ControlledExperiment`, with or without the changed setting: a cluster that nobody
 /// watches, and a `ValueRecord` for each of its values.
 ///
-/// `PairedRun` drives two arms. It advances each with `run`, calls `surveyIdleValues` to give up
-/// values that no longer spread, and removes finished records with `takeRecords` once `hasSettled`
-/// is true.
+/// `PairedRun` drives two arms. It advances each with `run`, calls `giveUpIdleValues` to close the
+/// records of values that no longer spread, and removes finished records with `takeRecords` once
+/// `hasSettled` is true.
+///
+/// Some methods that only read are `mutating`, or an unoptimized build would copy the cluster.
 struct ExperimentArm: Sendable {
-    /// The time without a delivery after which a value is examined.
+    /// The time without a delivery after which the arm checks whether a value can still spread.
     private static let idleTime = TimeSpan.milliseconds(500)
+    /// The time without a delivery after which a value counts as stalled. It depends on whether the
+    /// value is known to be under way, or its state is unknown.
+    private static let stallTime = (underWay: TimeSpan.seconds(120), unknown: TimeSpan.seconds(10))
+    /// The most events that one call of `run` handles. A protocol file gets fewer, because each of
+    /// its events runs the user's Python code, which may be slow.
+    private static let stepLengths = (builtIn: 64, protocolFile: 2)
 
     var cluster: SimulatedCluster
     var recorder: ValueRecorder
-    /// The most events that one call of `run` handles.
+    /// The entry of `stepLengths` for this cluster's protocol.
     private let stepLength: Int
 
-    /// Continues a watched cluster.
+    /// Continues a copy of the dashboard's cluster, without the measurements that only the
+    /// dashboard needs.
     init(continuing watched: SimulatedCluster) {
         var cluster = watched
         cluster.stopMeasuring()
@@ -30,33 +39,36 @@ struct ExperimentArm: Sendable {
     private init(_ cluster: SimulatedCluster, checker: SetFullChecker) {
         self.cluster = cluster
         recorder = ValueRecorder(after: checker, in: cluster.phase)
-        // An event of a protocol file takes as long as its handler likes.
-        stepLength = cluster.current.broadcastProtocol.traits.file == nil ? 64 : 2
+        let isProtocolFile = cluster.current.broadcastProtocol.traits.file != nil
+        stepLength = isProtocolFile ? Self.stepLengths.protocolFile : Self.stepLengths.builtIn
         updateConditions()
     }
 
-    /// Handles some of the events up to `instant`. Returns true if none is left.
+    /// Handles some of the events up to `instant`. Returns true if none is left, and the clock is
+    /// then at `instant`. Returns false if it must be called again.
     mutating func run(until instant: Instant) -> Bool {
-        // This count grows whenever a fault begins or ends.
+        // This count grows whenever a fault begins or ends. The loop then stops, so that the
+        // recorder's conditions are updated before the next value begins.
         let faultCount = cluster.simulation.effort.faultCount
-        var remainingCount = stepLength
-        while remainingCount > 0, cluster.step(until: instant) {
-            // Stop after a fault, so that the conditions are updated before the next value.
-            let isFault = cluster.simulation.effort.faultCount != faultCount
-            remainingCount = isFault ? 0 : remainingCount - 1
+        var handledCount = 0
+        var mustPause = false
+        while !mustPause, cluster.step(until: instant) {
+            handledCount += 1
+            mustPause =
+                handledCount == stepLength || cluster.simulation.effort.faultCount != faultCount
         }
 
         readTrace()
-        if recorder.conditions.hasFault || cluster.simulation.effort.faultCount != faultCount {
-            updateConditions()
-        }
+        let haveFaultsChanged = cluster.simulation.effort.faultCount != faultCount
+        if haveFaultsChanged || recorder.conditions.hasFault { updateConditions() }
 
-        guard remainingCount > 0 else { return false }
+        if mustPause { return false }
         cluster.moveClock(to: instant)
         return true
     }
 
-    /// Carries out a command. A command for a single message counts as a fault.
+    /// Carries out a command. A command for a single message, such as dropping it, counts as a
+    /// fault.
     mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
         readTrace()
@@ -71,20 +83,25 @@ struct ExperimentArm: Sendable {
     /// Tells the recorder what a new value would meet now.
     private mutating func updateConditions() {
         let spreading = cluster.simulation.current.broadcastProtocol
+        // Nodes that stay down do not count as a fault: both sides simply have fewer nodes.
+        let hasFaultOtherThanKill = cluster.simulation.faults.contains { $0.killed == nil }
+        let hasMessageCommand = !cluster.simulation.pendingCommands.isEmpty
+        let usesOnlyAntiEntropy = spreading.rule.sendsNothing
+
         recorder.conditions = ValueRecorder.Conditions(
             nodeStates: cluster.simulation.outages.states,
-            hasFault: cluster.simulation.faults.contains { $0.killed == nil }
-                || !cluster.simulation.pendingCommands.isEmpty,
-            gossip: spreading.rule.sendsNothing ? nil : spreading.antiEntropy,
+            hasFault: hasFaultOtherThanKill || hasMessageCommand,
+            gossip: usesOnlyAntiEntropy ? nil : spreading.antiEntropy,
             isStream: cluster.simulation.current.workload.isStream)
     }
 
     /// Gives up the values that have made no progress for `idleTime`: as stopped if they cannot get
     /// any further, or as stalled once their `timeout` has passed.
-    mutating func surveyIdleValues(at now: Instant) {
+    mutating func giveUpIdleValues(at now: Instant) {
         let isFinished = cluster.simulation.phase == .finished
         let idle = recorder.records.filter { record in
             let isIdle = record.outcome == .spreading && now >= record.progressAt + Self.idleTime
+            // A request that no node has accepted yet is given up only at the end of the run.
             return isIdle && (record.acceptedAt != nil || isFinished)
         }
         guard !idle.isEmpty else { return }
@@ -110,12 +127,15 @@ struct ExperimentArm: Sendable {
         }
     }
 
-    /// Returns the time without a delivery after which a value in `state` counts as stalled. Later
-    /// values cannot be compared before that. The time of one hop is added, because the settings
-    /// alone may make a value wait so long.
+    /// Returns the time without a delivery after which a value in `state` counts as stalled. Values
+    /// are compared in order, so without a timeout one value could hold up all later values for
+    /// ever.
     private mutating func timeout(in state: ValueState) -> TimeSpan {
+        let stallTime = state == .unknown ? Self.stallTime.unknown : Self.stallTime.underWay
+
+        // Add the time of one hop, which is long in itself with slow links or rare batches.
         let latency = cluster.simulation.current.network.meanLatencies.upperBound
-        return .seconds(state == .unknown ? 10 : 120) + batchWait + latency
+        return stallTime + batchWait + latency
     }
 
     /// The longest time for which a node keeps a value for its next batch.

@@ -15,13 +15,16 @@
 /// * The baseline never passes the changed side, or it would miss a request.
 /// * Neither side passes `horizon`, so a command after `horizon` leaves the whole pair valid. That
 ///   is why a copy of the pair can serve as a checkpoint.
+///
+/// The costs in messages are counted over the *forecast*: the first values after the change, which
+/// are simulated even if the user's clock is far from reaching them.
 struct PairedRun: Sendable {
-    /// Values that began together, with their final records on both sides. They enter a comparison
-    /// together, so that it never has half a burst.
+    /// Values that began together, with their final records on both sides. If nodes batch, clients
+    /// send values in bursts. A sample enters a comparison as a whole, so that no burst is split.
     struct Sample: Sendable {
         /// The records on each side; never empty, and oldest first.
         let records: Pair<[ValueRecord]>
-        /// The cost of these and all earlier values, except those of the warm-up.
+        /// The cost of these and all earlier values, except those for which `isInWarmUp` was true.
         let totals: Pair<SpreadingCost>
 
         var start: Instant { records.changed[0].requestedAt }
@@ -31,13 +34,12 @@ struct PairedRun: Sendable {
 
     /// The simulated time between two looks for finished values.
     private static let slice = TimeSpan.milliseconds(100)
-    /// The longest wait for the next value, which ends the cost of a sample.
+    /// The longest time for which a sample waits for the next value (see `takeSample`).
     private static let longestGap = TimeSpan.seconds(60)
     /// The values and the work, in events and messages, after which the comparison stays as it is.
     /// They bound its memory, and the time that it takes after a seek.
     private static let limit = (valueCount: 2_000, work: 4_000_000)
-    /// The same limits for the *forecast*: the first values, whose messages are counted ahead of
-    /// the clock. Under the article's load, they span one whole interval of the usual anti-entropy.
+    /// The same limits for the forecast. At 50 values per second, 250 values span 5 seconds.
     private static let forecastLimit = (valueCount: 250, work: 40_000)
 
     let change: SettingChange
@@ -58,11 +60,11 @@ struct PairedRun: Sendable {
     /// True if the runs have stopped at the `limit`, or at a mistake in a protocol file.
     private(set) var isCutShort = false
 
-    /// The start of the oldest value that is neither in a sample nor omitted, or else the time up
-    /// to which there is no such value.
+    /// The time before which every value is in a sample or omitted. It is the start of the oldest
+    /// value that is still open or, without such a value, the end of the latest slice.
     private(set) var settledUntil = Instant.zero
     /// True if `forecastCount` stays as it is, unless there are further commands.
-    private(set) var hasForecast = false
+    private(set) var isForecastComplete = false
     /// The number of values in `samples`.
     private var valueCount = 0
     /// The `work` from which `limit` and `forecastLimit` count.
@@ -77,8 +79,8 @@ struct PairedRun: Sendable {
         let isNewRun = change.commands.isEmpty
 
         // Both sides continue from the checkpoint if they can, and otherwise run from the start. A
-        // protocol file cannot continue: copies of its node would compete for one object in the
-        // Python process.
+        // protocol file (a protocol written in Python) cannot continue: the copies of a node would
+        // all share that node's single object in the Python process.
         var start = Instant.zero
         if !isNewRun, scenario.broadcastProtocol.traits.file == nil,
             let watched = checkpoint.run.cluster as? SimulatedCluster
@@ -95,7 +97,8 @@ struct PairedRun: Sendable {
             commandCount = 0
         }
 
-        // The slices must be the same from any checkpoint.
+        // Round `start` up to a whole number of slices, at least one. The slices then end at the
+        // same times, whichever checkpoint the runs have started from.
         let sliceCount = max(0, start.microseconds - 1) / Self.slice.microseconds + 1
         horizon = .zero + Self.slice * sliceCount
         if isNewRun { beginRecording() }
@@ -153,21 +156,27 @@ struct PairedRun: Sendable {
         let isBeforeChange = commandCount < change.commands.lowerBound
         commandCount += 1
         changed.apply(command)
-        guard !isBeforeChange else { return baseline.apply(command) }
+        if isBeforeChange {
+            baseline.apply(command)
+            return
+        }
 
         // The command may lead to values that the samples lack.
-        hasForecast = false
+        isForecastComplete = false
         settledUntil = min(settledUntil, changed.cluster.now)
 
         // A broadcast reaches the baseline as a request, like those of the clients.
         if case .broadcast = command { return }
         if let counterpart = counterpart(of: command) { baseline.apply(counterpart) }
 
-        // A long partition must not use up the forecast.
+        // Count the forecast's work afresh. Otherwise the work during a long partition, whose
+        // values are all omitted, would use up the forecast's limit.
         workAtForecastStart = work
-        if commandCount == change.commands.upperBound {
-            // Common random numbers: the nodes of both sides draw the same gossip peers, and their
-            // batch timers are aligned.
+
+        let isLastOfChange = commandCount == change.commands.upperBound
+        if isLastOfChange {
+            // Give the nodes of both sides the same random numbers and align their batch timers, so
+            // that the sides do not differ by chance, for example in their gossip peers.
             let twin = changed.cluster
             baseline.cluster.synchronizeNodes(with: twin)
             beginRecording()
@@ -178,7 +187,8 @@ struct PairedRun: Sendable {
     /// change on; nil if it gets nothing.
     private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
         switch command {
-        // The baseline has no clients, and it has other messages.
+        // The baseline has no clients of its own. A command for a single message names a message of
+        // the changed side, which the baseline does not have.
         case .broadcast, .change(.rate), .change(.pace), .message: return nil
         // The baseline keeps the old topology and network.
         case .change(.overlay), .change(.network): return nil
@@ -216,17 +226,18 @@ struct PairedRun: Sendable {
 
         // The baseline's requests only repeat those of the changed side, so nobody takes them.
         baseline.recorder.requests = []
-        changed.surveyIdleValues(at: now)
-        baseline.surveyIdleValues(at: now)
+        changed.giveUpIdleValues(at: now)
+        baseline.giveUpIdleValues(at: now)
         while !isCutShort, takeSample(at: now) {}
 
-        let oldest = changed.recorder.records.first?.requestedAt
-        settledUntil = oldest ?? now
-        hasForecast = !isWithinForecast || (oldest == nil && !expectsRequests)
+        let oldestOpenValue = changed.recorder.records.first?.requestedAt
+        settledUntil = oldestOpenValue ?? now
+        let hasOpenValues = oldestOpenValue != nil
+        isForecastComplete = !hasRoomInForecast || (!hasOpenValues && !expectsRequests)
     }
 
     /// True if the forecast has room for more values and more work.
-    private var isWithinForecast: Bool {
+    private var hasRoomInForecast: Bool {
         mutating get {
             let countedValues = samples.last?.totals.changed.valueCount ?? 0
             return countedValues < Self.forecastLimit.valueCount
@@ -234,7 +245,8 @@ struct PairedRun: Sendable {
         }
     }
 
-    /// True if clients will send more. Under load, that includes their final reads.
+    /// True if clients will send more. If they send requests at a rate, that includes their final
+    /// reads.
     private var expectsRequests: Bool {
         mutating get {
             let phase = changed.cluster.simulation.phase
@@ -245,16 +257,25 @@ struct PairedRun: Sendable {
         }
     }
 
-    /// The time within which values must begin to be in the next sample. Under a heavy load, the
-    /// first sample is larger, because the winner would otherwise change from frame to frame.
+    /// The time within which values must begin to be in the next sample: usually the length of a
+    /// burst.
+    ///
+    /// Under a heavy load, the first sample is longer. A comparison of only a few values would name
+    /// a different winner from frame to frame.
     private var sampleSpan: TimeSpan {
         mutating get {
             let workload = changed.cluster.simulation.current.workload
-            guard samples.isEmpty, workload.isUnderLoad, workload.valueRate >= 10 else {
+            let heavyValuesPerSecond = 10.0
+            let isHeavyLoad = workload.isUnderLoad && workload.valueRate >= heavyValuesPerSecond
+            guard samples.isEmpty, isHeavyLoad else {
                 return ValuePacer.burst.gap * Int64(Workload.burstSize)
             }
-            // Clients at a rate take turns, so all origins need longer to come up.
-            return .milliseconds(workload.isConcurrent ? 500 : 200)
+
+            // Clients that send at a rate take turns, so it takes longer until values have begun at
+            // all nodes.
+            let spanAtRate = TimeSpan.milliseconds(500)
+            let spanOfStream = TimeSpan.milliseconds(200)
+            return workload.isConcurrent ? spanAtRate : spanOfStream
         }
     }
 
@@ -264,10 +285,10 @@ struct PairedRun: Sendable {
         let end = start + sampleSpan
         let count = changed.recorder.records.prefix { $0.requestedAt < end }.count
 
-        // The newest value pays for the messages of timers until the next value begins.
-        let hasWholeCost =
-            count < changed.recorder.records.count || !expectsRequests
-            || now > start + Self.longestGap
+        // Periodic messages, such as those of anti-entropy, are charged to the newest value. So the
+        // cost of a sample keeps growing until a later value begins.
+        let hasLaterValue = count < changed.recorder.records.count
+        let hasWholeCost = hasLaterValue || !expectsRequests || now > start + Self.longestGap
         guard hasWholeCost, changed.hasSettled(count, at: now), baseline.hasSettled(count, at: now)
         else { return false }
 
@@ -289,7 +310,7 @@ struct PairedRun: Sendable {
             for record in records.changed { totals.changed.add(record.cost) }
         }
 
-        if isWithinForecast { forecastCount = samples.count + 1 }
+        if hasRoomInForecast { forecastCount = samples.count + 1 }
         samples.append(Sample(records: records, totals: totals))
         valueCount += count
         isCutShort = valueCount >= Self.limit.valueCount
@@ -297,7 +318,8 @@ struct PairedRun: Sendable {
     }
 
     /// Returns true if the messages of a sample that begins at `start` are not typical yet. A
-    /// stream reaches its steady rate of messages only once its first values have finished.
+    /// *stream*, in which values follow each other at a short fixed interval, reaches its steady
+    /// rate of messages only once its first values have finished.
     private mutating func isInWarmUp(_ start: Instant) -> Bool {
         guard changed.recorder.conditions.isStream else { return false }
         guard let first = samples.first else { return true }

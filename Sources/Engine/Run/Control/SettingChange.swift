@@ -5,8 +5,9 @@ package struct SettingChange: Hashable, Sendable {
     @Indirect package private(set) var previous: Scenario
     /// The time of the change.
     package let start: Instant
-    /// The indices of its commands in `RunHistory.entries`; empty if the change has started a new
-    /// run.
+    /// The indices in `RunHistory.entries` of the commands that made the change. Some settings,
+    /// such as TCP, cannot change during a run. Changing one starts a new run, and this range is
+    /// then empty.
     package let commands: Range<Int>
 
     package init(from previous: Scenario, at start: Instant = .zero, commands: Range<Int> = 0..<0) {
@@ -15,8 +16,10 @@ package struct SettingChange: Hashable, Sendable {
         self.commands = commands
     }
 
-    /// Returns the difference that the change makes to the `present` scenario, which later commands
-    /// may have given another load, or anti-entropy.
+    /// Returns the two scenarios to compare: `present`, and `present` with the change undone.
+    ///
+    /// `previous` itself would be an unfair baseline. Since the change, the user may also have
+    /// changed the load or switched anti-entropy on, and both sides must share that.
     package func difference(in present: Scenario) -> ScenarioDifference {
         ScenarioDifference(from: previous, to: present)
     }

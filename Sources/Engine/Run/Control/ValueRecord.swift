@@ -39,11 +39,12 @@ struct ValueRecord: Hashable, Sendable {
     var isLastByGossip = false
     var cost = SpreadingCost(valueCount: 1)
 
-    /// The time at which it reached its latest node.
+    /// The time at which it reached its latest node; the time of the request if no node has it.
     var progressAt: Instant { (acceptedAt ?? requestedAt) + (latencies.last ?? .zero) }
 
-    /// Returns true if the value was given up by `now`, and yet has moved on in the run that the
-    /// user watches, whose values have these `states`.
+    /// Returns true if giving the value up has turned out to be wrong: it was given up by `now`,
+    /// and yet has moved on in the run that the user watches. `states` are those of that run's
+    /// values.
     func isOutdated(by states: ValueStates, at now: Instant) -> Bool {
         guard let givenUpAt, givenUpAt <= now, acceptedAt != nil else { return false }
 
@@ -53,12 +54,15 @@ struct ValueRecord: Hashable, Sendable {
         let entry = states.incomplete[index]
         let recordedHolderCount = 1 + latencies.count  // the origin and the receivers
         let hasNewHolders = entry.holders.count > recordedHolderCount
-        return hasNewHolders || (outcome == .stopped && entry.state.isUnderWay)
+        let isMovingAgain = outcome == .stopped && entry.state.isUnderWay
+        return hasNewHolders || isMovingAgain
     }
 }
 
-/// The messages of some values. A message that spreads no particular value counts towards the
-/// newest value, and so does a read.
+/// The messages and client operations that are charged to one value, or to several values together.
+///
+/// A read, or a message that spreads no particular value, is charged to the value that was newest
+/// at the time.
 package struct SpreadingCost: Hashable, Sendable {
     package internal(set) var valueCount = 0
     /// All messages between nodes, including those of anti-entropy.

@@ -2,8 +2,8 @@
 /// value that is broadcast while `isRecording`.
 ///
 /// Its owner, an `ExperimentArm`, passes every event to `fold` and keeps `conditions` up to date.
-/// Finished `records` and the clients' `requests` are taken from the front of their lists. In this
-/// type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
+/// `PairedRun` removes finished `records` from the front, and repeats the `requests` on the other
+/// side. In this type, "gossip" means anti-entropy, as opposed to the dissemination of new values.
 struct ValueRecorder: Sendable {
     /// The state of the cluster that a new value meets.
     struct Conditions: Sendable {
@@ -11,9 +11,10 @@ struct ValueRecorder: Sendable {
         /// True if a fault is active. A node that stays down does not count: both sides then
         /// simply have one node less.
         var hasFault = false
-        /// The anti-entropy beside the dissemination; nil if there is none, or no dissemination.
+        /// The anti-entropy that runs beside the dissemination; nil if there is none, or if values
+        /// spread by anti-entropy alone.
         var gossip: AntiEntropy?
-        /// True if the clients send a stream of values.
+        /// True if the clients send a *stream*: values at a short fixed interval.
         var isStream = false
     }
 
@@ -56,7 +57,7 @@ struct ValueRecorder: Sendable {
         }
     }
 
-    /// Records that a fault has begun or ended.
+    /// Marks all values that are still spreading as disturbed, because a fault has begun or ended.
     mutating func disturbSpreadingValues() {
         for index in records.indices where records[index].outcome == .spreading {
             records[index].outcome = .disturbed
@@ -76,9 +77,10 @@ struct ValueRecorder: Sendable {
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
         if case .broadcast(let value) = operation.action {
             let states = conditions.nodeStates
+            let liveCount = states.count { $0 != .down }
             var record = ValueRecord(
                 value: value, origin: operation.node, requestedAt: instant,
-                receiverCount: states.count { $0 != .down } - 1)
+                receiverCount: liveCount - 1)
             if conditions.hasFault || states[operation.node.index] != .running {
                 record.outcome = .disturbed
             }
@@ -98,6 +100,7 @@ struct ValueRecorder: Sendable {
 
         if let start = records[index].acceptedAt {
             records[index].latencies.append(instant - start)
+            // A node counts as reached by gossip if any hop on the value's path to it was gossip.
             let isByGossip =
                 isCarrierGossip || records[index].reachedByGossip.contains(source ?? node)
             if isByGossip { records[index].reachedByGossip.insert(node) }
@@ -117,12 +120,14 @@ struct ValueRecorder: Sendable {
         guard newest >= 0 else { return }
 
         guard let value = content.chargedValue else {
-            return records[newest].cost.messageCount += 1
+            records[newest].cost.messageCount += 1
+            return
         }
         guard let index = index(of: value) else { return }
 
-        // In a stream, a few values happen to lead most batches, so their costs would be erratic.
-        // Counting by the time of sending gives the steady rate of messages instead.
+        // A batch is charged to its first value. In a stream, a few values happen to be first in
+        // most batches, so the costs of single values would be erratic. Charging the newest value
+        // instead counts the messages by their time of sending, which is steady.
         records[conditions.isStream ? newest : index].cost.messageCount += 1
     }
 
@@ -130,8 +135,11 @@ struct ValueRecorder: Sendable {
     private mutating func isGossip(_ content: Message.Content) -> Bool {
         if case .dissemination = content.kind { return false }
         guard let gossip = conditions.gossip else { return false }
-        if content.controlMessage == nil { return true }
-        // Of a protocol's own control messages, only the repairs by version vectors count.
+        let isProtocolSpecific = content.controlMessage != nil
+        guard isProtocolSpecific else { return true }
+
+        // A protocol's own messages, such as acknowledgements, are not anti-entropy. The exception
+        // is their repairs, if anti-entropy compares version vectors.
         return gossip.usesVectors && content.purpose() == .repair
     }
 }

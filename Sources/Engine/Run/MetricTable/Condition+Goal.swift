@@ -7,7 +7,8 @@ extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
 
-    /// True if `advise` measures the goal in runs of the failure detector alone.
+    /// True if the goal mentions only `detect` and `false-deaths`, at the end of a run. The command
+    /// `advise` measures such a goal in runs of the failure detector alone.
     package var isAboutFailureDetection: Bool {
         quantities.flatMap(\.operands).allSatisfy {
             [.detection, .falseDeaths].contains($0.metric) && $0.instant == nil
@@ -24,8 +25,9 @@ extension Condition {
     /// It is infinite if a quantity was not measured in every run. For `max <= 500`, a value of 400
     /// gives 0.8, and a value of 750 gives 1.5.
     ///
-    /// It uses the worse end of the 95 % confidence interval, so that favourable seeds do not
-    /// decide the result; with `isOptimistic`, the better end. `=` and `~` use the estimate itself.
+    /// It uses the worse end of the left side's 95 % confidence interval, so that favourable seeds
+    /// do not decide the result; with `isOptimistic`, the better end. `=` and `~` use the estimate
+    /// itself.
     package func limitRatio(isOptimistic: Bool = false, of estimate: (Quantity) -> MeanEstimate)
         -> Double
     {
@@ -37,7 +39,8 @@ extension Condition {
             }
         guard left.count > 0, right.count > 0 else { return .infinity }
 
-        // An estimate that has values but no mean is infinite.
+        // `MeanEstimate` has no mean if the mean would be infinite, and then no interval either. A
+        // single run has a mean, but no interval.
         let mean = left.mean ?? .infinity
         let limit = right.mean ?? .infinity
         let low = left.interval?.lowerBound ?? mean
@@ -53,9 +56,11 @@ extension Condition {
             value = isOptimistic ? high : low
             ratio = limit / max(0, value)
         case .equal:
+            // This is 1 at equality, and grows with the relative difference.
             value = mean
             ratio = 1 + abs(mean - limit) / max(1, limit)
         case .near:
+            // This is 1 at the edge of the tolerance, a tenth of the limit.
             value = mean
             ratio = abs(mean - limit) / (abs(limit) / 10)
         }
@@ -74,12 +79,14 @@ extension Condition {
 }
 
 extension Quantity {
-    /// Returns the typical value over `outcomes`: the p95 of `detect`, the median of any other
-    /// time, or else the mean.
+    /// Returns the typical value over `outcomes`: the 95th percentile of `detect` (the time to
+    /// detect a crash), the median of any other time, or else the mean.
     ///
     /// The estimate is empty unless every run has a value, and has no mean if that would be
     /// infinite.
     package func estimate(in outcomes: [RunOutcome]) -> MeanEstimate {
+        // In an invalid run, `judged` replaces a latency by a variant that counts missing
+        // deliveries as infinitely late.
         let values = outcomes.compactMap { run in
             value { operand in run.value(of: run.judged(operand)) }
         }
@@ -94,7 +101,8 @@ extension MeanEstimate {
     /// Creates the p95 of the times until all nodes knew of a crash; 0 if there are none.
     package init(detectionTimes times: [Double]) {
         let p95 = times.isEmpty ? 0 : times.sorted()[(times.count - 1) * 95 / 100]
-        // The median of a single element is that element, without an interval.
+        // `MeanEstimate` has no initializer for a plain number. The median of a single element
+        // gives one: that element, without an interval.
         self.init(medianOf: [p95])
     }
 }
@@ -103,7 +111,8 @@ extension [Double] {
     /// The estimate of the mean, which has no mean if an element is infinite.
     fileprivate var estimate: MeanEstimate {
         guard contains(.infinity) else { return MeanEstimate(of: self) }
-        // An infinite median gives an estimate with the right count and no mean.
+        // The estimate must keep the count of the elements, but have no mean. The median of as many
+        // infinities gives exactly that.
         return MeanEstimate(medianOf: map { _ in .infinity })
     }
 }

@@ -10,12 +10,14 @@ package struct Condition: Hashable, Sendable {
         case below = "<"
         case above = ">"
         case equal = "="
-        /// Within 10 %.
+        /// The value differs from the limit by at most a tenth of the limit.
         case near = "~"
 
         /// Returns true if `value` stands in this relation to `limit`.
         func holds(_ value: Double, _ limit: Double) -> Bool {
-            let isEqual = value == limit || abs(value - limit) < 1e-9
+            let roundingTolerance = 1e-9
+            // `==` is needed for two infinities, whose difference is NaN.
+            let isEqual = value == limit || abs(value - limit) < roundingTolerance
             return switch self {
             case .atMost: value < limit || isEqual
             case .atLeast: value > limit || isEqual
@@ -36,7 +38,8 @@ package struct Condition: Hashable, Sendable {
     package let quantity: Quantity
     package let relation: Relation
     package let bound: Bound
-    /// The line in a file; 0 on the command line.
+    /// The number of the line in the file that states the condition; 0 if it comes from the command
+    /// line.
     package let line: Int
 
     package init(_ quantity: Quantity, _ relation: Relation, _ bound: Bound, line: Int = 0) {
@@ -65,7 +68,8 @@ package struct Condition: Hashable, Sendable {
         return relation.holds(value, limit)
     }
 
-    /// Returns a number that grows as the quantity moves to the wrong side of its limit.
+    /// Returns a number that grows as the quantity moves to the wrong side of its limit; infinity
+    /// if a side has no reading. A puzzle uses it to find the worst of several runs.
     package func excess(in readings: Readings) -> Double {
         guard let value = readings[quantity], let limit = limit(in: readings) else {
             return .infinity

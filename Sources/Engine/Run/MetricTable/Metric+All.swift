@@ -7,8 +7,11 @@
 ///         "The bytes of all messages …",                  the definition in the guide
 ///         .statistics { Double($0.traffic.sentBytes) })   the formula
 ///
+/// The case of the formula says what `$0` is: a run's `.statistics`, its `.report`, or a `.sample`
+/// of the cluster's state at one moment.
+///
 /// A quantile is given as a `share`: 0 for the minimum, 0.5 for the median, and 1 for the maximum.
-/// `Quantiles.shares` lists those that have rows, and begins with the minimum.
+/// `Quantiles.shares` lists those that have rows: 0, 0.5, 0.95, 0.99 and 1.
 extension Metric {
     /// All metrics, in the order of the guide.
     package static let all: [Metric] =
@@ -32,9 +35,15 @@ extension Metric {
 
     // MARK: Times
 
+    /// The quantiles that have rows, without the minimum.
+    static let sharesAboveMinimum = Array(Quantiles<Int>.shares.dropFirst())
+
+    static let maxLatency = latency(1)
+    static let medianStableLatency = stable(0.5)
+    static let maxStableLatency = stable(1)
+
     private static let ofTime: [Metric] =
-        Quantiles<Int>.shares.dropFirst().map(untilAll)
-        + Quantiles<Int>.shares.dropFirst().map(untilNearlyAll)
+        sharesAboveMinimum.map(untilAll) + sharesAboveMinimum.map(untilNearlyAll)
         + Quantiles<Int>.shares.map(latency) + Quantiles<Int>.shares.map(stable) + [rounds]
 
     /// Returns the quantile `share`, over all values, of the time until all nodes have a value.
@@ -59,8 +68,9 @@ extension Metric {
 
     /// Like `untilAll`, but only over the values that have reached all nodes.
     package static func latency(_ share: Double) -> Metric {
-        Metric(
-            share == 1 ? "latency" : "latency-\(share.quantileName)", .milliseconds,
+        let isMaximum = share == 1
+        return Metric(
+            isMaximum ? "latency" : "latency-\(share.quantileName)", .milliseconds,
             "\(share.quantileName) latency", path: ["propagation", "latencies", share.quantileKey],
             "The time until all live nodes have a value, over the values that have got that far. "
                 + "`latency` is the maximum. Use these while clients keep sending.",
@@ -158,6 +168,7 @@ extension Metric {
 
     // MARK: Reach
 
+    // In a sample, `holders` has the set of nodes that hold each value, oldest value first.
     static let ofReach: [Metric] = [
         Metric(
             "values", .count, "values", "The values that nodes have accepted from clients.",
@@ -170,8 +181,8 @@ extension Metric {
             "unreached", .count, "nodes that lack a value", "The live nodes that lack a value.",
             .sample { sample in
                 let holders = sample.holders
-                return Double(
-                    sample.run.liveNodes.count { id in holders.contains { !$0.contains(id) } })
+                func lacksAValue(_ node: NodeID) -> Bool { holders.contains { !$0.contains(node) } }
+                return Double(sample.run.liveNodes.count(where: lacksAValue))
             }),
         missing, incomplete, lost, reachedShare, residue, deliveredShare, down,
     ]
@@ -308,8 +319,9 @@ extension Metric {
     private static func moves(_ name: String, _ count: @escaping @Sendable (MoveCounts) -> Int)
         -> Metric
     {
-        Metric(
-            name, .count, String(name.map { $0 == "-" ? " " : $0 }), of: .moves,
+        let title = String(name.map { $0 == "-" ? " " : $0 })
+        return Metric(
+            name, .count, title, of: .moves,
             "The moves of each kind in a puzzle; 0 elsewhere.", .sample { Double(count($0.moves)) })
     }
 }

@@ -1,9 +1,9 @@
 /// The rows of the table of metrics about *coverage*: the time, the rounds and the messages until a
-/// share of the live nodes, the level, has a value. For example, `time-to-90` is the time until 90
-/// % have it.
+/// certain share of the live nodes has a value. That share is the *level*, 90 % or 95 %. For
+/// example, the metric `time-to-90` is the time until 90 % of the live nodes have a value.
 extension Metric {
-    /// The rows of all levels, which stored runs have since version 0.11.0. Their order is part of
-    /// the formats.
+    /// The rows of all levels. Files of runs have had them since version 0.11.0, and their order is
+    /// part of the format of those files.
     package static let coverageColumns: [Metric] = Coverage.Level.allCases.flatMap(coverage)
 
     /// Returns the time, the rounds and the messages until `level`.
@@ -23,7 +23,8 @@ extension Metric {
         row("messages", .count, to: level) { $0.messages }
     }
 
-    /// Returns the metric `noun-to-percent`, which reads `value` from a report's coverage.
+    /// Returns a metric such as `time-to-90`, where `noun` is "time". `value` picks its number from
+    /// a report's coverage at `level`.
     private static func row(
         _ noun: String, _ unit: MetricUnit, to level: Coverage.Level,
         _ value: @escaping @Sendable (Coverage) -> Double?

@@ -4,6 +4,7 @@
 /// A row lists its name, unit, title, path in the JSON report, definition for the guide, and
 /// formula.
 extension Metric {
+    /// The mean latency per delivery, and its quantiles from the minimum to the maximum.
     static let ofDeliveries: [Metric] = [deliveryMean] + Quantiles<Int>.shares.map(delivery)
 
     private static let deliveryDefinition =
@@ -15,7 +16,8 @@ extension Metric {
         path: ["propagation", "delivery-latencies", "mean"], deliveryDefinition,
         .statistics { $0.deliveries.meanMilliseconds })
 
-    /// Returns the quantile `share` of the latencies per delivery.
+    /// Returns the metric for a quantile of the latencies per delivery. `share` is 0.5 for the
+    /// median, and 1 for the maximum.
     package static func delivery(_ share: Double) -> Metric {
         Metric(
             "delivery-\(share.quantileName)", .milliseconds,
@@ -38,7 +40,8 @@ extension Metric {
         "The redundant copies per node and value. Unless requests come at a rate, it leaves out "
             + "the values that are still spreading, the clients' newest value, and their copies.",
         .statistics { run in
-            // Until some value has settled, or if costs are not counted, use all values.
+            // `redundantCount` leaves out the values named above. Where it is not available, use
+            // all values. Without any broadcast, that division gives no finite number.
             let copiesPerValue =
                 run.valueCost?.redundantCount
                 ?? (Double(run.traffic.redundantCopies) / Double(run.traffic.broadcastCount))
@@ -46,14 +49,15 @@ extension Metric {
             return copiesPerValue / Double(run.nodeCount)
         })
 
-    /// The member of a report under which each kind of message has its counts.
+    /// The keys in the JSON report under which each kind of message has its counts.
     package static let kindsPath = ["net", "servers", "by-kind"]
 
     /// The kinds of messages that have rows: push, anti-entropy, and the *verbs*, which are the
     /// types of messages that the protocols declare.
-    private static let kinds =
-        [KindCounts.push, KindCounts.antiEntropy]
-        + DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
+    private static let kinds = [KindCounts.push, KindCounts.antiEntropy] + verbs
+
+    private static let verbs: [String] =
+        DisseminationRule.all.flatMap(\.traits.messages.verbs).map { $0.name.lowercased() }
 
     /// The number of messages of each kind, followed by the bytes of each kind.
     static let ofKinds: [Metric] =

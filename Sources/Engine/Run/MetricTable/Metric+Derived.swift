@@ -2,13 +2,17 @@
 /// or a lesson: the value of a setting, and arithmetic on other metrics.
 ///
 /// A metric with arithmetic is *derived*. It is not measured itself: its operands are measured, and
-/// its value is computed from their readings.
+/// its value is computed from their `Readings`, the measured values. An operand is a `Quantity`: a
+/// metric at a certain time, or at the end of the run.
 extension Metric {
+    /// The definition of a metric that is not in the table, and so is not listed in the guide.
+    static let noDefinition = ""
+
     /// Returns the metric whose value is that of a setting at the start of the run.
     package static func setting(
         _ name: String, _ unit: MetricUnit, value: @escaping @Sendable (Scenario) -> Double?
     ) -> Metric {
-        Metric(name, unit, name, of: .settings, "", .scenario(value))
+        Metric(name, unit, name, of: .settings, noDefinition, .scenario(value))
     }
 
     /// Returns the metric that `value` computes from the readings of `operands`. Its name is
@@ -17,8 +21,10 @@ extension Metric {
         _ text: String, _ unit: MetricUnit, from operands: [Quantity],
         value: @escaping @Sendable (Readings) -> Double?
     ) -> Metric {
+        // The derived metric depends on the run if any operand does. `.settings` stands for all
+        // subjects that do not, including the topology.
         let subject: Subject = operands.contains(where: \.metric.dependsOnRun) ? .run : .settings
-        return Metric(text, unit, text, of: subject, "", .derived(operands, value))
+        return Metric(text, unit, text, of: subject, noDefinition, .derived(operands, value))
     }
 }
 
@@ -28,7 +34,8 @@ extension Quantity {
         if case .derived(let operands, _) = metric.formula { operands } else { [self] }
     }
 
-    /// Returns the value, given those of the `operands`; nil if one of them is not known.
+    /// Returns the value, given a function that reads each of the `operands`; nil if an operand is
+    /// not known.
     package func value(from reading: (Quantity) -> Double?) -> Double? {
         guard case .derived(let operands, let compute) = metric.formula else {
             return reading(self)
@@ -41,7 +48,8 @@ extension Quantity {
 }
 
 extension Readings {
-    /// Returns the readings with the values of `quantities`, whose operands have been measured.
+    /// Returns these readings with the values of `quantities` added. The operands of `quantities`
+    /// must be among the readings already.
     package func deriving(_ quantities: [Quantity]) -> Readings {
         var all = self
         for quantity in quantities {

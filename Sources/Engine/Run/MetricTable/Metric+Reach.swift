@@ -5,46 +5,59 @@
 /// nearest nodes would look fast. In an invalid run, a goal therefore reads a variant of the
 /// latency in which a missing delivery is infinitely late.
 extension Metric {
-    /// Returns true if two shares of the nodes differ by at most 1 %.
+    /// Returns true if two reaches differ by at most 1 % of the larger.
     package static func isSameReach(_ one: Double, _ other: Double) -> Bool {
         min(one, other) >= 0.99 * max(one, other)
     }
 
-    /// True if a goal on the metric says how many nodes a value must reach.
+    /// True if a goal on this metric already demands some reach. That holds for the metrics of
+    /// reach and coverage themselves, and for the times that become infinite if values miss nodes.
+    /// If no goal demands any reach, only the settings with the highest reach can be the answer.
     package var boundsReach: Bool {
         if Self.ofReach.contains(self) || Self.coverageColumns.contains(self) { return true }
-        if Self.withMisses[self] != nil { return true }
-        return Quantiles<Int>.shares.dropFirst().contains { share in
+
+        let hasVariantWithMisses = Self.variantsWithMisses[self] != nil
+        if hasVariantWithMisses { return true }
+
+        return Self.sharesAboveMinimum.contains { share in
             self == Self.untilAll(share) || self == Self.untilNearlyAll(share)
         }
     }
 
-    /// The latencies that leave out missing deliveries, each with a metric that counts them as
+    /// For each latency that leaves out missing deliveries, the variant that counts them as
     /// infinitely late.
-    fileprivate static let withMisses: [Metric: Metric] = {
-        var metrics: [Metric: Metric] = [:]
-        func add(_ metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
-            metrics[metric] = Metric(
-                "\(metric.name) with misses", metric.unit, metric.title, "", .report(value))
+    fileprivate static let variantsWithMisses: [Metric: Metric] = {
+        var variants: [Metric: Metric] = [:]
+        func addVariant(of metric: Metric, _ value: @escaping @Sendable (RunReport) -> Double?) {
+            variants[metric] = Metric(
+                "\(metric.name) with misses", metric.unit, metric.title, noDefinition,
+                .report(value))
         }
 
-        add(deliveryMean) { $0.missedDeliveryCount > 0 ? .infinity : deliveryMean.value(in: $0) }
-        add(rounds) { $0.isNeverComplete(at: 1) ? .infinity : rounds.value(in: $0) }
+        addVariant(of: deliveryMean) { report in
+            report.missedDeliveryCount > 0 ? .infinity : deliveryMean.value(in: report)
+        }
+        addVariant(of: rounds) { report in
+            let isAnyValueIncomplete = report.isNeverComplete(at: 1)
+            return isAnyValueIncomplete ? .infinity : rounds.value(in: report)
+        }
 
-        // All quantiles but the minimum.
-        for share in Quantiles<Int>.shares.dropFirst() {
-            metrics[latency(share)] = untilAll(share)
-            add(stable(share)) {
-                $0.isNeverComplete(at: share) ? .infinity : stable(share).value(in: $0)
+        // A `share` is a quantile: 0.5 for the median, and 1 for the maximum.
+        for share in sharesAboveMinimum {
+            // The table already has this variant: `untilAll` includes the incomplete values.
+            variants[latency(share)] = untilAll(share)
+            addVariant(of: stable(share)) { report in
+                report.isNeverComplete(at: share) ? .infinity : stable(share).value(in: report)
             }
-            add(delivery(share)) { $0.deliveryLatencyWithMisses(at: share) }
+            addVariant(of: delivery(share)) { $0.deliveryLatencyWithMisses(at: share) }
         }
-        return metrics
+        return variants
     }()
 }
 
 extension RunReport {
-    /// Returns true if the quantile `share` of the values' times to all nodes is "never".
+    /// Returns true if so many values never reached all nodes that the quantile `share` of the
+    /// values' latencies falls among them. For the maximum, one such value is enough.
     fileprivate func isNeverComplete(at share: Double) -> Bool {
         Metric.untilAll(share).value(in: self) == .infinity
     }
@@ -63,8 +76,10 @@ extension RunOutcome {
     /// Returns the quantity that a goal reads in place of `operand`. For a latency at the end of an
     /// invalid run, that is the variant with the missing deliveries; otherwise it is `operand`.
     package func judged(_ operand: Quantity) -> Quantity {
-        guard !isValid, operand.instant == nil, let metric = Metric.withMisses[operand.metric]
-        else { return operand }
-        return Quantity(metric)
+        let isAtEnd = operand.instant == nil
+        guard !isValid, isAtEnd, let variant = Metric.variantsWithMisses[operand.metric] else {
+            return operand
+        }
+        return Quantity(variant)
     }
 }

@@ -12,7 +12,7 @@ package struct Metric: Hashable, Sendable {
         case statistics(@Sendable (any RunStatistics) -> Double?)
         /// From data that only a report has.
         case report(@Sendable (RunReport) -> Double?)
-        /// From the state of the cluster.
+        /// From a `RunSample`, the state of the cluster at one moment.
         case sample(@Sendable (RunSample) -> Double?)
         /// From the settings alone.
         case scenario(@Sendable (Scenario) -> Double?)
@@ -24,7 +24,7 @@ package struct Metric: Hashable, Sendable {
     package enum Subject: Sendable {
         /// The values and messages of a run.
         case run
-        /// The messages of single values, which only a watched run counts.
+        /// The messages of single values, which only a run with a `WatchLog` counts.
         case valueCosts
         /// A run with a failure detector, whose member lists must be sampled.
         case detector
@@ -32,6 +32,7 @@ package struct Metric: Hashable, Sendable {
         case graph
         /// The moves of an attempt at a puzzle.
         case moves
+        /// The settings of the scenario.
         case settings
     }
 
@@ -80,10 +81,14 @@ package struct Metric: Hashable, Sendable {
     /// The factor that turns a value into the unit of `heading`.
     package var scale: Double { unit == .share ? 100 : 1 }
 
-    /// The heading in the laboratory's tables, which keep Maelstrom's `msgs/op`.
+    /// The heading in the tables of `gossip-lab`. A metric per operation goes by its short name,
+    /// such as Maelstrom's `msgs/op`, and any other metric by its `heading`.
     package var shortHeading: String { name.hasSuffix("/op") ? name : heading }
 
-    /// Returns the value in `report`; nil also if it takes a `RunSample` to measure it.
+    // Each of the next four methods reads the metric from one source. It returns nil if there was
+    // nothing to measure, or if that source lacks the data for the metric's `Formula`.
+
+    /// Returns the value in `report`.
     package func value(in report: RunReport) -> Double? {
         switch formula {
         case .statistics(let value): value(report)
@@ -93,41 +98,46 @@ package struct Metric: Hashable, Sendable {
         }
     }
 
-    /// Returns the value of a setting in `scenario`; nil also for any other metric.
+    /// Returns the value of a setting in `scenario`.
     package func setting(in scenario: Scenario) -> Double? {
         if case .scenario(let value) = formula { value(scenario) } else { nil }
     }
 
-    /// Returns the value since the last change of the run; nil also if it takes a report or a
-    /// `RunSample` to measure it.
+    /// Returns the value since the last change of the run's settings.
     package func value(in statistics: RunFigures) -> Double? {
         if case .statistics(let value) = formula { value(statistics) } else { nil }
     }
 
-    /// Returns the stored value of a finished run; nil also if it does not follow from the report.
+    /// Returns the stored value of a finished run.
     package func value(in outcome: RunOutcome) -> Double? {
         // `residue` is not stored, but follows from a metric that is.
         if self == .residue { return Self.reachedShare.value(in: outcome).map { 1 - $0 } }
 
-        // Of the metrics without a path, an outcome has only the protocol's own.
-        if path.isEmpty { return outcome.protocolMetrics[name] }
+        // An outcome stores the metrics of the JSON report. Beyond those, it has only the metrics
+        // that the protocol itself defines.
+        let isInJSONReport = !path.isEmpty
+        if !isInJSONReport { return outcome.protocolMetrics[name] }
 
         guard let index = Self.storedIndices[name] else { return nil }
         return outcome.values[index]
     }
 
     /// The index of each stored metric in `RunOutcome.values`, by its name.
-    private static let storedIndices: [String: Int] = stored.enumerated().reduce(into: [:]) {
-        $0[$1.element.name] = $1.offset
-    }
+    private static let storedIndices: [String: Int] = {
+        var indices: [String: Int] = [:]
+        for (index, metric) in stored.enumerated() { indices[metric.name] = index }
+        return indices
+    }()
 }
 
 extension ClusterSnapshot {
     /// The value of `metric` since the last change of the run; nil if it is not known.
     package subscript(metric: Metric) -> Double? { metric.value(in: statistics) }
 
-    /// Returns the value of a cost per value; nil while the first value is still spreading.
+    /// Returns the value of `metric`, a cost such as `msgs/value`; nil until some value has
+    /// finished spreading, because the cost is too low before that.
     package func settled(_ metric: Metric) -> Double? {
-        statistics.valueCost == nil ? nil : self[metric]
+        let hasAnyValueSpread = statistics.valueCost != nil
+        return hasAnyValueSpread ? self[metric] : nil
     }
 }
