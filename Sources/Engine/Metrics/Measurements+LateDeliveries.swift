@@ -1,42 +1,63 @@
 /// The calls that feed the `DeliveryLog`, which decides whether a fault has made the arrival of a
-/// value at a node *late*. Only a run that the dashboard shows has that log.
+/// value at a node *late*. Only a watched run, such as the dashboard's, has that log.
+///
+/// A *period* is the part of a run between two changes of settings, and the *ledger* records which
+/// nodes hold each value.
 extension Measurements {
-    /// Passes a fault, a dropped message or a change of settings to the delivery log.
+    /// Passes a fault, a dropped message or a change of settings to the delivery log. Call it after
+    /// the ledger and the periods have recorded the event.
     @inline(never)
-    mutating func recordHoldUps(by event: RunEvent, at instant: Instant) {
+    mutating func passToDeliveryLog(by event: RunEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
-            let hasNewSettings = !change.changesLoad && periods.current.start == instant
-            if hasNewSettings { deliveryLog?.beginPeriod() }
+            // The log knows how long values usually take, and must forget that under new settings.
+            // A change of the clients' load alone does not count as new settings.
+            let hasPeriodJustBegun = periods.current.start == instant
+            if hasPeriodJustBegun, !change.changesLoad { deliveryLog?.beginPeriod() }
         case .dropped(let message, let reason):
             deliveryLog?.recordDrop(
                 of: message, reason, over: periods.current.scenario.network, ledger)
-        // `Measurements.crash` has already passed it to the log.
-        case .nodes(_, .killed): break
-        default: deliveryLog?.record(event, at: instant, ledger)
+        case .nodes(_, .killed):
+            // `Measurements.crash` has already passed the crash to the log.
+            break
+        default:
+            deliveryLog?.record(event, at: instant, ledger)
         }
     }
 
-    /// Records whether the arrival of `value` at `node` is late. Call it before the ledger records
-    /// the arrival.
+    /// Passes to the delivery log that `node` has learned `value`. Call it before the ledger
+    /// records the new holder.
+    ///
+    /// The first node to learn a value *accepts* it, as its origin. Any later learning is a
+    /// *delivery*, which may be late.
     @inline(never)
-    mutating func judgeDelivery(
+    mutating func judgeLearning(
+        of value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
+    ) {
+        let isDelivery = value.index < ledger.valueCount && ledger.isAccepted(value)
+        if isDelivery {
+            judgeDelivery(of: value, to: node, from: source, at: instant)
+        } else {
+            recordAcceptance(of: value, at: node, instant: instant)
+        }
+    }
+
+    private mutating func recordAcceptance(of value: ValueID, at node: NodeID, instant: Instant) {
+        let spread = ValueSpread(
+            value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
+        deliveryLog?.accept(spread, ledger)
+        undisturbedLatencies.begin(value, nodeCount: ledger.nodeCount)
+    }
+
+    /// Asks the delivery log whether the delivery is late, and records its latency accordingly.
+    private mutating func judgeDelivery(
         of value: ValueID, to node: NodeID, from source: NodeID?, at instant: Instant
     ) {
-        guard value.index < ledger.valueCount, ledger.isAccepted(value) else {
-            // The first node to learn a value is its origin, so this is no delivery.
-            let spread = ValueSpread(
-                value: value, origin: node, acceptedAt: instant, holders: NodeSet([node]))
-            deliveryLog?.accept(spread, ledger)
-            undisturbedLatencies.begin(value, nodeCount: ledger.nodeCount)
-            return
-        }
-
         let spread = ledger.spread(of: value)
         let latency = max(.zero, instant - spread.acceptedAt)
         let isLate =
-            deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) == true
+            deliveryLog?.deliver(spread, to: node, from: source, at: instant, faults) ?? false
         undisturbedLatencies.record(latency, of: value, isLate: isLate)
-        periods.judgeDelivery(of: value, after: latency, isLate: isLate)
+        periods.recordJudgedDelivery(of: value, after: latency, isLate: isLate)
     }
 }

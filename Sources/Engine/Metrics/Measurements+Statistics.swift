@@ -1,18 +1,21 @@
 /// The statistics that reports and the dashboard read from the measurements. A *period* is the part
-/// of a run between two changes of settings; see `PeriodLog`.
+/// of a run between two changes of settings; see `PeriodLog`. A value is *accepted* when its first
+/// node learns it, and is *complete* while every live node holds it.
 extension Measurements {
     /// The results that Maelstrom's checker would report now. O(values x nodes).
     public var workload: SetFullResults { checker.results(holders: ledger.holders) }
 
-    /// Returns the checker's results for a ledger that only counts, taking the holders from
-    /// `holdings`.
+    /// Returns the same results for a run whose ledger only counts the holders of each value. The
+    /// simulation's `holdings` tell which nodes they are.
     func workload(in holdings: Holdings) -> SetFullResults {
         checker.results(holders: holdings.holders)
     }
 
     /// Returns the statistics at `now` since topology, protocol, network or rate last changed.
     package func statistics(at now: Instant) -> RunFigures {
-        var statistics = statistics(of: periods.current, openFrom: firstOpenValue, at: now)
+        var statistics = statistics(of: periods.current, openFrom: firstOpenInPeriod, at: now)
+
+        // The traffic of the current period is that of the whole run without the ended periods.
         statistics.traffic = traffic.since(periods.endedTraffic)
         statistics.earlierMessageCount = periods.endedTraffic.serverSendCount
         statistics.earlierOperationCount = periods.endedTraffic.operationCount
@@ -28,7 +31,8 @@ extension Measurements {
         return statistics
     }
 
-    /// Returns the statistics of the values of `period`. Those before `firstOpen` are complete.
+    /// Returns the statistics of the values of `period`, without its traffic. The search for
+    /// incomplete values begins at the value `firstOpen`; the period's earlier values are complete.
     private func statistics(of period: RunPeriod, openFrom firstOpen: Int, at now: Instant)
         -> RunFigures
     {
@@ -40,12 +44,14 @@ extension Measurements {
         statistics.countIfAnyNodeIsDown = ledger.countIfAnyNodeIsDown(among: period.values)
         statistics.slowestValue = period.slowest?.value
 
-        // Add the incomplete values. The oldest may already be slower than all complete values.
+        // Add the incomplete values.
         let open = period.values.clamped(to: firstOpen..<Int.max)
         guard let oldest = ledger.firstIncomplete(among: open) else { return statistics }
         let age = now - oldest.acceptedAt
         statistics.oldestIncompleteAge = age
         statistics.incompleteCount = ledger.incompleteCount(among: open)
+
+        // The oldest incomplete value may already have taken longer than any complete value.
         let longestLatency = period.slowest?.latency ?? .zero
         if age > longestLatency { statistics.slowestValue = oldest.value }
         return statistics
@@ -53,16 +59,19 @@ extension Measurements {
 
     /// The number of nodes, without those that have been down since before the first value.
     var participantCount: Int {
-        guard ledger.liveCount < ledger.nodeCount, ledger.valueCount > 0 else {
-            return ledger.nodeCount
+        let isAnyNodeDown = ledger.liveCount < ledger.nodeCount
+        guard isAnyNodeDown, ledger.valueCount > 0 else { return ledger.nodeCount }
+
+        let firstAcceptance = ledger.spread(of: ValueID(0)).acceptedAt
+        let absentCount = faults.crashes.count { crash in
+            let isStillDown = crash.end == .distantFuture
+            return crash.start <= firstAcceptance && isStillDown
         }
-        let start = ledger.spread(of: ValueID(0)).acceptedAt
-        let absentCount = faults.crashes.count { $0.start <= start && $0.end == .distantFuture }
         return ledger.nodeCount - absentCount
     }
 
-    /// The fraction of the deliveries that took place, among the nodes that were up when a value
-    /// was accepted; nil if none was due.
+    /// The share of the due deliveries that have taken place; nil if none was due. A *delivery* is
+    /// the arrival of a value at one node.
     var deliveredShare: Double? {
         // Each value is due at all nodes but its origin and those that were down at its acceptance.
         var dueCount = ledger.acceptedCount * (ledger.nodeCount - 1)
@@ -73,7 +82,8 @@ extension Measurements {
             }
         }
 
-        // Deliveries to nodes that were down were not due, so they do not count here either.
+        // A node that was down at the acceptance may catch up after its restart. Such a delivery
+        // was not due, so it does not count as delivered either.
         let deliveredCount = periods.deliveries.count - deliveries.catchUpCount
         return dueCount > 0 ? min(1, Double(deliveredCount) / Double(dueCount)) : nil
     }
@@ -85,7 +95,8 @@ extension Measurements {
     /// counted.
     func statistics(at now: Instant, in phase: RunPhase) -> RunFigures {
         var statistics = statistics(at: now)
-        guard phase == .finished, statistics.since == .zero else { return statistics }
+        let coversWholeRun = statistics.since == .zero
+        guard phase == .finished, coversWholeRun else { return statistics }
         statistics.stable = LatencyHistogram(ofMilliseconds: workload.stableLatencies)
         return statistics
     }

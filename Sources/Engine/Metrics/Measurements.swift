@@ -2,14 +2,18 @@
 ///
 /// `fold` takes the events in order, and passes each to the parts that it concerns:
 ///
-///     traffic       counts of messages and operations
+///     traffic       the counts of messages and operations
 ///     ledger        which nodes hold each value, and when it reached them all
 ///     checker       Maelstrom's verdict, from the clients' reads
-///     periods       the latencies and the traffic between two changes of settings
+///     periods       the latencies and the traffic of each *period*, the part of a run between two
+///                   changes of settings; all periods but the current one are *ended*
 ///     faults        the cuts, outages and dropped messages
-///     deliveryLog   which deliveries a fault has made late
+///     deliveries    the latency of each *delivery*, the arrival of a value at one node
+///     deliveryLog   which deliveries a fault has made *late*
 ///
 /// A value is *complete* if every live node holds it, and *open* if it may not be complete yet.
+/// The *outcome* of a message says what it has achieved, such as being useful or redundant.
+///
 /// For speed, the simulation also calls methods such as `countSent` and `learn` directly, without
 /// an event. They run for every message. The queries are in `Measurements+Statistics.swift`.
 public struct Measurements: Sendable {
@@ -32,7 +36,7 @@ public struct Measurements: Sendable {
     private(set) var faults = FaultLog()
     private(set) var duplicated = DuplicatedMessages()
     var periods: PeriodLog
-    /// The record of late deliveries; nil unless the dashboard shows the run.
+    /// The record of late deliveries; nil unless the run is watched, as on the dashboard.
     var deliveryLog: DeliveryLog?
     /// The latencies of incomplete values without a late delivery; empty without a `deliveryLog`.
     var undisturbedLatencies = UndisturbedLatencies()
@@ -42,19 +46,19 @@ public struct Measurements: Sendable {
     private(set) var deliveries = DeliveryLatencies()
     private(set) var checker: SetFullChecker
     private(set) var sendRate = SendRate()
-    /// The latest delivery. The events that follow it show whether it was useful.
+    /// The message that arrived last. The events that follow it show whether it was useful.
     private var latestArrival: Arrival?
-    /// The number of the first value accepted since the last change that may be incomplete; all
-    /// earlier ones since then are complete.
-    private(set) var firstOpenValue = 0
-    /// The number of crashes; each may change the records of all values.
+    /// The number of the first open value of the current period. In contrast, `ledger.firstOpen`
+    /// is the first open value of the whole run.
+    private(set) var firstOpenInPeriod = 0
+    /// The number of crashes so far.
     private(set) var crashCount = 0
 
     /// Creates measurements for a cluster of `nodeCount` nodes.
     public init(nodeCount: Int) { self.init(nodeCount: nodeCount, keepsHolders: true) }
 
     /// Creates measurements. If `keepsHolders` is false, the ledger only counts holders, and the
-    /// owner must track which nodes they are.
+    /// owner must track which nodes they are. The periods then keep less detail too.
     init(nodeCount: Int, keepsHolders: Bool, valueSize: Int = 0) {
         self.valueSize = valueSize
         periods = PeriodLog(isWatched: keepsHolders)
@@ -62,13 +66,21 @@ public struct Measurements: Sendable {
         checker = SetFullChecker(nodeCount: nodeCount)
     }
 
-    /// Returns the number of values whose records are not shared with `previous`, an earlier state.
+    /// Estimates the number of values whose records take memory of their own, because they are not
+    /// shared with `previous`, an earlier copy of these measurements.
     func copiedValueCount(since previous: Measurements) -> Int {
-        crashCount == previous.crashCount ? min(ledger.valueCount, 1_000) : ledger.valueCount
+        // A crash updates the records of all values.
+        let hasCrashedSince = crashCount != previous.crashCount
+        if hasCrashedSince { return ledger.valueCount }
+
+        // Otherwise, count the newest records: a `ValueTable` keeps up to about this many in one
+        // array, which any change copies whole.
+        let newestRecordCount = 1_000
+        return min(ledger.valueCount, newestRecordCount)
     }
 
-    /// The size of the checker in bytes, excluding its per-value records. Copies never share this
-    /// part.
+    /// The bytes of the checker that count for each copy of the measurements. They exclude the
+    /// checker's records of values, which copies share.
     var checkerBytes: Int { checker.ownBytes }
 
     // MARK: Events
@@ -82,6 +94,7 @@ public struct Measurements: Sendable {
                 message.content, from: message.source, to: message.destination, at: instant)
         case .delivered(let message):
             countDelivered(message.content, number: message.number)
+            // The delivery log judges the values learned next by the message that carried them.
             deliveryLog?.carrier = (message.sentAt, message.content.kind)
         case .learned(let node, let value, let source):
             learn(value, at: node, from: source, instant: instant)
@@ -90,33 +103,34 @@ public struct Measurements: Sendable {
         }
     }
 
-    /// Records messages that carry only a new `value`. This is equivalent to `fold` for each
-    /// message and its consequences, except that the caller must call `noteLearning` for each node
-    /// that learned the value.
+    /// Records many messages at once, each of which carries only `value`. The simulator's fast path
+    /// for floods calls this in place of `fold`. That caller must also call `noteLearning` for each
+    /// node that learned the value.
     @inline(__always)
-    mutating func record(_ spread: RelayCounts, of value: ValueID, at instant: Instant) {
-        count(in: periods.endedIndex(of: value)) { [valueSize] in
-            $0.count(spread, of: value, size: valueSize)
+    mutating func record(_ relays: RelayCounts, of value: ValueID, at instant: Instant) {
+        count(in: periods.indexOfEndedPeriod(of: value)) { [valueSize] in
+            $0.countRelays(relays, of: value, valueSize: valueSize)
         }
-        if spread.sentCount > 0 {
-            sendRate.record(spread.sentCount, at: instant)
-            ledger.countSent(spread.sentCount, towards: value, at: instant)
+        if relays.sentCount > 0 {
+            sendRate.record(relays.sentCount, at: instant)
+            ledger.countSent(relays.sentCount, towards: value, at: instant)
         }
 
-        guard spread.usefulCount > 0 else { return }
+        guard relays.usefulCount > 0 else { return }
 
-        // After a crash, a node may learn a value for the second time, which is no delivery. So
-        // `noteLearning` then records the deliveries, node by node.
+        // Until the first crash, each useful message is a delivery, so all are recorded together.
+        // After a crash, a node may learn a value for the second time, which is no delivery.
+        // `noteLearning` then records the deliveries instead, node by node.
         if crashCount == 0 {
             let latency = deliveries.latency(of: value, at: instant)
-            periods.recordDeliveries(spread.usefulCount, of: value, after: latency)
+            periods.recordDeliveries(relays.usefulCount, of: value, after: latency)
         }
-        if let latency = ledger.learn(value, count: spread.usefulCount, instant: instant) {
+        if let latency = ledger.learn(value, count: relays.usefulCount, instant: instant) {
             complete(value, after: latency, at: instant)
         }
     }
 
-    /// Completes `record(_:of:at:)` for one node that has learned `value`.
+    /// Records that `node` has learned `value` from a message that `record(_:of:at:)` counts.
     @inline(__always)
     mutating func noteLearning(of value: ValueID, at node: NodeID, instant: Instant) {
         checker.learn(value, at: node)
@@ -138,12 +152,12 @@ public struct Measurements: Sendable {
     @inline(__always)
     private mutating func count(in endedPeriod: Int?, _ add: (inout TrafficCounts) -> Void) {
         add(&traffic)
-        if let endedPeriod { periods.attribute(to: endedPeriod, add) }
+        if let endedPeriod { periods.countTraffic(inEndedPeriod: endedPeriod, add) }
     }
 
     /// Counts traffic in the whole run, and in the period of `message`.
     private mutating func count(_ message: Message, _ add: (inout TrafficCounts) -> Void) {
-        count(in: periods.endedIndex(ofMessage: message.number, with: message.content), add)
+        count(in: periods.indexOfEndedPeriod(ofMessage: message.number, with: message.content), add)
     }
 
     /// Records that a message was sent.
@@ -155,24 +169,27 @@ public struct Measurements: Sendable {
         ledger.countSent(1, towards: content.chargedValue, at: instant)
         let bytes = content.byteCount(from: source, to: destination, valueSize: valueSize)
         // A message's number is the number of messages that were sent before it.
-        let period = periods.endedIndex(ofMessage: traffic.serverSendCount, with: content)
+        let period = periods.indexOfEndedPeriod(ofMessage: traffic.serverSendCount, with: content)
         count(in: period) { $0.countSent(content, bytes: bytes) }
     }
 
-    /// Records that a message has arrived. It counts as not useful until `learn` says otherwise.
+    /// Records that a message has arrived. It counts as not useful at first; if the receiver learns
+    /// a value from the message, `learn` corrects the outcome.
     @inline(__always)
     mutating func countDelivered(_ content: Message.Content, number: Int) {
         let copies = content.valueCount
-        let period = periods.endedIndex(ofMessage: number, with: content)
+        let period = periods.indexOfEndedPeriod(ofMessage: number, with: content)
         count(in: period) {
             $0.serverReceiveCount += 1
             $0.deliveredCopies += copies
         }
 
-        // A duplicated message has one outcome, so a later copy starts from that of the earlier.
+        // A message that the network has duplicated arrives more than once, but has one outcome.
+        // So a later arrival continues from the outcome that the earlier arrival has left.
         let earlierOutcome = duplicated.isEmpty ? .undelivered : duplicated.removeCopy(of: number)
         latestArrival = Arrival(number: number, endedPeriod: period, outcome: earlierOutcome)
-        if earlierOutcome == .undelivered { setLatestOutcome(content.outcomeUnlessUseful) }
+        let isFirstArrival = earlierOutcome == .undelivered
+        if isFirstArrival { setLatestOutcome(content.outcomeUnlessUseful) }
     }
 
     /// Changes the outcome of the message that was delivered last.
@@ -190,15 +207,23 @@ public struct Measurements: Sendable {
     private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
         disturbances.record(event, at: instant)
 
-        // First the fault log. A crash is left to `crash`, which the simulation calls directly too.
+        // 1. Update the fault log.
         switch event {
-        case .nodes(_, .killed), .invoked, .completed: break
+        case .nodes(_, .killed):
+            // `crash` does that in step 2, because the simulation also calls `crash` directly.
+            break
+        case .invoked, .completed:
+            break
+        case .dropped:
+            // The log lists drops by value, so it first needs room for all values.
+            faults.cover(valueCount: ledger.valueCount)
+            faults.record(event, at: instant)
         default:
-            if case .dropped = event { faults.cover(valueCount: ledger.valueCount) }
             faults.record(event, at: instant)
         }
 
-        // Then the counts, the checker, the periods and the ledger.
+        // 2. Update the counts, the checker, the periods and the ledger. For an event that the
+        // checker does not judge, `skip` only advances its history.
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, let reason):
@@ -220,9 +245,9 @@ public struct Measurements: Sendable {
             checker.skip()
         case .changed(let change):
             periods.record(change, at: instant, totals: (ledger.valueCount, traffic, sendRate))
-            firstOpenValue = max(firstOpenValue, periods.firstValue)
+            firstOpenInPeriod = max(firstOpenInPeriod, periods.firstValue)
         case .cut(let links):
-            let openValues = min(ledger.firstOpen, ledger.valueCount)..<ledger.valueCount
+            let openValues = ledger.firstOpen..<ledger.valueCount
             periods.recordCut(of: links, at: instant, openValues: openValues)
         case .nodes(let nodes, .killed):
             crash(nodes, at: instant)
@@ -230,13 +255,13 @@ public struct Measurements: Sendable {
             ledger.restart(nodes)
 
             // A restarted node holds nothing, so all values are open again.
-            firstOpenValue = periods.firstValue
+            firstOpenInPeriod = periods.firstValue
         case .nodes, .believed, .impaired, .entered:
             break
         }
 
-        // Last the delivery log, which reads the updated ledger and periods.
-        if deliveryLog != nil { recordHoldUps(by: event, at: instant) }
+        // 3. Update the delivery log. It comes last, because it reads the ledger and the periods.
+        if deliveryLog != nil { passToDeliveryLog(by: event, at: instant) }
     }
 
     private mutating func invoke(_ operation: ClientOperation, at instant: Instant) {
@@ -255,16 +280,18 @@ public struct Measurements: Sendable {
     mutating func learn(
         _ value: ValueID, at node: NodeID, from source: NodeID?, instant: Instant
     ) {
-        if source != nil {
-            count(in: periods.endedIndex(of: value)) { $0.usefulCopies += 1 }
+        let isFromMessage = source != nil
+        if isFromMessage {
+            count(in: periods.indexOfEndedPeriod(of: value)) { $0.usefulCopies += 1 }
             setLatestOutcome(.useful)
         }
 
         checker.learn(value, at: node)
         recordDelivery(of: value, to: node, at: instant)
 
-        // The delivery is judged by the holders before it, so the ledger comes last.
-        if deliveryLog != nil { judgeDelivery(of: value, to: node, from: source, at: instant) }
+        // The delivery log needs the holders as they were before this node learned the value, so
+        // the ledger is updated last.
+        if deliveryLog != nil { judgeLearning(of: value, at: node, from: source, instant: instant) }
         if let latency = ledger.learn(value, at: node, instant: instant) {
             complete(value, after: latency, at: instant)
         }
@@ -272,13 +299,15 @@ public struct Measurements: Sendable {
 
     /// Records a crash. A value that only the crashed nodes lacked is now complete.
     ///
-    /// `holdings` supplies the holders if the ledger only counts.
+    /// If the ledger only counts the holders of values, pass the simulation's `holdings`, which
+    /// tell which nodes they are.
     mutating func crash(_ nodes: NodeSet, at instant: Instant, _ holdings: Holdings? = nil) {
         crashCount += 1
         faults.record(.nodes(nodes, .killed), at: instant)
         disturbances.hasFaults = true
 
-        // These two need the values that the nodes held, which `ledger.crash` removes.
+        // `deliveries` and `checker` need the values that the nodes held, so they come before
+        // `ledger.crash`, which removes those values.
         for node in nodes {
             deliveries.crash(node, holding: holdings?.values(at: node) ?? ledger.values(at: node))
         }
@@ -290,23 +319,28 @@ public struct Measurements: Sendable {
         deliveryLog?.record(.nodes(nodes, .killed), at: instant, ledger)
     }
 
-    /// Records that every live node holds `value` for the first time. The value is *timely* if the
-    /// delivery log has found no late delivery, and no crash has completed it.
+    /// Records that every live node holds `value` for the first time.
     private mutating func complete(
         _ value: ValueID, after latency: TimeSpan, at instant: Instant, isByCrash: Bool = false
     ) {
-        while firstOpenValue < ledger.valueCount, ledger.isComplete(ValueID(firstOpenValue)) {
-            firstOpenValue += 1
+        // Move `firstOpenInPeriod` past all values that are complete by now.
+        while firstOpenInPeriod < ledger.valueCount, ledger.isComplete(ValueID(firstOpenInPeriod)) {
+            firstOpenInPeriod += 1
         }
 
         let stable = checker.stableLatency(ofComplete: value)
-        let isTimely = !isByCrash && deliveryLog?.lateNodes(of: value).isEmpty == true
+
+        // A value is timely if no fault has affected its latency. Without a delivery log that is
+        // unknown, so no value counts as timely.
+        let hasNoLateNodes = deliveryLog?.lateNodes(of: value).isEmpty ?? false
+        let isTimely = hasNoLateNodes && !isByCrash
         let latencies = undisturbedLatencies.take(value) ?? []
         periods.record(
             RunPeriod.Completion(value: value, latency: latency), stableLatency: stable,
             timelyLatencies: isTimely ? latencies : nil, at: instant)
 
-        // Only a value of the current period shows what is usual under the present settings.
+        // The delivery log learns from timely values how long a value usually takes. A value of an
+        // earlier period began under other settings, so it is left out.
         if isTimely, value.index >= periods.firstValue {
             deliveryLog?.complete(value, after: latency, over: periods.current.scenario.network)
         }

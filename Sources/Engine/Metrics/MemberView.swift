@@ -1,21 +1,27 @@
 /// The state of one node's failure detector, which the dashboard shows for the selected node: its
 /// membership list, its local health, and its present probe.
+///
+/// Below, the *observer* is that node, and the *members* are the nodes in its list. The observer
+/// *probes* one member at a time, by pinging it, to find out whether the member is still alive.
 package struct MemberView: Hashable, Sendable {
-    /// A member that is suspect or dead, or that has refuted a suspicion before.
+    /// The observer's belief about one member.
     package struct Entry: Hashable, Sendable {
         package let node: NodeID
         package let status: MemberStatus
-        /// True if it has been dead for so long that the node has forgotten it.
+        /// True if the member has been dead for so long that the observer has forgotten it.
         package let isForgotten: Bool
+        /// The time since which the observer has held this belief.
         package let since: Instant
     }
 
-    /// The number of nodes in its list, including itself.
+    /// The number of members, including the observer.
     package let count: Int
-    /// The members that are suspect or dead, or that have refuted a suspicion.
+    /// The members about which the observer has had an update, such as those that are suspect or
+    /// dead, or that have refuted a suspicion. They are sorted by node.
     package let entries: [Entry]
-    /// The local health score; 0 is healthy. Each point makes a probe one interval longer.
+    /// The observer's estimate of its own health, as in Lifeguard. 0 is healthy, and higher scores
+    /// slow down its probing.
     package let healthScore: Int
-    /// The node that it probes now; nil for none.
+    /// The member that the observer is probing now; nil for none.
     package let probed: NodeID?
 }

@@ -1,7 +1,7 @@
 /// The status that each node's failure detector gives to each other node, at one instant: alive,
 /// suspect or dead. The dashboard draws it, and `DetectorLog` computes metrics from samples of it.
 package struct MembershipMatrix: Hashable, Sendable {
-    /// The membership list of one node.
+    /// The membership list of one node. Any node that is in neither set counts as alive.
     package struct Row: Hashable, Sendable {
         package var suspects: NodeSet
         package var dead: NodeSet
@@ -30,10 +30,11 @@ package struct MembershipMatrix: Hashable, Sendable {
     package let rows: [Row?]
     /// The indirect probes of running nodes, earliest deadline first.
     package let probes: [IndirectProbe]
-    /// The nodes that at least one node suspects, or has declared dead.
+    /// The union of all rows: the nodes that at least one node suspects, or has declared dead.
     package let doubts: Row
-    /// The sides of a split brain, by their first nodes: each node has declared all nodes of the
-    /// other sides dead. Empty if there is no split brain.
+    /// The sides of a *split brain*, in which each live node has declared all nodes of the other
+    /// sides dead. Each side is ascending, and the sides are in the order of their first nodes.
+    /// Empty if there is no split brain.
     package let sides: [[NodeID]]
 
     /// Creates the matrix. O(nodes²) in a split brain.
@@ -48,8 +49,10 @@ package struct MembershipMatrix: Hashable, Sendable {
         }
         self.doubts = doubts
 
+        // If nobody is declared dead, all nodes are connected, so the search is not needed.
         let components = doubts.dead.isEmpty ? [] : Self.components(of: rows)
-        sides = components.count > 1 ? components : []
+        let isSplitBrain = components.count > 1
+        sides = isSplitBrain ? components : []
     }
 
     /// True if no node suspects another node or has declared it dead.
@@ -71,11 +74,12 @@ package struct MembershipMatrix: Hashable, Sendable {
             var next = 0
             while next < component.count, !unassigned.isEmpty {
                 let node = component[next]
-                let dead = rows[node.index]?.dead ?? NodeSet()
-                // Move the nodes that are connected to `node` into the component.
+                let deadToNode = rows[node.index]?.dead ?? NodeSet()
+                // Move the nodes that are connected to `node` from `unassigned` to `component`, in
+                // one pass: the closure appends each node that it tells `removeAll` to remove.
                 unassigned.removeAll { other in
                     let areDeadToEachOther =
-                        dead.contains(other) && rows[other.index]?.dead.contains(node) == true
+                        deadToNode.contains(other) && rows[other.index]?.status(of: node) == .dead
                     if areDeadToEachOther { return false }
                     component.append(other)
                     return true

@@ -9,11 +9,11 @@ package struct ProbeTraffic: Hashable, Sendable {
 /// a run, by comparing what the nodes believed with the actual outages, both in a `MembershipLog`.
 package struct MembershipReport: Sendable {
     /// The detection of a crash. Times are measured from the crash, and are nil if that stage was
-    /// not reached.
+    /// not reached. A node *knows* of the crash once it has declared the crashed node dead.
     package struct Crash: Hashable, Sendable {
         package let node: NodeID
         package let at: Instant
-        /// The time until a node suspected it.
+        /// The time until a node suspected it, or directly declared it dead.
         package internal(set) var suspected: TimeSpan?
         /// The time until a node declared it dead.
         package internal(set) var declared: TimeSpan?
@@ -31,10 +31,10 @@ package struct MembershipReport: Sendable {
         package let at: Instant
         /// The node that declared it dead first.
         package let source: NodeID
-        /// True if the node was paused at that moment, or had resumed too recently for its
-        /// refutation to spread.
+        /// True if the node was paused at that moment, or `disseminationTime` earlier. A node that
+        /// has just resumed announces that it is alive, but that news may not have spread yet.
         package let wasPaused: Bool
-        /// The number of nodes that considered it dead.
+        /// The largest number of nodes that considered it dead at the same time.
         package internal(set) var believerCount = 1
         /// The time until all of them considered it alive again; nil if some never did.
         package internal(set) var duration: TimeSpan?
@@ -44,8 +44,8 @@ package struct MembershipReport: Sendable {
     package let falsePositives: [FalsePositive]
 
     init(_ log: MembershipLog, nodeCount: Int) {
-        let updates = log.updates
-        let changes = log.changes
+        let updates = log.statusChanges
+        let changes = log.outageChanges
         let outages = OutageTimes(changes, nodeCount: nodeCount)
         crashes = changes.filter { $0.change == .killed }.flatMap { change in
             change.nodes.map { Self.crash(of: $0, at: change.at, updates, outages) }
@@ -71,6 +71,7 @@ package struct MembershipReport: Sendable {
         }
         let times = firstDeclarations.values.sorted().map { $0 - start }
 
+        // A share of the nodes knows of the crash once that many observers have declared it.
         let observerCount = outages.runningCount(from: start, to: end)
         func time(untilKnownTo share: Double) -> TimeSpan? {
             let neededCount = Int((Double(observerCount) * share).rounded(.up))
@@ -87,51 +88,67 @@ package struct MembershipReport: Sendable {
         return crash
     }
 
-    /// The time that an update takes to reach every node.
+    /// The time that an update is assumed to take to reach every node.
     private static let disseminationTime = TimeSpan.seconds(1)
+
+    /// A false positive that some nodes still believe.
+    private struct OpenFalsePositive {
+        /// Its index in the list of all false positives.
+        let index: Int
+        /// The nodes that consider the node dead now.
+        var believers: NodeSet
+    }
 
     /// Returns the false positives, oldest first. A false positive opens when a node that is not
     /// down is declared dead. It closes when all its believers consider the node alive again.
     private static func falsePositives(
         in updates: [StatusChange], _ outages: OutageTimes, nodeCount: Int
     ) -> [FalsePositive] {
-        var alarms: [FalsePositive] = []
-        // For each node, the index of its open false positive and the nodes that believe it.
-        var open = [(alarmIndex: Int, believers: NodeSet)?](repeating: nil, count: nodeCount)
-        for update in updates {
-            let index = update.node.index
-            switch update.status {
-            case .suspect: break
-            case .dead:
-                // Another node believes an open false positive.
-                if var known = open[index] {
-                    known.believers.insert(update.by)
-                    alarms[known.alarmIndex].believerCount = max(
-                        alarms[known.alarmIndex].believerCount, known.believers.count)
-                    open[index] = known
-                    continue
-                }
+        var all: [FalsePositive] = []
+        var openByNode = [OpenFalsePositive?](repeating: nil, count: nodeCount)
+        for update in updates where update.status != .suspect {
+            let node = update.node.index
+            let isDeclaredDead = update.status == .dead
 
-                // Otherwise a new false positive opens, unless the node really is down.
-                let state = outages.state(of: update.node, at: update.at)
-                let previousState = outages.state(
-                    of: update.node, at: update.at - disseminationTime)
-                if state == .down { continue }
-                open[index] = (alarms.count, NodeSet([update.by]))
-                alarms.append(
-                    FalsePositive(
-                        node: update.node, at: update.at, source: update.by,
-                        wasPaused: state == .paused || previousState == .paused))
-            case .alive:
-                guard var known = open[index] else { continue }
-                known.believers.remove(update.by)
-                open[index] = known.believers.isEmpty ? nil : known
-                if known.believers.isEmpty {
-                    alarms[known.alarmIndex].duration = update.at - alarms[known.alarmIndex].at
+            guard var open = openByNode[node] else {
+                if isDeclaredDead, let new = falsePositive(openedBy: update, outages) {
+                    openByNode[node] = OpenFalsePositive(
+                        index: all.count, believers: NodeSet([update.by]))
+                    all.append(new)
                 }
+                continue
+            }
+
+            if isDeclaredDead {
+                open.believers.insert(update.by)
+                all[open.index].believerCount = max(
+                    all[open.index].believerCount, open.believers.count)
+            } else {
+                open.believers.remove(update.by)
+            }
+
+            if open.believers.isEmpty {
+                all[open.index].duration = update.at - all[open.index].at
+                openByNode[node] = nil
+            } else {
+                openByNode[node] = open
             }
         }
-        return alarms
+        return all
+    }
+
+    /// Returns the false positive that a declaration of death opens; nil if the node really is
+    /// down.
+    private static func falsePositive(openedBy update: StatusChange, _ outages: OutageTimes)
+        -> FalsePositive?
+    {
+        let state = outages.state(of: update.node, at: update.at)
+        guard state != .down else { return nil }
+
+        let earlierState = outages.state(of: update.node, at: update.at - disseminationTime)
+        return FalsePositive(
+            node: update.node, at: update.at, source: update.by,
+            wasPaused: state == .paused || earlierState == .paused)
     }
 }
 
@@ -162,10 +179,10 @@ private struct OutageTimes {
 
     /// Returns the number of nodes that were running at `start`, and did not crash before `end`.
     func runningCount(from start: Instant, to end: Instant) -> Int {
-        let stopped = changes.filter { $0.at > start && $0.at < end && $0.change == .killed }
+        let crashed = changes.filter { $0.at > start && $0.at < end && $0.change == .killed }
             .reduce(NodeSet()) { $0.union($1.nodes) }
         return (0..<nodeCount).count {
-            state(of: NodeID($0), at: start) == .running && !stopped.contains(NodeID($0))
+            state(of: NodeID($0), at: start) == .running && !crashed.contains(NodeID($0))
         }
     }
 }

@@ -1,6 +1,7 @@
 /// The faults that stop or delay messages at one instant. `DeliveryLog` keeps them up to date, and
 /// a `RouteMap` tells which nodes they keep from a value.
 struct Obstacles: Sendable {
+    /// The links that a partition has cut.
     var cuts = BlockedLinks.none
     /// The links to which a fault adds a delay.
     var clogs = BlockedLinks.none
@@ -16,18 +17,26 @@ struct Obstacles: Sendable {
             || clogs.contains(from: source, to: destination)
     }
 
-    /// Returns the nodes that `sources` can reach if any node may send to any other.
+    /// Returns the nodes that a value can reach from `sources`, if any node may send to any other
+    /// unless a fault blocks that link. The result includes the `sources` that are running.
     func reach(from sources: NodeSet, nodeCount: Int) -> NodeSet {
         let running = stoppedNodes.complement(nodeCount: nodeCount)
-        let pairs = BlockedLinks.union(of: [cuts, clogs]).pairs
+        // Each barrier is a pair of sets: no link works from its sources to its destinations.
+        let barriers = BlockedLinks.union(of: [cuts, clogs]).pairs
 
-        // Each of the pairs blocks the links from its sources to its destinations. It keeps the
-        // value from those destinations only while all reached nodes are among its sources.
+        // Take one hop at a time, until a hop reaches no new node.
         var reached = sources.intersection(running)
         while !reached.isEmpty {
-            let barriers = pairs.filter { reached.subtracting($0.sources).isEmpty }
-            let reachable = barriers.reduce(running) { $0.subtracting($1.destinations) }
-            if reachable.subtracting(reached).isEmpty { break }
+            // A barrier holds only if it blocks every reached node. A reached node that is not
+            // among the barrier's sources can send to the barrier's destinations.
+            var reachable = running
+            for barrier in barriers {
+                let blocksAllReached = reached.subtracting(barrier.sources).isEmpty
+                if blocksAllReached { reachable = reachable.subtracting(barrier.destinations) }
+            }
+
+            let newNodes = reachable.subtracting(reached)
+            if newNodes.isEmpty { break }
             reached = reached.union(reachable)
         }
         return reached

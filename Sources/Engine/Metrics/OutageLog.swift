@@ -1,5 +1,8 @@
 /// The times during which nodes were paused or down. A `ValueJourney` keeps this log, to tell
 /// whether an outage has delayed its value.
+///
+/// An outage that ended before the value was broadcast cannot have delayed it. So until the
+/// broadcast, the journey passes `keepsPast: false`, and the log forgets each outage when it ends.
 public struct OutageLog: Hashable, Sendable {
     /// A period during which a node was paused or down.
     public struct Outage: Hashable, Sendable {
@@ -13,7 +16,7 @@ public struct OutageLog: Hashable, Sendable {
         public fileprivate(set) var end: Instant?
     }
 
-    /// The kept outages that are over, in the order in which they ended.
+    /// The outages that are over and were not forgotten, in the order in which they ended.
     private var past: [Outage] = []
     /// Entry i is the present outage of node i; nil if it runs.
     private var current: [Outage?]
@@ -26,7 +29,10 @@ public struct OutageLog: Hashable, Sendable {
     public func outages(of node: NodeID, from start: Instant, to end: Instant) -> [Outage] {
         var outages = past.filter { $0.node == node }
         if let present = current[node.index] { outages.append(present) }
-        return outages.filter { $0.start <= end && ($0.end ?? .distantFuture) >= start }
+        return outages.filter { outage in
+            let outageEnd = outage.end ?? .distantFuture
+            return outage.start <= end && outageEnd >= start
+        }
     }
 
     /// The nodes that are down. O(nodes).
@@ -34,8 +40,8 @@ public struct OutageLog: Hashable, Sendable {
         NodeSet(current.lazy.compactMap { $0 }.filter { $0.state == .down }.map(\.node))
     }
 
-    /// Records that `nodes` are paused or down from `instant` on. Their previous outages end, and
-    /// are only kept if `keepsPast`.
+    /// Records that `nodes` are paused or down from `instant` on. If such a node is already in an
+    /// outage, that outage ends first, as in `end`.
     mutating func begin(_ nodes: NodeSet, _ state: NodeState, at instant: Instant, keepsPast: Bool)
     {
         end(nodes, at: instant, keepsPast: keepsPast)
@@ -44,8 +50,8 @@ public struct OutageLog: Hashable, Sendable {
         }
     }
 
-    /// Records that `nodes` run from `instant` on. Their previous outages are only kept if
-    /// `keepsPast`.
+    /// Ends the present outages of `nodes`. They move to `past` if `keepsPast`, and are otherwise
+    /// forgotten.
     mutating func end(_ nodes: NodeSet, at instant: Instant, keepsPast: Bool) {
         for node in nodes {
             guard var outage = current[node.index] else { continue }

@@ -5,7 +5,9 @@
 ///          ├──── baseline ──────┼──────── changed ─┼──────────▶ values, in order
 ///                  └ caught ────┘                  └ valueCount
 ///
-/// A value is *complete* once every live node holds it. `DeliveryLog` decides which are *late*.
+/// A value is *caught* if it may still have been spreading when the partition began, and *complete*
+/// once every live node holds it. A *delivery* is the arrival of a value at one node; `DeliveryLog`
+/// decides which deliveries a fault has made *late*.
 package struct PartitionRecovery: Hashable, Sendable {
     /// The two sides of the comparison. The baseline has the values from the last change of
     /// settings up to the partition.
@@ -17,7 +19,7 @@ package struct PartitionRecovery: Hashable, Sendable {
     package let caughtValues: Range<Int>
     /// True if one of the `caughtValues` has had a late delivery.
     package private(set) var hasLateCaughtValue = false
-    /// The number of values at the end of the partition; nil while it lasts.
+    /// The number of values that had been broadcast when the partition healed; nil while it lasts.
     package internal(set) var valueCount: Int?
     /// The latest time after the healing at which one of the first `valueCount` values became
     /// complete; nil if none has.
@@ -26,16 +28,23 @@ package struct PartitionRecovery: Hashable, Sendable {
     /// from before the partition counts only if there is no other.
     package private(set) var slowest: RunPeriod.Completion?
 
-    /// Divides `period` at a partition that begins while the `open` values are spreading. Their
-    /// upper bound is the run's value count.
-    init(dividing period: RunPeriod, at instant: Instant, openValues open: Range<Int>) {
+    /// Creates the record of a partition that begins at `instant`, with `period` as its baseline.
+    /// `openValues` run from the first value that may still be spreading to the newest value.
+    init(dividing period: RunPeriod, at instant: Instant, openValues: Range<Int>) {
+        let nextValue = openValues.upperBound
         periods = Pair(
             baseline: period,
             changed: RunPeriod(
-                of: period.scenario, start: instant, firstValue: open.upperBound, isExact: true))
-        periods.baseline.end(valueCount: open.upperBound)
-        caughtValues = open
+                of: period.scenario, start: instant, firstValue: nextValue, isExact: true))
+        periods.baseline.end(valueCount: nextValue)
+        caughtValues = openValues
     }
+
+    /// True until the partition heals.
+    var isStillPartitioned: Bool { valueCount == nil }
+
+    /// Records that the partition has healed, at a moment when the run has `valueCount` values.
+    mutating func heal(valueCount: Int) { self.valueCount = valueCount }
 
     /// Changes the period of `value`, unless the value is older than both periods.
     mutating func updatePeriod(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
@@ -47,20 +56,22 @@ package struct PartitionRecovery: Hashable, Sendable {
     mutating func recordLateDelivery(of value: ValueID, after latency: TimeSpan) {
         guard caughtValues.contains(value.index) else { return }
         periods.changed.recordDeliveries(1, after: latency)
-        periods.changed.judgeDelivery(after: latency, isLate: true)
+        periods.changed.recordJudgedDelivery(after: latency, isLate: true)
         hasLateCaughtValue = true
     }
 
-    /// Records a complete value. `isLate` is true if it has had a late delivery.
+    /// Records a complete value, in addition to what `updatePeriod` has recorded in its own period.
+    /// `isTimely` is true if the value is known to be unaffected by faults.
     mutating func record(
-        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isLate: Bool,
+        _ completion: RunPeriod.Completion, stableLatency: TimeSpan, isTimely: Bool,
         at instant: Instant
     ) {
-        if isLate, caughtValues.contains(completion.value.index) {
+        // A caught value that a fault has affected also counts as a cost of the partition.
+        if !isTimely, caughtValues.contains(completion.value.index) {
             periods.changed.record(completion, stableLatency: stableLatency, timelyLatencies: nil)
         }
 
-        // The rest concerns older values that become complete after the partition has healed.
+        // The rest tracks the repair: values from before the healing that complete after it.
         guard let valueCount, completion.value.index < valueCount else { return }
         latestCompletion = instant
         if replacesSlowest(completion) { slowest = completion }

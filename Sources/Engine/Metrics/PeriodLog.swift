@@ -8,14 +8,16 @@
 /// A value counts in the period of its broadcast, because a late repair would otherwise be blamed
 /// on the next setting. An ended period therefore still gains latencies and messages.
 ///
-/// The *load* is the rate or the pace of the clients. A partition begins no period; `recovery`
-/// keeps separate records of the values before and since the partition.
+/// A change of the *load*, the rate or the schedule of the clients' requests, also begins a period.
+/// `joinedPeriod` joins such periods again. A partition begins no period; `recovery` keeps separate
+/// records of the values before and since the partition.
 struct PeriodLog: Sendable {
     /// A period that a change has ended.
     struct Ended: Sendable {
         var period: RunPeriod
         let end: Instant
-        /// The number of messages that the whole run had sent by then.
+        /// The number of messages that the whole run had sent by `end`. Messages are numbered in
+        /// sending order, so this is also the number of the first message after the period.
         let sendCount: Int
         /// The change that ended it.
         let change: LiveChange
@@ -31,11 +33,12 @@ struct PeriodLog: Sendable {
     /// The latest partition; nil if there was none, or if the run is not watched.
     @Indirect private(set) var recovery: PartitionRecovery?
 
-    /// The number of the first value since the latest change of anything but the load.
+    /// The number of the first value under the present settings. It equals `firstValue`, except
+    /// that a change of the load does not move it.
     private(set) var firstValueOfSettings = 0
 
     /// True if the run is observed in detail, as by the dashboard. Only then are partitions
-    /// recorded, and are the periods' histograms created as exact.
+    /// recorded, and only then do the periods get exact histograms; see `RunPeriod.init`.
     private let isWatched: Bool
     /// The traffic of all earlier periods together.
     private(set) var endedTraffic = TrafficCounts()
@@ -51,16 +54,17 @@ struct PeriodLog: Sendable {
     /// The number of the first value of the current period.
     var firstValue: Int { current.values.lowerBound }
 
-    /// The deliveries of the whole run.
+    /// The latencies of the whole run's deliveries. A delivery is the arrival of a value at a node.
     var deliveries: LatencyHistogram {
-        ended.reduce(current.deliveries) { $1.period.deliveries.adding($0) }
+        ended.reduce(current.deliveries) { sum, earlier in earlier.period.deliveries.adding(sum) }
     }
 
     /// Returns the period at `index`, joined with the periods before it that differ only in their
     /// load. The current period has the index `ended.count`.
     func joinedPeriod(at index: Int) -> RunPeriod {
         var joined = index < ended.count ? ended[index].period : current
-        for earlier in ended[..<index].reversed().prefix(while: \.change.changesLoad) {
+        for earlier in ended[..<index].reversed() {
+            guard earlier.change.changesLoad else { break }
             joined.prepend(earlier.period)
         }
         return joined
@@ -89,6 +93,7 @@ struct PeriodLog: Sendable {
                 isExact: isWatched)
         }
 
+        // Even a change that begins no period applies to the periods that are still running.
         change.apply(to: &current.scenario)
         let scenario = current.scenario
         recovery?.periods.changed.scenario = scenario
@@ -98,10 +103,11 @@ struct PeriodLog: Sendable {
     /// `openValues` may still be spreading; their upper bound is the run's value count.
     mutating func recordCut(of links: BlockedLinks, at instant: Instant, openValues: Range<Int>) {
         guard isWatched else { return }
-        let wasPartitioned = recovery != nil && recovery?.valueCount == nil
-        if wasPartitioned && links.isEmpty {
-            recovery?.valueCount = openValues.upperBound
-        } else if !wasPartitioned && !links.isEmpty {
+        let wasPartitioned = recovery?.isStillPartitioned ?? false
+        let isPartitioned = !links.isEmpty
+        if wasPartitioned && !isPartitioned {
+            recovery?.heal(valueCount: openValues.upperBound)
+        } else if !wasPartitioned && isPartitioned {
             recovery = PartitionRecovery(
                 dividing: joinedPeriod(at: ended.count), at: instant, openValues: openValues)
         }
@@ -115,41 +121,43 @@ struct PeriodLog: Sendable {
         updatePeriods(of: value) { $0.recordDeliveries(count, after: latency) }
     }
 
-    /// Records how the `DeliveryLog` has judged a delivery of `value`.
-    mutating func judgeDelivery(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
-        updatePeriods(of: value) { $0.judgeDelivery(after: latency, isLate: isLate) }
+    /// Records whether a fault has made a delivery of `value` late, as the `DeliveryLog` judges.
+    mutating func recordJudgedDelivery(of value: ValueID, after latency: TimeSpan, isLate: Bool) {
+        updatePeriods(of: value) { $0.recordJudgedDelivery(after: latency, isLate: isLate) }
         if isLate { updateRecovery { $0?.recordLateDelivery(of: value, after: latency) } }
     }
 
     /// Records that a value has reached every live node at `instant`. `timelyLatencies` are those
-    /// of its deliveries; nil if it has met a fault.
+    /// of its deliveries if the value is *timely*: known to be unaffected by faults. Otherwise they
+    /// are nil.
     mutating func record(
         _ completion: RunPeriod.Completion, stableLatency: TimeSpan,
         timelyLatencies: [TimeSpan]?, at instant: Instant
     ) {
-        // A value that spans a change is typical of neither setting.
+        // A value that began before a change of settings and ends after it is typical of neither
+        // setting, so its ended period does not count it as timely. The period since a partition
+        // does count it, since that period runs on across changes.
         let spansChange = completion.value.index < firstValueOfSettings
-        updatePeriods(of: completion.value) {
-            // The exception is a period that has not ended, such as that since a partition.
-            let isTypical = !spansChange || $0.values.upperBound == .max
-            $0.record(
+        updatePeriods(of: completion.value) { period in
+            let isAtypical = spansChange && period.hasEnded
+            period.record(
                 completion, stableLatency: stableLatency,
-                timelyLatencies: isTypical ? timelyLatencies : nil)
+                timelyLatencies: isAtypical ? nil : timelyLatencies)
         }
+
+        let isTimely = timelyLatencies != nil
         updateRecovery {
-            $0?.record(
-                completion, stableLatency: stableLatency, isLate: timelyLatencies == nil,
-                at: instant)
+            $0?.record(completion, stableLatency: stableLatency, isTimely: isTimely, at: instant)
         }
     }
 
     /// Returns the index of the ended period to which a message belongs; nil for the current
     /// period.
     ///
-    /// A list of values belongs to the period of its newest value, and any other message to the
-    /// period in which it was sent.
+    /// A message with one value or a batch of values belongs to the period of its newest value. Any
+    /// other message, including an empty batch, belongs to the period in which it was sent.
     @inline(__always)
-    mutating func endedIndex(ofMessage number: Int, with content: Message.Content) -> Int? {
+    mutating func indexOfEndedPeriod(ofMessage number: Int, with content: Message.Content) -> Int? {
         guard let lastIndex = ended.indices.last else { return nil }
         let newest: ValueID? =
             switch content.payload {
@@ -157,39 +165,43 @@ struct PeriodLog: Sendable {
             case .batch(let values): values.max()
             case .all, .difference, .digest: nil
             }
-        if let newest { return endedIndex(of: newest) }
+        if let newest { return indexOfEndedPeriod(of: newest) }
 
-        guard number < ended[lastIndex].sendCount else { return nil }
+        let wasSentInEndedPeriod = number < ended[lastIndex].sendCount
+        guard wasSentInEndedPeriod else { return nil }
         return ended.firstIndex { number < $0.sendCount }
     }
 
     /// Returns the index of the ended period of `value`; nil for the current period.
     ///
-    /// Both lookups are mutating only so that the compiler does not copy the log for each message.
+    /// This method and the one above change nothing. They are marked `mutating` so that the
+    /// compiler does not copy the log for each message.
     @inline(__always)
-    mutating func endedIndex(of value: ValueID) -> Int? {
+    mutating func indexOfEndedPeriod(of value: ValueID) -> Int? {
         value.index < firstValue ? ended.index(of: value) : nil
     }
 
     /// Applies `count` to the traffic of the ended period at `index`. The caller also counts in the
     /// whole run, so the traffic of the current period, which is the difference, stays the same.
     @inline(__always)
-    mutating func attribute(to index: Int, _ count: (inout TrafficCounts) -> Void) {
+    mutating func countTraffic(inEndedPeriod index: Int, _ count: (inout TrafficCounts) -> Void) {
         count(&ended[index].traffic)
         count(&endedTraffic)
     }
 
-    /// Applies `update` to the period of `value`, and to the side of the `recovery` that has it.
+    /// Applies `update` to the period of `value`. The `recovery` has two periods of its own, before
+    /// and since the partition; if one of those contains the value, it is updated too.
     @inline(__always)
     private mutating func updatePeriods(of value: ValueID, _ update: (inout RunPeriod) -> Void) {
         if value.index >= firstValue {
             update(&current)
-        } else if let index = endedIndex(of: value) {
+        } else if let index = indexOfEndedPeriod(of: value) {
             update(&ended[index].period)
         }
         updateRecovery { $0?.updatePeriod(of: value, update) }
     }
 
+    /// Changes `recovery` in place, which is faster than going through its property wrapper.
     @inline(__always)
     private mutating func updateRecovery(_ update: (inout PartitionRecovery?) -> Void) {
         if isWatched { _recovery.update(update) }
@@ -200,8 +212,9 @@ extension LiveChange {
     /// Returns true if the statistics start again when a run of `scenario` gets this change.
     ///
     /// They do for a new setting or load, because an average over two configurations describes
-    /// neither. They do not for a fault, or for the anti-entropy that repairs it, because the cost
-    /// of a fault belongs beside the latencies before it.
+    /// neither. They do not for a change of the random faults (the *nemesis*), or when anti-entropy
+    /// is added to repair a fault. The latencies from before the fault then stay in the statistics,
+    /// where they show by comparison what the fault has cost.
     package func beginsPeriod(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false
@@ -211,6 +224,7 @@ extension LiveChange {
             apply(to: &changed)
             let difference = ScenarioDifference(from: scenario, to: changed)
 
+            // `isEmpty` disregards anti-entropy that was added as a repair.
             let isOnlyRepair = difference.addsRepair && difference.isEmpty
             // Without dissemination, anti-entropy is the protocol itself, and not a repair.
             return !isOnlyRepair || spreading.rule.sendsNothing

@@ -1,4 +1,5 @@
-/// The quantiles of a sorted list that Maelstrom reports.
+/// The five quantiles that Maelstrom's reports give for a list, such as a run's latencies: the
+/// minimum, the median, the 95th and the 99th percentile, and the maximum.
 public struct Quantiles<Element: Comparable & Sendable>: Sendable {
     /// A share of the list and the element at that point.
     public struct Entry: Sendable {

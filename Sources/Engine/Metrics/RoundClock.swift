@@ -1,20 +1,30 @@
 /// Converts times into rounds, for a protocol in which nodes gossip once per interval. `Coverage`
 /// and `SpreadCurve` use it to give their results in rounds.
+///
+/// If rounds are *synchronous*, all nodes begin them at the multiples of the interval. Otherwise
+/// each node has its own timer, so the clock counts intervals from the start of the value. With an
+/// interval of 100 ms, a value that starts at 250 ms has these rounds:
+///
+///                    round 0       round 1         round 2
+///     synchronous    250..<300     300..<400       400..<500
+///     otherwise      at 250        up to 350       up to 450
 struct RoundClock: Hashable, Sendable {
     private let interval: TimeSpan
-    /// True if all nodes begin their rounds at the multiples of the interval.
     private let isSynchronous: Bool
 
-    /// Creates the clock of `spreading`; nil unless its values spread in rounds alone.
+    /// Creates the clock of a protocol; nil unless the protocol spreads values in rounds alone.
     init?(_ spreading: BroadcastProtocol) {
         guard let interval = spreading.roundInterval else { return nil }
         self.interval = interval
-        isSynchronous =
-            spreading.rule.roundInterval != nil || spreading.antiEntropy?.clock == .synchronous
+
+        // The rounds come from the dissemination rule, whose rounds are synchronous, or else from
+        // anti-entropy, which has a setting for that.
+        let hasRuleWithRounds = spreading.rule.roundInterval != nil
+        isSynchronous = hasRuleWithRounds || spreading.antiEntropy?.clock == .synchronous
     }
 
-    /// Returns the number of rounds between two instants. Synchronous rounds are counted whole;
-    /// otherwise it is the time in intervals.
+    /// Returns the number of rounds between two instants. For synchronous rounds, that is the whole
+    /// number of rounds that have begun in between. Otherwise it is the time divided by `interval`.
     func rounds(from start: Instant, to end: Instant) -> Double {
         guard isSynchronous else { return (end - start).inSeconds / interval.inSeconds }
         return Double(end.round(of: interval) - start.round(of: interval))
@@ -28,7 +38,7 @@ struct RoundClock: Hashable, Sendable {
             return (Int(rounds(from: start, to: instant)), end)
         }
 
-        // Without common rounds, count whole intervals from `start`, rounding up.
+        // Count whole intervals from `start`. Adding `length - 1` makes the division round up.
         let length = interval.microseconds
         let number = ((instant - start).microseconds + length - 1) / length
         return (Int(number), start + interval * number)

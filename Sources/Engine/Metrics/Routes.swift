@@ -1,22 +1,29 @@
-/// The ways that values take while nothing goes wrong, as far as the protocol makes them known.
-/// They are the links that its `ProtocolMonitor` reports, or else those of the topology.
+/// The paths that values take while nothing goes wrong, as far as they are known. They consist of
+/// the links that the protocol's `ProtocolMonitor` reports, or else of the topology's links.
 ///
 /// `DeliveryLog` compares them with the active faults, its `Obstacles`, to find the nodes that a
 /// fault keeps waiting. It does so through a `RouteMap` for the origin of each value.
 struct Routes: Equatable, Sendable {
-    /// Entry i holds the nodes that node i sends to; nil if it may send to any node.
+    /// Entry i holds the nodes that node i sends to. The whole list is nil if the links are not
+    /// known, so that any node may send to any other.
     var links: [[NodeID]]?
-    /// True if a value goes over all links at once, and so arrives by a shortest path.
+    /// True if nodes forward a value over all their links, and all links are equally fast. The
+    /// value then arrives by a path with the fewest hops.
     var areShortest = false
-    /// The time within which a value that is spreading reaches a further node.
+    /// The longest time that one hop usually takes, including the wait at the sender.
     var hop = TimeSpan.zero
-    /// True unless the periodic exchanges are the protocol itself, and so repair nothing.
+    /// True if a value that arrives by anti-entropy or another exchange counts as repaired. It is
+    /// false if such exchanges are the normal way in which the protocol works.
     var hasRepairs = true
-    /// True if nodes avoid the peers that they have lost, even after the fault has ended.
+    /// True if the effects of a fault outlast it. That is so with a failure detector: nodes avoid
+    /// the peers that they have declared dead, even after the fault has ended.
     var outlastFaults = false
 
-    /// True if the routes show each delivery that a cut delays.
-    var areExact: Bool { links != nil && areShortest }
+    var hasKnownLinks: Bool { links != nil }
+
+    /// True if the routes are the very paths that values take, so that they tell exactly which
+    /// nodes a cut keeps waiting.
+    var areExact: Bool { hasKnownLinks && areShortest }
 }
 
 extension Routes {
@@ -24,13 +31,19 @@ extension Routes {
     init(_ links: [[NodeID]]?, in scenario: Scenario) {
         let spreading = scenario.broadcastProtocol
         let network = scenario.network
+
+        // A node with random peers, or with a mesh of chosen neighbours, uses only some links.
         let usesAllLinks = spreading.traits.routing != .random && !spreading.traits.sending.hasMesh
-        let latency = network.meanLatencies.upperBound
-        let wait = (spreading.batching.interval ?? .zero) + spreading.validationTime
+
+        let slowestLink = network.meanLatencies.upperBound
+        let waitAtSender = (spreading.batching.interval ?? .zero) + spreading.validationTime
+        let hop = slowestLink + waitAtSender + network.tolerance(onLinkOf: slowestLink)
+
+        let spreadsByAntiEntropyAlone = spreading.rule.sendsNothing
+        let hasOtherGoalThanSpreading = spreading.traits.goal != nil
         self.init(
-            links: links, areShortest: usesAllLinks && network.hasEqualLinks,
-            hop: latency + wait + network.tolerance(onLinkOf: latency),
-            hasRepairs: !spreading.rule.sendsNothing && spreading.traits.goal == nil,
+            links: links, areShortest: usesAllLinks && network.hasEqualLinks, hop: hop,
+            hasRepairs: !spreadsByAntiEntropyAlone && !hasOtherGoalThanSpreading,
             outlastFaults: scenario.detectsFailures)
     }
 }
@@ -41,10 +54,10 @@ struct RouteMap: Sendable {
     let origin: NodeID
     private let routes: Routes
     private let nodeCount: Int
-    /// Entry i is the distance from the origin to node i; empty if the links are not known.
+    /// Entry i is the number of hops from the origin to node i; empty if the links are not known.
     private var hops: [Int32] = []
-    /// The nodes to which the links lead.
-    private var linkedNodes = NodeSet()
+    /// The nodes that the links connect to the origin while there is no fault.
+    private var connectedNodes = NodeSet()
 
     /// Creates the routes from `origin`. O(links).
     init(_ routes: Routes, from origin: NodeID, nodeCount: Int) {
@@ -53,8 +66,9 @@ struct RouteMap: Sendable {
         self.nodeCount = nodeCount
         guard let links = routes.links else { return }
 
+        // Follow every link. The search is breadth-first, so it finds each node by a shortest path.
         var hops = [Int32](repeating: 0, count: nodeCount)
-        linkedNodes = Self.search(links, from: NodeSet([origin])) { source, destination in
+        connectedNodes = Self.search(links, from: NodeSet([origin])) { source, destination in
             hops[destination.index] = hops[source.index] + 1
             return true
         }
@@ -63,21 +77,26 @@ struct RouteMap: Sendable {
 
     /// Returns the nodes to which `obstacles` leave no route from any of the `sources`. O(links).
     func nodesCutOff(from sources: NodeSet, by obstacles: Obstacles) -> NodeSet {
+        // These nodes would be out of reach even if any node could send to any other.
         let separated = obstacles.reach(from: sources, nodeCount: nodeCount)
             .complement(nodeCount: nodeCount)
-        guard routes.links != nil else { return separated }
-        return separated.union(linkedNodes.subtracting(reach(from: sources, despite: obstacles)))
+        guard routes.hasKnownLinks else { return separated }
+
+        // These nodes have routes, but the obstacles block all of them.
+        let blocked = connectedNodes.subtracting(reach(from: sources, despite: obstacles))
+        return separated.union(blocked)
     }
 
     /// Returns the nodes to which a route leads from `sources`, in spite of `obstacles`.
     func reach(from sources: NodeSet, despite obstacles: Obstacles) -> NodeSet {
-        guard routes.links != nil else {
+        guard routes.hasKnownLinks else {
             return obstacles.reach(from: sources, nodeCount: nodeCount)
         }
         return reach(from: sources) { !obstacles.block(from: $0, to: $1) }
     }
 
-    /// Returns `sources` and the nodes to which a route of open links leads from them.
+    /// Returns `sources` and the nodes to which a route of open links leads from them. If the links
+    /// are not known, it returns only `sources`.
     func reach(from sources: NodeSet, where isOpen: (NodeID, NodeID) -> Bool) -> NodeSet {
         guard let links = routes.links else { return sources }
         return Self.search(links, from: sources) { source, destination in
@@ -87,7 +106,7 @@ struct RouteMap: Sendable {
     }
 
     /// Returns the nodes that a breadth-first search reaches. `follows` is called for each link to
-    /// a node that has not been reached yet.
+    /// a node that has not been reached yet, and returns true if the search may take that link.
     private static func search(
         _ links: [[NodeID]], from starts: NodeSet, where follows: (NodeID, NodeID) -> Bool
     ) -> NodeSet {

@@ -1,6 +1,9 @@
 /// The statistics of a run since its last change of settings: its traffic, its latencies, and the
 /// values that have not reached every live node. `Measurements.statistics` computes them, and a
 /// `ClusterSnapshot` carries them to the dashboard. Below, "since then" means since that change.
+///
+/// A value is *accepted* when its first node gets it from a client. A *delivery* is the arrival of
+/// the value at one other node.
 public struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
@@ -15,14 +18,16 @@ public struct RunFigures: Hashable, Sendable {
     /// The times from accepting a value until every live node held it for the first time, for each
     /// value accepted since then that has got that far.
     public var propagation = LatencyHistogram()
-    /// The times from accepting a value until each other node had it.
+    /// The time from accepting a value until its delivery, for each delivery of those values.
     package var deliveries = LatencyHistogram()
-    /// The number of deliveries that were late; 0 unless the dashboard shows the run.
+    /// The number of deliveries that a fault has made late; 0 unless the run is watched, as on the
+    /// dashboard.
     package var lateCount = 0
-    /// The number of nodes, without those that never ran.
+    /// The number of nodes, without those that have been down since before the first value.
     var nodeCount = 0
-    /// Maelstrom's stable latencies of the values in `propagation`. Reads sample them, so a
-    /// value's stable latency never exceeds its propagation latency.
+    /// Maelstrom's stable latencies of the values in `propagation`. A stable latency ends with the
+    /// last client read that lacked the value. Reads only sample the nodes, so it is usually
+    /// shorter than the propagation latency.
     ///
     /// At the end of a run without changes, they match Maelstrom's report, which also includes
     /// values that did not reach every node.
@@ -32,10 +37,11 @@ public struct RunFigures: Hashable, Sendable {
     public var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
     public var incompleteCount = 0
-    /// The number of values accepted since then; nil if all nodes are live.
+    /// The number of values accepted since then if a node is down, and otherwise nil. A node that
+    /// is down holds nothing, so this is then the number of values that some node lacks.
     var countIfAnyNodeIsDown: Int?
-    /// The messages per value since then; nil until a value has reached every node, and unless the
-    /// run is watched.
+    /// The messages per value since then; nil while there is no estimate yet, and in a run that is
+    /// not watched.
     package var valueCost: ValueCost?
     /// The value accepted since then that has the longest latency, or an incomplete value that has
     /// already waited longer. Ties go to the earliest value; nil if there is none.

@@ -3,7 +3,11 @@
 ///
 /// A value counts in the period in which it was broadcast, however late it arrives. So a period
 /// still gets latencies after its end. A *delivery* is the arrival of a value at one node, and a
-/// value is *complete* once every live node holds it.
+/// value is *complete* once every live node holds it. There are three kinds of latency:
+///
+/// * `deliveries`: from the start of a value until one node has it;
+/// * `propagation`: from the start of a value until it is complete;
+/// * `stable`: Maelstrom's measure, which ends with the last client read that lacked the value.
 package struct RunPeriod: Hashable, Sendable {
     /// A value that has reached every live node, and the time that it took.
     package struct Completion: Hashable, Sendable {
@@ -11,13 +15,13 @@ package struct RunPeriod: Hashable, Sendable {
         package let latency: TimeSpan
     }
 
-    /// The latencies that no fault has held up, as the `DeliveryLog` decides. They are empty in a
-    /// run without that record.
+    /// The latencies that faults have not affected. The `DeliveryLog` decides which deliveries a
+    /// fault has made *late*, so these latencies are empty in a run without that log.
     package struct Timely: Hashable, Sendable {
-        /// All deliveries that were not late, even if others of the same value were.
+        /// All deliveries that were not late, even if other deliveries of the same value were.
         package fileprivate(set) var deliveries = LatencyHistogram()
-        /// The deliveries of the complete values that have had no late delivery. `propagation`,
-        /// `stable` and `slowest` are about the same values.
+        /// The deliveries of the *whole* values: complete values that were timely at every node.
+        /// The three properties below also cover only those values.
         fileprivate(set) var deliveriesOfWholeValues = LatencyHistogram()
         /// The times until every live node had a value.
         package fileprivate(set) var propagation = LatencyHistogram(isExact: true)
@@ -48,15 +52,18 @@ package struct RunPeriod: Hashable, Sendable {
     /// The number of late deliveries, including those of values that a node had lost in a crash.
     package private(set) var lateCount = 0
 
-    /// Creates a period without values. If `isExact`, `propagation` and `stable` are exact
-    /// histograms, as `LatencyHistogram.init(isExact:)` describes.
+    /// Creates a period without values. If `isExact`, the histograms `propagation` and `stable`
+    /// give exact quantiles, up to the size that `LatencyHistogram.init(isExact:)` states.
     init(of scenario: Scenario, start: Instant, firstValue: Int, isExact: Bool) {
         self.scenario = scenario
         self.start = start
         values = firstValue..<Int.max
         propagation = LatencyHistogram(isExact: isExact)
-        stable = propagation
+        stable = LatencyHistogram(isExact: isExact)
     }
+
+    /// True if the period takes no further values.
+    var hasEnded: Bool { values.upperBound != Int.max }
 
     /// Ends the period at a moment when the run has `valueCount` values.
     mutating func end(valueCount: Int) { values = values.lowerBound..<valueCount }
@@ -80,8 +87,10 @@ package struct RunPeriod: Hashable, Sendable {
             slowest: Self.slower(earlier.timely.slowest, timely.slowest))
         lateCount += earlier.lateCount
 
-        // A rate of 0 only means that the clients were stopped, so keep the earlier workload.
-        if scenario.workload.rate == 0 { scenario.workload = earlier.scenario.workload }
+        // The joined period has one scenario, normally that of the later period. If the clients
+        // were stopped in the later period, the earlier workload describes the values better.
+        let wereClientsStopped = scenario.workload.rate == 0
+        if wereClientsStopped { scenario.workload = earlier.scenario.workload }
     }
 
     /// Records `count` deliveries with the same latency.
@@ -90,8 +99,8 @@ package struct RunPeriod: Hashable, Sendable {
         deliveries.record(latency, count: count)
     }
 
-    /// Records how the `DeliveryLog` has judged a delivery.
-    mutating func judgeDelivery(after latency: TimeSpan, isLate: Bool) {
+    /// Counts a delivery as late or as timely. `recordDeliveries` is called separately.
+    mutating func recordJudgedDelivery(after latency: TimeSpan, isLate: Bool) {
         if isLate {
             lateCount += 1
         } else {
@@ -99,7 +108,8 @@ package struct RunPeriod: Hashable, Sendable {
         }
     }
 
-    /// Records a complete value. `timelyLatencies` are nil if it has met a fault.
+    /// Records a complete value. `timelyLatencies` are the latencies of its deliveries if the value
+    /// also belongs in `timely`, and otherwise nil.
     mutating func record(
         _ completion: Completion, stableLatency: TimeSpan, timelyLatencies: [TimeSpan]?
     ) {
@@ -108,6 +118,9 @@ package struct RunPeriod: Hashable, Sendable {
         slowest = Self.slower(slowest, completion)
 
         guard let timelyLatencies else { return }
+
+        // A stable latency needs reads while the value spreads. A concurrent workload, in which
+        // clients send requests at a rate, has such reads.
         let hasReads = scenario.workload.isConcurrent
         _timely.update {
             for latency in timelyLatencies { $0.deliveriesOfWholeValues.record(latency, count: 1) }

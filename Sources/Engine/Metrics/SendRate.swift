@@ -2,8 +2,8 @@
 /// `RunFigures.sentPerQuarterSecond`.
 struct SendRate: Hashable, Sendable {
     private static let quarter = TimeSpan.milliseconds(250)
-    /// The number of quarters that are kept.
-    private static let window = 120
+    /// The number of quarters that are kept, which make 30 s.
+    private static let keptCount = 120
 
     /// The counts of earlier quarters, oldest first.
     private var previous: [Int] = []
@@ -28,14 +28,14 @@ struct SendRate: Hashable, Sendable {
     private mutating func advance(to instant: Instant) {
         guard instant >= currentEnd else { return }
 
-        // The current quarter is over, and any further quarters that are over had no messages.
-        let steps = (instant - currentEnd).microseconds / Self.quarter.microseconds + 1
-        let emptyCount = Int(min(steps - 1, Int64(Self.window)))
+        // The current quarter is over. More quarters may have passed since, without any messages.
+        let endedCount = (instant - currentEnd).microseconds / Self.quarter.microseconds + 1
+        let emptyCount = Int(min(endedCount - 1, Int64(Self.keptCount)))
         previous.append(current)
         previous += repeatElement(0, count: emptyCount)
-        previous.removeFirst(max(0, previous.count - Self.window))
+        previous.removeFirst(max(0, previous.count - Self.keptCount))
 
         current = 0
-        currentEnd = currentEnd + Self.quarter * steps
+        currentEnd = currentEnd + Self.quarter * endedCount
     }
 }

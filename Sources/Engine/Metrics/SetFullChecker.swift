@@ -10,15 +10,18 @@
 ///                       └─ stable latency ─┘
 ///
 /// A node keeps its values until it crashes. For each value and node, only two reads therefore
-/// matter: the last read before the node learned the value, and the last read of all. `learn`
-/// records the first. The second is added when the node crashes, or when results are asked for. The
-/// work is linear in the number of operations and learned values, except that a crash visits every
+/// matter: the last read before the node learned the value, and the node's latest read. `learn`
+/// records the first. The second is added when the node crashes, or when results are asked for.
+///
+/// The checker stores no replies. It infers that a node's latest read showed all values that the
+/// node holds, except for its *unread* values: those that it has learned since that read. The work
+/// is linear in the number of operations and learned values, except that a crash visits every
 /// value.
 struct SetFullChecker: Sendable {
     /// Returns the nodes that hold a value.
     typealias Holders = (ValueID) -> NodeSet
 
-    /// A value whose broadcast has not completed, and a node that holds it.
+    /// A value that is not known yet, and a node that holds it.
     private struct Holding: Sendable {
         let node: NodeID
         let value: ValueID
@@ -41,29 +44,33 @@ struct SetFullChecker: Sendable {
 
     /// The number of invocations and completions so far.
     private var historyCount: Int32 = 0
-    /// The decisive reads of each value, excluding the latest read of each node.
+    /// The decisive reads of each value, before the latest read of each node is added.
     private var values = ValueTable<ValueReads>()
     /// The client of each node.
     private var clients: [Client]
-    /// The history index at which the latest read of each node completed; `.max` if there has been
-    /// no read since the node last started.
-    private var readIndices: [Int32]
-    /// The values that nodes have learned since their latest reads, mixed with stale entries. One
-    /// array for all nodes has better cache locality than an array per node.
-    private var learnings: [Learning] = []
-    /// The size of `learnings` at which stale entries are removed.
-    private var learningLimit = SetFullChecker.smallestLearningLimit
-    private static var smallestLearningLimit: Int { 4_096 }
-    /// Values that nodes hold, but clients do not know of yet.
-    private var unknown: [Holding] = []
-    /// The number of all values that clients do not know of yet.
-    private var unknownCount = 0
+    /// The history index at which the latest read of each node completed; `noRead` if there has
+    /// been no read since the node last started.
+    private var latestReadIndices: [Int32]
+    private static var noRead: Int32 { .max }
     /// True if a client has ever got the reply to a read.
     private var hasReads = false
 
+    /// The unread values of the nodes. The list also has entries that a later read or a crash has
+    /// made obsolete. One array for all nodes has better cache locality than an array per node.
+    private var learnings: [Learning] = []
+    /// The size of `learnings` at which obsolete entries are removed. A higher limit means fewer
+    /// passes over the list, but more memory.
+    private var learningLimit = SetFullChecker.smallestLearningLimit
+    private static var smallestLearningLimit: Int { 4_096 }
+
+    /// The holders of the values that are not known yet. A read at a holder makes its value known.
+    private var unknownHoldings: [Holding] = []
+    /// The number of broadcast values that are not known yet, with or without a holder.
+    private var unknownValueCount = 0
+
     init(nodeCount: Int) {
         clients = Array(repeating: Client(), count: nodeCount)
-        readIndices = Array(repeating: .max, count: nodeCount)
+        latestReadIndices = Array(repeating: Self.noRead, count: nodeCount)
     }
 
     /// Records that a client sent a request. Values are numbered in the order of their broadcasts.
@@ -72,7 +79,7 @@ struct SetFullChecker: Sendable {
         switch operation.action {
         case .broadcast:
             values.append(ValueReads(invocation: historyIndex))
-            unknownCount += 1
+            unknownValueCount += 1
         case .read: clients[operation.node.index].invocation = (instant, historyIndex)
         case .call: break
         }
@@ -85,47 +92,48 @@ struct SetFullChecker: Sendable {
         let node = operation.node
         switch operation.action {
         case .broadcast(let value):
-            know(value, at: instant, historyIndex, reader: nil)
-            unknown.removeAll { $0.value == value }
+            markKnown(value, at: instant, historyIndex, reader: nil)
+            unknownHoldings.removeAll { $0.value == value }
         case .read:
             guard let invocation = clients[node.index].invocation else { return }
             hasReads = true
-            readIndices[node.index] = historyIndex
+            latestReadIndices[node.index] = historyIndex
             clients[node.index].latest = ValueReads.Read(
                 node: node, invokedAt: invocation.instant, completedAt: instant,
                 invocation: invocation.historyIndex, completion: historyIndex)
 
             // The reply has shown the node's values, so clients know of them now.
-            for holding in unknown where holding.node == node {
-                know(holding.value, at: instant, historyIndex, reader: node)
+            for holding in unknownHoldings where holding.node == node {
+                markKnown(holding.value, at: instant, historyIndex, reader: node)
             }
-            unknown.removeAll { values[$0.value.index].known != nil }
+            unknownHoldings.removeAll { values[$0.value.index].isKnown }
         case .call: break
         }
     }
 
     /// Advances the history by an event that has no other effect, such as a client's time-out.
-    mutating func skip() { _ = nextHistoryIndex() }
+    mutating func skip() { historyCount += 1 }
 
-    /// The bytes that each copy of the checker needs for itself. Copies share the reads of values.
+    /// An estimate of the bytes that each copy of the checker needs for itself. It leaves out the
+    /// reads of the values, which copies share.
     var ownBytes: Int { learnings.capacity * MemoryLayout<Learning>.stride }
 
     /// Records that `node` got a value that it did not hold.
     @inline(__always)
     mutating func learn(_ value: ValueID, at node: NodeID) {
-        // Before the first read, only values that no client knows matter.
-        if hasReads || unknownCount > 0 { recordLearning(of: value, at: node) }
+        // There is nothing to record while no read has completed and all values are known.
+        if hasReads || unknownValueCount > 0 { recordLearning(of: value, at: node) }
     }
 
     private mutating func recordLearning(of value: ValueID, at node: NodeID) {
-        // If the node has answered a read, its latest read lacked the value.
-        let readIndex = readIndices[node.index]
-        if readIndex < .max {
-            if learnings.count == learningLimit { removeShownLearnings() }
+        // If the node has answered a read, its latest read lacked the value, which is now unread.
+        let readIndex = latestReadIndices[node.index]
+        if readIndex != Self.noRead {
+            if learnings.count == learningLimit { removeObsoleteLearnings() }
             learnings.append(Learning(node: node, value: value, historyIndex: historyCount))
 
-            // Most values are newer than the latest read, which then says nothing about them.
-            if values[value.index].isOlder(thanReadCompletedAt: readIndex),
+            // That read counts as absent only if it completed after the broadcast had begun.
+            if values[value.index].wasBroadcast(before: readIndex),
                 let latest = clients[node.index].latest
             {
                 values.update(value.index) { $0.noteAbsence(latest) }
@@ -133,68 +141,74 @@ struct SetFullChecker: Sendable {
         }
 
         // If no client knows of the value yet, the node's next read makes it known.
-        if unknownCount > 0, values[value.index].known == nil {
-            unknown.append(Holding(node: node, value: value))
+        if unknownValueCount > 0, !values[value.index].isKnown {
+            unknownHoldings.append(Holding(node: node, value: value))
         }
     }
 
-    /// Records that clients know of `value`, unless they did before.
-    private mutating func know(
+    /// Records that clients know of `value`, unless they did before. `reader` is the node whose
+    /// read has shown the value; nil if its broadcast has completed.
+    private mutating func markKnown(
         _ value: ValueID, at instant: Instant, _ historyIndex: Int32, reader: NodeID?
     ) {
-        if values[value.index].known == nil { unknownCount -= 1 }
-        values.update(value.index) { $0.know(at: instant, historyIndex, reader: reader) }
+        if !values[value.index].isKnown { unknownValueCount -= 1 }
+        values.update(value.index) { $0.markKnown(at: instant, historyIndex, reader: reader) }
     }
 
-    /// Records that `nodes` crashed and lost all values; `holders` still contains them.
+    /// Records that `nodes` crashed and lost all values. `holders` must give the holders as they
+    /// were before the crash.
     mutating func crash(_ nodes: NodeSet, holders: Holders) {
         // Record what the latest reads of these nodes showed, while `holders` can still tell.
         let reads = ValueReads.LatestReads(
-            of: nodes.compactMap { clients[$0.index].latest }, newValues)
+            of: nodes.compactMap { clients[$0.index].latest }, unreadValues)
         for index in values.indices {
-            let holders = holders(ValueID(index))
-            values.update(index) { $0.note(reads, of: ValueID(index), holders) }
+            let value = ValueID(index)
+            let holdersOfValue = holders(value)
+            values.update(index) { $0.note(reads, of: value, holdersOfValue) }
         }
 
         for node in nodes {
             clients[node.index].latest = nil
-            readIndices[node.index] = .max
+            latestReadIndices[node.index] = Self.noRead
         }
-        unknown.removeAll { nodes.contains($0.node) }
+        unknownHoldings.removeAll { nodes.contains($0.node) }
     }
 
-    /// The values that each node has learned since its latest read.
-    private var newValues: [ValueSet] {
-        var values = Array(repeating: ValueSet(), count: clients.count)
-        for learning in learnings where isNew(learning) {
-            _ = values[learning.node.index].insert(learning.value)
+    /// The unread values of each node: the values that it has learned since its latest read.
+    private var unreadValues: [ValueSet] {
+        var valuesByNode = Array(repeating: ValueSet(), count: clients.count)
+        for learning in learnings where isUnread(learning) {
+            _ = valuesByNode[learning.node.index].insert(learning.value)
         }
-        return values
+        return valuesByNode
     }
 
-    /// True if no read of the node has completed since it learned the value.
-    private func isNew(_ learning: Learning) -> Bool {
-        readIndices[learning.node.index] < learning.historyIndex
+    /// True if the node has neither answered a read nor crashed since it learned the value.
+    private func isUnread(_ learning: Learning) -> Bool {
+        // After a crash, the index is `noRead`, which is greater than any history index.
+        latestReadIndices[learning.node.index] < learning.historyIndex
     }
 
-    /// Removes the stale entries of `learnings` in place, and sets the next `learningLimit`.
-    private mutating func removeShownLearnings() {
-        var count = 0
-        for learning in learnings where isNew(learning) {
-            learnings[count] = learning
-            count += 1
+    /// Removes the obsolete entries of `learnings` in place, and sets the next `learningLimit`.
+    private mutating func removeObsoleteLearnings() {
+        var keptCount = 0
+        for learning in learnings where isUnread(learning) {
+            learnings[keptCount] = learning
+            keptCount += 1
         }
-        learnings.removeLast(learnings.count - count)
-        learningLimit = max(Self.smallestLearningLimit, 2 * count)
+        learnings.removeLast(learnings.count - keptCount)
+
+        // Let the list double before the next pass, so that the passes take linear time in total.
+        learningLimit = max(Self.smallestLearningLimit, 2 * keptCount)
     }
 
     /// Returns the decisive reads of each value so far. O(nodes × values).
     func reads(holders: Holders) -> [ValueReads] {
-        let reads = ValueReads.LatestReads(of: clients.compactMap(\.latest), newValues)
+        let latestReads = ValueReads.LatestReads(of: clients.compactMap(\.latest), unreadValues)
         return values.indices.map { index in
-            var value = values[index]
-            value.note(reads, of: ValueID(index), holders(ValueID(index)))
-            return value
+            var reads = values[index]
+            reads.note(latestReads, of: ValueID(index), holders(ValueID(index)))
+            return reads
         }
     }
 

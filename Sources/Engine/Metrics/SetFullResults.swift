@@ -10,7 +10,7 @@ public struct SetFullResults: Hashable, Sendable {
         case valid
         /// A value was lost.
         case invalid
-        /// No value was stable, so there is nothing to judge.
+        /// No value was stable or lost, so there is nothing to judge.
         case unknown
     }
 
@@ -34,7 +34,8 @@ public struct SetFullResults: Hashable, Sendable {
     /// The number of values that were lost.
     public var lostCount: Int { lost.count }
 
-    /// The number of stable values that a read lacked although they were known.
+    /// The number of stable values that a read lacked although they were known: those with a stable
+    /// latency of at least 1 ms.
     public var staleCount: Int { stableLatencies.lazy.filter { $0 > 0 }.count }
 
     /// Maelstrom's verdict.

@@ -2,26 +2,31 @@
 /// `ValueJourney` records the curve, and the `explain` command prints it. A node that holds the
 /// value is *informed*.
 ///
-/// Where gossip runs in rounds, it has a point for each round in which any of its numbers changed.
-/// Otherwise, it has a point for each instant at which the informed or the live nodes changed.
+/// If gossip runs in rounds, the curve has a point for each round in which the informed nodes, the
+/// live nodes or the message count changed. Otherwise, it has a point for each instant at which the
+/// informed or the live nodes changed.
 package struct SpreadCurve: Sendable {
     /// The state at the end of a round or an instant.
     package struct Point: Hashable, Sendable {
         /// The round, which is 0 when the value is accepted; nil unless gossip runs in rounds.
         package let round: Int?
-        /// The time since the value was accepted.
+        /// The time from accepting the value until this instant, or until the end of this round.
         package let time: TimeSpan
         package fileprivate(set) var informedCount = 0
         package fileprivate(set) var liveCount = 0
-        /// The messages so far that count towards the value, as in `Coverage`.
+        /// The messages so far that add to the value's cost: those that spread it, and those, such
+        /// as acknowledgements, that were sent while it was the newest value.
         package fileprivate(set) var messageCount = 0
     }
 
     private let start: Instant
+    /// The clock of the rounds; nil unless gossip runs in rounds.
     private let clock: RoundClock?
+    /// All points so far. Gossip may go on after the last node is informed, so the list may end
+    /// with rounds in which only messages were sent. `points` leaves those rounds out.
     private var allPoints: [Point] = []
     /// The number of points up to the last change of the informed or the live nodes.
-    private var changedCount = 0
+    private var shownPointCount = 0
     private var messageCount = 0
 
     /// Creates the curve of a value that is accepted at `start`.
@@ -31,25 +36,29 @@ package struct SpreadCurve: Sendable {
     }
 
     /// The points up to the last change of the informed or the live nodes, in order.
-    package var points: [Point] { Array(allPoints.prefix(changedCount)) }
+    package var points: [Point] { Array(allPoints.prefix(shownPointCount)) }
 
     /// Records a change of the informed or the live nodes.
     mutating func record(informedCount: Int, liveCount: Int, at instant: Instant) {
-        advance(to: instant)
-        changedCount = allPoints.count
-        allPoints[changedCount - 1].informedCount = informedCount
-        allPoints[changedCount - 1].liveCount = liveCount
+        updateLastPoint(at: instant)
+        shownPointCount = allPoints.count
+        allPoints[shownPointCount - 1].informedCount = informedCount
+        allPoints[shownPointCount - 1].liveCount = liveCount
     }
 
     /// Counts a message towards the value.
     mutating func countSent(at instant: Instant) {
         messageCount += 1
+
         // Without rounds, a message adds no point, and only updates a point of the same instant.
-        if clock != nil || allPoints.last?.time == instant - start { advance(to: instant) }
+        let runsInRounds = clock != nil
+        let hasPointAtInstant = allPoints.last?.time == instant - start
+        if runsInRounds || hasPointAtInstant { updateLastPoint(at: instant) }
     }
 
-    /// Makes the last point that of `instant`, and gives it the messages so far.
-    private mutating func advance(to instant: Instant) {
+    /// Adds the point for `instant`, or for its round, unless that point exists. A new point takes
+    /// its node counts from the point before. In either case, the point gets the messages so far.
+    private mutating func updateLastPoint(at instant: Instant) {
         let round = clock?.round(at: instant, since: start)
         let time = (round?.end ?? instant) - start
         let last = allPoints.last

@@ -3,7 +3,8 @@
 ///
 /// A value is *accepted* when its first node, the origin, learns it. It is *complete* while every
 /// live node holds it. A crash can complete a value, and a restart makes it incomplete again, but
-/// its latency remains that of the first completion.
+/// its latency remains that of the first completion. Two queries, `completeCount` and `incomplete`,
+/// are stricter: they also expect the value at nodes that are down.
 ///
 /// Unless it `keepsHolders`, the ledger only counts the holders. The queries for sets of nodes then
 /// return empty sets, and the simulation's `Holdings` has the real ones.
@@ -26,7 +27,9 @@ public struct SpreadLedger: Sendable {
         var ninety = Coverage.Progress()
         var ninetyFive = Coverage.Progress()
 
-        /// Records the shares of the live nodes that the holders have reached.
+        var isAccepted: Bool { origin != nil }
+
+        /// Records the time for each threshold that `holderCount` has reached for the first time.
         mutating func reach(_ thresholds: Thresholds, at instant: Instant) {
             if holderCount >= thresholds.ninety { ninety.reach(at: instant) }
             if holderCount >= thresholds.ninetyFive { ninetyFive.reach(at: instant) }
@@ -82,10 +85,10 @@ public struct SpreadLedger: Sendable {
     mutating func learn(_ value: ValueID, at node: NodeID, instant: Instant) -> TimeSpan? {
         while value.index >= entries.count { entries.append(Entry()) }
         let keepsHolders = keepsHolders
-        var isFirst = false
+        var isOrigin = false
         let holderCount = entries.update(value.index) { entry in
-            if entry.origin == nil {
-                isFirst = true
+            if !entry.isAccepted {
+                isOrigin = true
                 entry.origin = node
                 entry.acceptedAt = instant
             }
@@ -93,8 +96,11 @@ public struct SpreadLedger: Sendable {
             entry.holderCount += 1
             return entry.holderCount
         }
-        if isFirst { acceptedCount += 1 }
-        return holderCount >= thresholds.ninety ? advance(value, to: holderCount, instant) : nil
+        if isOrigin { acceptedCount += 1 }
+
+        // Below the lowest threshold, there is no progress to record.
+        guard holderCount >= thresholds.ninety else { return nil }
+        return recordProgress(of: value, holderCount: holderCount, at: instant)
     }
 
     /// Records that `count` more nodes learned `value`, which some node had accepted. Returns the
@@ -105,10 +111,12 @@ public struct SpreadLedger: Sendable {
             entry.holderCount += count
             return entry.holderCount
         }
-        return holderCount >= thresholds.ninety ? advance(value, to: holderCount, instant) : nil
+        guard holderCount >= thresholds.ninety else { return nil }
+        return recordProgress(of: value, holderCount: holderCount, at: instant)
     }
 
-    /// Records `count` messages that count towards `value`, or else towards the newest value.
+    /// Adds `count` sent messages to the cost of spreading `value`. If `value` is nil, as for an
+    /// acknowledgement, they are added to the cost of the newest value.
     @inline(__always)
     mutating func countSent(_ count: Int, towards value: ValueID?, at instant: Instant) {
         let index = value?.index ?? entries.count - 1
@@ -119,10 +127,10 @@ public struct SpreadLedger: Sendable {
         }
     }
 
-    /// Records that at least 90 % of the live nodes hold `value`; below that lowest threshold,
-    /// there is nothing to record. Returns the latency if the value is complete for the first time.
-    private mutating func advance(
-        _ value: ValueID, to holderCount: Int, _ instant: Instant
+    /// Records the thresholds that `value` has reached. Returns its latency if it is complete for
+    /// the first time.
+    private mutating func recordProgress(
+        of value: ValueID, holderCount: Int, at instant: Instant
     ) -> TimeSpan? {
         entries.update(value.index) { [thresholds] in $0.reach(thresholds, at: instant) }
         return holderCount == liveCount ? complete(value, at: instant) : nil
@@ -130,11 +138,11 @@ public struct SpreadLedger: Sendable {
 
     /// Records that every live node holds `value`. Returns its latency if that is the first time.
     private mutating func complete(_ value: ValueID, at instant: Instant) -> TimeSpan? {
-        let latency = entries.update(value.index) { $0.complete(at: instant) }
-        if latency != nil {
-            while firstOpen < entries.count && entries[firstOpen].holderCount == liveCount {
-                firstOpen += 1
-            }
+        guard let latency = entries.update(value.index, { $0.complete(at: instant) }) else {
+            return nil
+        }
+        while firstOpen < entries.count && entries[firstOpen].holderCount == liveCount {
+            firstOpen += 1
         }
         return latency
     }
@@ -148,23 +156,28 @@ public struct SpreadLedger: Sendable {
     ) -> [(value: ValueID, latency: TimeSpan)] {
         liveCount -= nodes.count
         let thresholds = thresholds
-        return entries.indices.compactMap { index in
-            entries.update(index) { entry in
+        var completed: [(value: ValueID, latency: TimeSpan)] = []
+        for index in entries.indices {
+            let value = ValueID(index)
+            let latency: TimeSpan? = entries.update(index) { entry in
                 for node in nodes {
                     let wasHolder =
-                        holdings?.contains(ValueID(index), at: node) ?? entry.holders.contains(node)
+                        holdings?.contains(value, at: node) ?? entry.holders.contains(node)
                     guard wasHolder else { continue }
                     entry.holders.remove(node)
                     entry.holderCount -= 1
                 }
 
-                // With fewer live nodes, the remaining holders may reach a threshold, or be all.
+                // There are fewer live nodes now, so the remaining holders may suffice to reach a
+                // threshold, or to complete the value.
                 guard entry.holderCount > 0 else { return nil }
                 entry.reach(thresholds, at: instant)
                 guard entry.holderCount == liveCount else { return nil }
-                return entry.complete(at: instant).map { (ValueID(index), $0) }
+                return entry.complete(at: instant)
             }
+            if let latency { completed.append((value, latency)) }
         }
+        return completed
     }
 
     /// Records that `nodes` restarted without any values.
@@ -191,27 +204,28 @@ extension SpreadLedger {
     }
 
     /// True if a node accepted `value`.
-    public func isAccepted(_ value: ValueID) -> Bool { entries[value.index].origin != nil }
+    public func isAccepted(_ value: ValueID) -> Bool { entries[value.index].isAccepted }
 
     /// True if every live node holds `value`.
     public func isComplete(_ value: ValueID) -> Bool {
         entries[value.index].holderCount == liveCount
     }
 
-    /// Returns true if every live node had `value` by `end`; nil unless it was accepted at `start`
-    /// or later.
+    /// Returns true if `value` first became complete by `end`, and false if it did not. Returns nil
+    /// for a value outside the question: one that is not accepted, or was accepted before `start`.
     func hasArrived(_ value: ValueID, from start: Instant, by end: Instant) -> Bool? {
         guard value.index < entries.count else { return nil }
         let entry = entries[value.index]
-        guard entry.origin != nil, entry.acceptedAt >= start else { return nil }
+        guard entry.isAccepted, entry.acceptedAt >= start else { return nil }
         guard let latency = entry.latency else { return false }
         return entry.acceptedAt + latency <= end
     }
 
-    /// Returns the number of accepted `values`; nil if all nodes are live.
+    /// Returns the number of accepted `values` if a node is down, and otherwise nil. A node that is
+    /// down holds nothing, so this is then the number of `values` that some node lacks.
     func countIfAnyNodeIsDown(among values: Range<Int>) -> Int? {
         guard liveCount < nodeCount else { return nil }
-        return values.clamped(to: 0..<entries.count).count { entries[$0].origin != nil }
+        return values.clamped(to: 0..<entries.count).count { entries[$0].isAccepted }
     }
 
     /// The latencies of all values that every live node has held at some time, ascending.
@@ -219,16 +233,22 @@ extension SpreadLedger {
 
     /// The first of the values with the highest latency; nil if none has reached all live nodes.
     package var slowestValue: ValueID? {
-        entries.indices.lazy.filter { entries[$0].latency != nil }
-            .max { (entries[$0].latency ?? .zero) < (entries[$1].latency ?? .zero) }
-            .map { ValueID($0) }
+        var slowest: (value: ValueID, latency: TimeSpan)?
+        for index in entries.indices {
+            guard let latency = entries[index].latency else { continue }
+            if let slowest, slowest.latency >= latency { continue }
+            slowest = (ValueID(index), latency)
+        }
+        return slowest?.value
     }
 
     /// Returns the number of values that were spreading at `instant` and reached all live nodes
-    /// later, or 0 if none of them was overdue at `instant`.
+    /// later, or 0 if none of them was overdue at `instant`. A report asks this about the moment at
+    /// which the run ended its remaining faults.
     ///
-    /// A value is overdue if it is older than the longest latency up to then. That limit is kept
-    /// between 1 and 5 s, because earlier values may be few, or held up too.
+    /// A value is overdue if it is older than the longest latency up to then. That latency may be
+    /// too short a limit if few values were complete, and too long if faults delayed them too. So
+    /// the limit is kept between 1 and 5 s.
     func overdueCount(at instant: Instant) -> Int {
         var longestLatency = TimeSpan.zero
         var spreadingAges: [TimeSpan] = []
@@ -242,19 +262,24 @@ extension SpreadLedger {
             }
         }
 
-        let limit = min(max(longestLatency, .seconds(1)), .seconds(5))
+        let shortestLimit = TimeSpan.seconds(1)
+        let longestLimit = TimeSpan.seconds(5)
+        let limit = min(max(longestLatency, shortestLimit), longestLimit)
         let isAnyOverdue = spreadingAges.contains { $0 > limit }
         return isAnyOverdue ? spreadingAges.count : 0
     }
 
-    /// The first value that a live node lacks; nil if there is none.
+    /// The first accepted value that a live node lacks; nil if there is none. If all nodes are
+    /// down, every accepted value counts as missing.
     package var firstMissingValue: ValueID? { values(heldByFewerThan: max(1, liveCount)).first }
 
     /// Returns the times until all live nodes, or only 99 % of them, held each accepted value for
-    /// the first time, ascending. `never` stands for values that never got that far.
-    func waits(forNearlyAll isNearly: Bool, never: TimeSpan) -> [TimeSpan] {
+    /// the first time, ascending. A value that never got that far has the time `never`.
+    func waits(forNearlyAll stopsAtNearlyAll: Bool, never: TimeSpan) -> [TimeSpan] {
         entries.indices.lazy.filter { isAccepted(ValueID($0)) }
-            .map { (isNearly ? entries[$0].nearlyCompleteAfter : entries[$0].latency) ?? never }
+            .map {
+                (stopsAtNearlyAll ? entries[$0].nearlyCompleteAfter : entries[$0].latency) ?? never
+            }
             .sorted()
     }
 
@@ -283,7 +308,7 @@ extension SpreadLedger {
         var ninetyFive = Coverage(.ninetyFive, clock: clock)
         for index in entries.indices {
             let entry = entries[index]
-            guard entry.origin != nil else { continue }
+            guard entry.isAccepted else { continue }
             ninety.add(entry.ninety, since: entry.acceptedAt)
             ninetyFive.add(entry.ninetyFive, since: entry.acceptedAt)
         }
@@ -330,7 +355,7 @@ extension SpreadLedger {
     /// Returns the accepted values that some live node lacks, ascending. `holdings` supplies the
     /// holders if the ledger only counts.
     func incompleteSpreads(_ holdings: Holdings? = nil) -> [ValueSpread] {
-        (firstOpen..<max(firstOpen, entries.count)).filter(isIncomplete).map { index in
+        (firstOpen..<entries.count).filter(isIncomplete).map { index in
             var spread = spread(of: ValueID(index))
             if let holdings { spread.holders = holdings.holders(of: spread.value) }
             spread.holderCount = entries[index].holderCount
@@ -345,6 +370,6 @@ extension SpreadLedger {
 
     private func isIncomplete(_ index: Int) -> Bool {
         let entry = entries[index]
-        return entry.origin != nil && entry.holderCount < liveCount
+        return entry.isAccepted && entry.holderCount < liveCount
     }
 }

@@ -18,17 +18,20 @@ struct OutageChange: Hashable, Sendable {
 
 /// Every change of belief, and every actual outage, in order. `MembershipReport` compares the two.
 ///
-/// Each fault can add entries quadratic in the cluster size, so only reports keep this log.
+/// When a fault hits many nodes, every node may change its belief about every other node. The log
+/// can therefore grow with the square of the cluster size, so only reports keep it.
 struct MembershipLog: Sendable {
-    private(set) var updates: [StatusChange] = []
-    private(set) var changes: [OutageChange] = []
+    private(set) var statusChanges: [StatusChange] = []
+    private(set) var outageChanges: [OutageChange] = []
 
+    /// Records the next event of the run.
     mutating func fold(_ event: RunEvent, at instant: Instant) {
         switch event {
-        case .believed(let node, let status, let other):
-            updates.append(StatusChange(at: instant, by: node, status: status, node: other))
+        case .believed(let observer, let status, let node):
+            statusChanges.append(
+                StatusChange(at: instant, by: observer, status: status, node: node))
         case .nodes(let nodes, let change):
-            changes.append(OutageChange(at: instant, nodes: nodes, change: change))
+            outageChanges.append(OutageChange(at: instant, nodes: nodes, change: change))
         default: break
         }
     }

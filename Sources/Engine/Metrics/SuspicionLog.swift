@@ -5,27 +5,34 @@
 /// accepts its *refutation*, the node's announcement that it is alive. An *outage* is an actual
 /// crash or pause, which may or may not be the cause of an alarm.
 struct SuspicionLog: Sendable {
+    /// The state of the latest alarm about a node.
+    private enum AlarmState: Sendable {
+        case neverRaised
+        case active
+        /// `at` is the latest time at which some node accepted the refutation.
+        case refuted(at: Instant)
+    }
+
     /// The latest outage and alarm of one node.
     private struct Record: Sendable {
         /// The start of its latest crash or pause, and whether that is over.
         var outage: (start: Instant, isOver: Bool)?
-        /// The time at which a node last accepted its refutation; nil during an alarm. It starts
-        /// far enough in the past for the first suspicion to begin an alarm.
-        var alarmEnd: Instant? = .zero - SuspicionLog.refutationTime * 2
+        var alarm = AlarmState.neverRaised
     }
 
     /// The largest number of alarms that are kept.
     private static let capacity = 8
-    /// The time that a refutation takes to reach every node. Updates within this time belong to the
-    /// same alarm.
+    /// The time that a refutation is assumed to take to reach every node. Until then, some nodes
+    /// may still pass on the old suspicion, which must not count as a new alarm.
     private static let refutationTime = TimeSpan.seconds(1)
-    /// The time from its start for which an outage that is over still explains a new alarm.
+    /// The time after the start of an outage within which a new alarm is attributed to that outage,
+    /// even if the outage is already over.
     private static let causeWindow = TimeSpan.seconds(30)
 
-    /// The latest alarms, oldest first.
+    /// The latest alarms, oldest first, each with the belief of every observer.
     private(set) var alarms: [FailureRumor] = []
-    /// The latest node that crashed or paused, and when; nil once the outage has been detected, or
-    /// once any node restarts or resumes.
+    /// The latest node that crashed or paused, and when. It becomes nil when an observer changes
+    /// its belief about that node, or when any node restarts or resumes.
     private(set) var unnoticedOutage: (node: NodeID, start: Instant)?
     private let nodeCount: Int
     private var records: [NodeID: Record] = [:]
@@ -41,7 +48,8 @@ struct SuspicionLog: Sendable {
             if alarms.count == Self.capacity { alarms.removeFirst() }
             alarms.append(FailureRumor(node, since: start, suspicion: update, nodeCount: nodeCount))
         }
-        records[node, default: record].alarmEnd = update.status == .alive ? update.at : nil
+        let isRefutation = update.status == .alive
+        records[node, default: record].alarm = isRefutation ? .refuted(at: update.at) : .active
 
         for index in alarms.indices where alarms[index].node == node {
             alarms[index].beliefs[update.by.index] = FailureRumor.Belief(
@@ -50,10 +58,15 @@ struct SuspicionLog: Sendable {
         if unnoticedOutage?.node == node { unnoticedOutage = nil }
     }
 
-    /// Returns true if `update` doubts a node whose last alarm ended over `refutationTime` ago.
+    /// Returns true if `update` is a suspicion or a declaration of death that belongs to no earlier
+    /// alarm.
     private static func beginsAlarm(_ update: StatusChange, after record: Record) -> Bool {
-        guard update.status != .alive, let alarmEnd = record.alarmEnd else { return false }
-        return update.at - alarmEnd > refutationTime
+        guard update.status != .alive else { return false }
+        return switch record.alarm {
+        case .neverRaised: true
+        case .active: false
+        case .refuted(let refutedAt): update.at - refutedAt > refutationTime
+        }
     }
 
     /// Returns the start of the outage that explains a suspicion; nil if there is none.
@@ -67,6 +80,9 @@ struct SuspicionLog: Sendable {
     /// Records that nodes have crashed, paused, restarted or resumed.
     mutating func add(_ change: OutageChange) {
         let isStart = change.change == .killed || change.change == .paused
+
+        // If several nodes stop at once, the lowest one stands for them. A `NodeSet` is only a
+        // sequence, so it has `first(where:)`, but no `first`.
         if isStart, let first = change.nodes.first(where: { _ in true }) {
             unnoticedOutage = (node: first, start: change.at)
         } else {

@@ -1,7 +1,8 @@
 /// The counts of messages and operations, by the rules of Maelstrom's network statistics.
 /// `Measurements` keeps them for the whole run, and `since` gives those of a part of it.
 ///
-/// As in Maelstrom, a *server* is a node, and an *operation* is a client's request.
+/// As in Maelstrom, a *server* is a node, and an *operation* is a client's request. A *copy* is one
+/// value in one message, whereas a *duplicate* is a whole message that the network has repeated.
 public struct TrafficCounts: Hashable, Sendable {
     /// Messages sent between nodes, including acknowledgements, messages to the sender itself and
     /// messages lost or cut later.
@@ -39,9 +40,10 @@ public struct TrafficCounts: Hashable, Sendable {
     public var replyCount = 0
     /// Operations whose clients gave up waiting.
     public var timeOutCount = 0
-    /// The sent messages other than plain pushes, by verb.
+    /// The sent messages by kind, such as Plumtree's `graft`; plain pushes of values are left out.
     private(set) var kinds = KindCounts()
-    /// The sent messages by their outcomes so far.
+    /// The sent messages by their outcomes so far. A message starts as `undelivered`, and moves to
+    /// an outcome such as `useful` or `redundant` when it arrives.
     package var outcomes = OutcomeCounts()
 
     /// Creates counts of 0.
@@ -102,8 +104,10 @@ public struct TrafficCounts: Hashable, Sendable {
 
     /// Adds a sent message between nodes with its bytes.
     mutating func countSent(_ content: Message.Content, bytes: Int) {
-        // Huge sets of huge values could overflow the sum, which therefore stops at 4 EB.
-        let bytes = min(bytes, max(0, (1 << 62) - sentBytes))
+        // Huge sets of huge values could overflow `sentBytes`, so it stops at half of `Int.max`.
+        let maxSentBytes = 1 << 62
+        let bytes = min(bytes, max(0, maxSentBytes - sentBytes))
+
         serverSendCount += 1
         outcomes.add(1, to: .undelivered)
         if content.kind != .dissemination { repairSendCount += 1 }
@@ -120,19 +124,23 @@ public struct TrafficCounts: Hashable, Sendable {
         }
     }
 
-    /// Adds messages that carry only a new `value`, with `size` bytes beyond its number.
+    /// Adds many messages at once, each of which carries only `value`. `valueSize` is the size of
+    /// the value's payload in bytes.
     @inline(__always)
-    mutating func count(_ spread: RelayCounts, of value: ValueID, size: Int) {
-        serverReceiveCount += spread.arrivedCount
-        deliveredCopies += spread.arrivedCount
-        usefulCopies += spread.usefulCount
-        serverSendCount += spread.sentCount
-        sentCopies += spread.sentCount
-        sentBytes += spread.sentCount * (value.frameSize + size) + spread.digitCount
+    mutating func countRelays(_ relays: RelayCounts, of value: ValueID, valueSize: Int) {
+        serverReceiveCount += relays.arrivedCount
+        deliveredCopies += relays.arrivedCount
+        usefulCopies += relays.usefulCount
+        serverSendCount += relays.sentCount
+        sentCopies += relays.sentCount
 
-        outcomes.add(spread.usefulCount, to: .useful)
-        outcomes.add(spread.arrivedCount - spread.usefulCount, to: .redundant)
-        outcomes.add(spread.sentCount - spread.arrivedCount, to: .undelivered)
+        // The messages have the same size, except for the node numbers in their addresses.
+        sentBytes += relays.sentCount * (value.frameSize + valueSize) + relays.digitCount
+
+        // The arrived messages leave `undelivered`, and the newly sent messages join it.
+        outcomes.add(relays.usefulCount, to: .useful)
+        outcomes.add(relays.arrivedCount - relays.usefulCount, to: .redundant)
+        outcomes.add(relays.sentCount - relays.arrivedCount, to: .undelivered)
     }
 
     /// Returns the counts since `earlier`, a previous state of these counts.
@@ -160,8 +168,9 @@ public struct TrafficCounts: Hashable, Sendable {
     }
 }
 
-/// Messages that carry only one new value, and what followed from them. `RelayBatches`, the
-/// simulator's fast path for floods, adds them up, and has them counted all at once.
+/// The counts of one step in the flood of one value: the messages that arrived, and the messages by
+/// which nodes forwarded the value. The simulator's fast path for floods collects these counts, and
+/// then passes them to the measurements all at once.
 struct RelayCounts {
     /// The number of messages that arrived.
     var arrivedCount = 0
@@ -169,7 +178,8 @@ struct RelayCounts {
     var usefulCount = 0
     /// The number of messages that were sent.
     var sentCount = 0
-    /// The digits in the numbers of their senders and receivers, which add to their size in bytes.
+    /// The total of the digits in the sender and receiver numbers of the sent messages. Each digit
+    /// is one byte on the wire.
     var digitCount = 0
 }
 

@@ -1,15 +1,20 @@
-/// The latencies so far of each incomplete value that has had no late delivery. A value is
-/// incomplete while a live node lacks it, and `DeliveryLog` decides which deliveries are late.
+/// The delivery latencies of the values that are still spreading, and that no fault has disturbed
+/// so far. A *delivery* is the arrival of a value at one node, and `DeliveryLog` decides whether a
+/// fault has made it *late*.
 ///
-/// The dashboard's histogram of the time before a cut shows only values that met no fault. If a
-/// fault catches a value midway, its earlier deliveries must leave that histogram. `Measurements`
-/// therefore keeps them here, and takes them out once the value is complete. That takes one
-/// allocation for each value, and none for a delivery.
+/// The dashboard's histogram of the time before a cut shows only values without any late delivery.
+/// Whether a value qualifies is not settled until it is *complete*: held by every live node. So
+/// `Measurements` collects the value's latencies here in the meantime:
+///
+/// 1. `begin` starts an empty list, with room for a latency from each node.
+/// 2. `record` adds each delivery. The first late delivery discards the list for good.
+/// 3. `take` hands the list over once the value is complete.
 struct UndisturbedLatencies: Sendable {
     /// The number of newest values whose latencies are kept. Without a limit, the latencies of a
     /// value that dies out would stay for ever, since it never completes.
     private static let keptValueCount = 4_096
 
+    /// Entry i is the list of value i; nil before `begin`, and once it is discarded or taken.
     private var table = ValueTable<[TimeSpan]?>()
 
     /// The latencies of `value`; nil if it is complete, too old, or has had a late delivery.
@@ -24,12 +29,13 @@ struct UndisturbedLatencies: Sendable {
             latencies = []
             latencies?.reserveCapacity(nodeCount)
         }
-        if value.index >= Self.keptValueCount {
-            _ = take(ValueID(value.index - Self.keptValueCount))
-        }
+
+        // Discard the list of the value that is now too old.
+        let expiredIndex = value.index - Self.keptValueCount
+        if expiredIndex >= 0 { table.update(expiredIndex) { $0 = nil } }
     }
 
-    /// Keeps the latency of a delivery or, if that `isLate`, forgets all latencies of the value.
+    /// Adds the latency of a delivery. If the delivery is late, discards the value's list instead.
     mutating func record(_ latency: TimeSpan, of value: ValueID, isLate: Bool) {
         guard value.index < table.count else { return }
         table.update(value.index) { latencies in

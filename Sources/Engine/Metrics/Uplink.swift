@@ -2,9 +2,10 @@
 /// node's outgoing connection, in which messages queue under a bandwidth limit.
 ///
 /// The messages are those of the present *busy period*, a time without a break in sending, or of
-/// the latest such period while the uplink is idle. `UplinkLog` records them.
+/// the latest such period while the uplink is idle. `UplinkLog` records them. Each of these
+/// messages is called a *copy*, since a node usually sends the same values to several peers.
 package struct Uplink: Hashable, Sendable {
-    /// The use of a copy to its receiver.
+    /// The fate of a copy so far, and its usefulness to the receiver.
     package enum Status: Hashable, Sendable {
         /// The copy has not arrived, and the receiver lacks a value in it.
         case new
@@ -18,8 +19,10 @@ package struct Uplink: Hashable, Sendable {
         case lost
     }
 
-    /// A control message of the receiver that names the values of a copy, such as IDONTWANT.
+    /// A control message that the receiver of a copy has sent back, and that names all values of
+    /// the copy. An example is GossipSub's IDONTWANT, which says that the receiver has them.
     package struct Notice: Hashable, Sendable {
+        /// The name of the control message.
         package let verb: String
         /// The time from queueing the copy until the control message arrived.
         package let delay: TimeSpan
@@ -28,6 +31,7 @@ package struct Uplink: Hashable, Sendable {
     /// A message with values.
     package struct Copy: Hashable, Sendable {
         package let message: Message
+        /// The time that the message waits in the queue, and the time that it takes to upload.
         package let transmission: Transmission
         package internal(set) var status = Status.new
         /// The first notice that was sent before the copy arrived; nil if none has come in.
@@ -61,13 +65,14 @@ package struct Uplink: Hashable, Sendable {
         // A copy that is under way has become useless if its receiver has all its values by now.
         copies = period.copies.prefix(Self.maxCopyCount).map { copy in
             let receiver = copy.message.destination
-            let isKnown = { (value: ValueID) in ledger.holders(of: value).contains(receiver) }
-            guard copy.status == .new, copy.message.content.values.allSatisfy(isKnown) else {
-                return copy
-            }
-            var useless = copy
-            useless.status = .useless
-            return useless
+            let isUseless =
+                copy.status == .new
+                && copy.message.content.values.allSatisfy { value in
+                    ledger.holders(of: value).contains(receiver)
+                }
+            var listed = copy
+            if isUseless { listed.status = .useless }
+            return listed
         }
         laterCount = period.copies.count - copies.count
     }

@@ -1,6 +1,7 @@
 /// The latest busy period of each node's uplink: its outgoing connection, in which messages queue
 /// under a bandwidth limit. `WatchLog` keeps this log, and the dashboard shows a period as an
-/// `Uplink`. A period is kept after its end, because it is too short to read while it lasts.
+/// `Uplink`. A period is often over before a user could read it, so it is kept until the node's
+/// next period begins.
 ///
 /// Each message is passed to `add` when it is sent, and to `finish` when it arrives or is lost. A
 /// message with values is called a *copy*.
@@ -9,13 +10,14 @@ struct UplinkLog: Sendable {
     struct BusyPeriod: Sendable {
         var start = Instant.zero
         var end = Instant.zero
-        /// Its messages with values, in sending order. The first may have been discarded.
+        /// Its messages with values, in sending order, without those that have been discarded.
         var copies: ArraySlice<Uplink.Copy> = []
         /// The number of copies that have been discarded from the front of `copies`.
         var discardedCount = 0
     }
 
-    /// The number of copies beyond which those that have left are discarded.
+    /// The number of copies at which a period begins to discard its oldest. Only copies that have
+    /// left the uplink are discarded, so a period with a long queue holds more copies than this.
     private static let keptCount = 32
 
     /// Entry i is the period of node i.
@@ -25,9 +27,10 @@ struct UplinkLog: Sendable {
 
     /// The approximate size in memory. O(nodes).
     var estimatedBytes: Int {
-        let stride = MemoryLayout<Uplink.Copy>.stride
-        return periods.reduce(periods.bufferBytes) { $0 + $1.copies.count * stride }
-            + 32 * pending.capacity
+        let copyCount = periods.reduce(0) { $0 + $1.copies.count }
+        let bytesPerPendingMessage = 32
+        return periods.bufferBytes + copyCount * MemoryLayout<Uplink.Copy>.stride
+            + bytesPerPendingMessage * pending.capacity
     }
 
     /// True if no message is in an uplink or on its way from one.
@@ -42,16 +45,31 @@ struct UplinkLog: Sendable {
 
     /// Adds a message that is sent now. Only a message with values starts or extends a period.
     mutating func add(_ message: Message, _ transmission: Transmission) {
-        // Every message becomes pending, with the `earlierCopyCount` that may be set below.
         var transmission = transmission
-        defer { pending[message.number] = (message.source, transmission) }
-        guard message.content.valueCount > 0 else { return }
+        if message.content.valueCount > 0 {
+            let node = message.source.index
+            let now = message.sentAt
+            preparePeriod(of: node, at: now)
 
-        // An idle uplink begins a new period.
-        let node = message.source.index
-        let now = message.sentAt
+            // A node that forwards the same values to several peers queues the copies at one
+            // instant. Number them 0, 1, 2 and so on.
+            if let last = periods[node].copies.last, last.message.sentAt == now,
+                last.message.content.payload == message.content.payload
+            {
+                transmission.earlierCopyCount = last.transmission.earlierCopyCount + 1
+            }
+
+            periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
+            periods[node].end = max(periods[node].end, now + transmission.total)
+        }
+        pending[message.number] = (message.source, transmission)
+    }
+
+    /// Makes the period of `node` ready for a further copy.
+    private mutating func preparePeriod(of node: Int, at now: Instant) {
         while periods.count <= node { periods.append(BusyPeriod()) }
-        if periods[node].end <= now { periods[node] = BusyPeriod(start: now) }
+        let isIdle = periods[node].end <= now
+        if isIdle { periods[node] = BusyPeriod(start: now) }
 
         // In a long period, discard the oldest copies, if they have left.
         while periods[node].copies.count >= Self.keptCount,
@@ -60,19 +78,10 @@ struct UplinkLog: Sendable {
             periods[node].copies.removeFirst()
             periods[node].discardedCount += 1
         }
-
-        // Number the copies of the same values that the node queues at one instant.
-        if let last = periods[node].copies.last, last.message.sentAt == now,
-            last.message.content.payload == message.content.payload
-        {
-            transmission.earlierCopyCount = last.transmission.earlierCopyCount + 1
-        }
-
-        periods[node].copies.append(Uplink.Copy(message: message, transmission: transmission))
-        periods[node].end = max(periods[node].end, now + transmission.total)
     }
 
-    /// Records that a message has arrived or is lost, and returns its transmission.
+    /// Records that a message has arrived or is lost. Returns its transmission; nil if the message
+    /// is not pending, as in a network without a bandwidth limit.
     mutating func finish(message number: Int, as status: Uplink.Status, at now: Instant)
         -> Transmission?
     {
@@ -83,7 +92,8 @@ struct UplinkLog: Sendable {
         return transmission
     }
 
-    /// Changes the status of a message; does nothing unless it is a copy that a screen can show.
+    /// Sets the status of a copy that has arrived or is lost. It does nothing unless the message is
+    /// among the first `Uplink.maxCopyCount` copies of its period, the ones that an `Uplink` lists.
     mutating func set(
         _ status: Uplink.Status, ofMessage number: Int, from source: NodeID, at now: Instant
     ) {
@@ -95,16 +105,20 @@ struct UplinkLog: Sendable {
         periods[source.index].copies[index].finishedAt = now
     }
 
-    /// Notes the arrival of a control message, for the copies to its sender that it names and that
-    /// had not arrived when it was sent.
-    mutating func notice(_ message: Message, at now: Instant) {
+    /// Records a control message that a peer has sent to a node, such as GossipSub's IDONTWANT, as
+    /// the `notice` of the node's copies to that peer. A copy gets the notice if
+    ///
+    /// * it has no notice yet;
+    /// * it had not arrived when the peer sent the control message; and
+    /// * the control message names all its values.
+    mutating func recordNotice(_ message: Message, at now: Instant) {
         guard let control = message.content.controlMessage else { return }
         let peer = message.source
         let node = message.destination
         guard node.index < periods.count, !control.named.isEmpty else { return }
 
-        for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount)
-        where periods[node.index].copies[index].message.destination == peer {
+        for index in periods[node.index].copies.indices.prefix(Uplink.maxCopyCount) {
+            guard periods[node.index].copies[index].message.destination == peer else { continue }
             let copy = periods[node.index].copies[index]
             guard copy.notice == nil, message.sentAt <= copy.finishedAt,
                 copy.message.content.values.allSatisfy(control.named.contains)

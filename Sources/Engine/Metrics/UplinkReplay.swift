@@ -1,6 +1,6 @@
 /// The messages that were in an uplink, a node's outgoing queue, when another message joined it.
 package struct QueueAhead: Hashable, Sendable {
-    /// The messages that carried the same value.
+    /// The messages that carried the same value as the new message.
     package fileprivate(set) var copyCount = 0
     package fileprivate(set) var copyBytes = 0
     /// All other messages.
@@ -11,9 +11,11 @@ package struct QueueAhead: Hashable, Sendable {
 /// The uplinks of a run, computed from the messages that its trace lists as sent. A `ValueJourney`
 /// uses them to tell how long its value was queued, and behind which messages.
 ///
-/// It uses the simulation's own `BandwidthLimiter`, so traces need not store the times for queueing
-/// and uploading. There are two limits: one for all messages of a node, and one for each link.
+/// A trace does not store how long a message was queued and uploaded. The replay computes those
+/// times again, by passing each message through a `BandwidthLimiter` as the simulation did. There
+/// are two limits: one for all messages of a node, and one for each link.
 struct UplinkReplay: Sendable {
+    /// A message in an uplink.
     private struct Entry: Sendable {
         let destination: NodeID
         /// True if the message carries the value that the journey follows.
@@ -26,8 +28,10 @@ struct UplinkReplay: Sendable {
     }
 
     private let valueSize: Int
+    /// The limiter with both limits, which gives each message its `end`.
     private var limiter: BandwidthLimiter
-    /// The limit of the nodes alone; nil if only links are limited.
+    /// A second limiter without the links' limit, which gives each message its `nodeEnd`; nil if
+    /// only links are limited.
     private var nodeLimiter: BandwidthLimiter?
     /// The messages of each node in sending order, some of which may have left.
     private var queues: [ArraySlice<Entry>]
@@ -47,8 +51,10 @@ struct UplinkReplay: Sendable {
     func queue(aheadOf message: Message) -> QueueAhead {
         var ahead = QueueAhead()
         for entry in queues[message.source.index] {
-            // A message on another link shares only the node's limit with this message.
-            let end = entry.destination == message.destination ? entry.end : entry.nodeEnd
+            // A message on the same link is in the way until it has passed both limits. A message
+            // on another link is in the way only until it has passed the node's limit.
+            let isOnSameLink = entry.destination == message.destination
+            let end = isOnSameLink ? entry.end : entry.nodeEnd
             guard end > message.sentAt else { continue }
             if entry.isCopy {
                 ahead.copyCount += 1
@@ -61,14 +67,16 @@ struct UplinkReplay: Sendable {
         return ahead
     }
 
-    /// Queues a message, and returns its time at the sender.
+    /// Queues a message, and returns the time that it spends in the uplink. `isCopy` is true if it
+    /// carries the value that the journey follows.
     mutating func send(_ message: Message, isCopy: Bool) -> Transmission {
         let source = message.source
         let destination = message.destination
         let now = message.sentAt
         let size = message.content.byteCount(from: source, to: destination, valueSize: valueSize)
         let transmission = limiter.transmit(size, from: source, to: destination, at: now)
-        let atNode = nodeLimiter?.transmit(size, from: source, to: destination, at: now)
+        let timeUnderNodeLimit =
+            nodeLimiter?.transmit(size, from: source, to: destination, at: now).total ?? .zero
 
         // Forget the oldest messages, if they have left.
         while let first = queues[source.index].first, first.end <= now {
@@ -77,7 +85,7 @@ struct UplinkReplay: Sendable {
         queues[source.index].append(
             Entry(
                 destination: destination, isCopy: isCopy, byteCount: size,
-                nodeEnd: now + (atNode?.total ?? .zero), end: now + transmission.total))
+                nodeEnd: now + timeUnderNodeLimit, end: now + transmission.total))
         return transmission
     }
 }

@@ -1,9 +1,13 @@
 /// The arrivals of one value at the nodes that learned it. The dashboard draws the value's
 /// broadcast tree from them, and `ArrivalLog` keeps them for the newest values.
 ///
-/// Each arrival names its sender, so a path is found by going back from sender to sender.
+/// The first arrival is at the *origin*, the node that accepted the value from a client. Each later
+/// arrival names its sender, so a path is found by going back from sender to sender.
 public struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
+    ///
+    /// Its private fields are the parts of `sentAt` and `transmission`, packed into small integers.
+    /// A number that does not fit is clamped, so a time is at most 71 minutes.
     public struct Arrival: Hashable, Sendable {
         /// The node.
         public let node: NodeID
@@ -13,7 +17,7 @@ public struct ValueArrivals: Hashable, Sendable {
         public let kind: Message.Kind?
         /// The `earlierCopyCount` of the `transmission`.
         private var earlierCopyCount: UInt16 = 0
-        /// The time that the message was in flight, in microseconds; 71 minutes at most.
+        /// The time from sending the message until it arrived, in microseconds.
         private let transit: UInt32
         /// The parts of that time that the message was queued and uploaded, in microseconds.
         private var queue: UInt32 = 0
@@ -88,14 +92,20 @@ public struct ValueArrivals: Hashable, Sendable {
     public func latest(nodeCount: Int) -> [(arrival: Arrival, hop: Int)?] {
         var latest = [(arrival: Arrival, hop: Int)?](repeating: nil, count: nodeCount)
         for arrival in arrivals {
-            let hop = arrival.source.map { (latest[$0.index]?.hop ?? 0) + 1 } ?? 0
+            var hop = 0
+            if let source = arrival.source {
+                let hopOfSender = latest[source.index]?.hop ?? 0
+                hop = hopOfSender + 1
+            }
             latest[arrival.node.index] = (arrival, hop)
         }
         return latest
     }
 
-    /// Returns the hops by which the value last reached `node`, starting at its origin, with the
-    /// parts of each. O(arrivals).
+    /// Returns the hops by which the value last reached `node`, starting at its origin. Each hop
+    /// has the arrival at its receiver, and a breakdown of the time that it took. O(arrivals).
+    ///
+    /// `validationTime` is the time for which a node checks a value before it forwards the value.
     package func path(
         to node: NodeID, validationTime: TimeSpan
     ) -> [(arrival: Arrival, times: HopTimes)] {
@@ -103,35 +113,42 @@ public struct ValueArrivals: Hashable, Sendable {
         // right one is its latest before it sent the message.
         var wanted: NodeID? = node
         var backwardPath: [Arrival] = []
-        for arrival in arrivals.reversed() where arrival.node == wanted {
+        for arrival in arrivals.reversed() {
+            guard arrival.node == wanted else { continue }
             if let sentAt = backwardPath.last?.sentAt, arrival.at > sentAt { continue }
             backwardPath.append(arrival)
             wanted = arrival.source
         }
 
         // Each hop leads from the arrival at its sender to the arrival at its receiver.
-        return zip(backwardPath.dropFirst(), backwardPath).reversed().map { start, end in
+        let path = backwardPath.reversed()
+        return zip(path, path.dropFirst()).map { atSender, atReceiver in
+            // A node validates only values from other nodes, and not those from its client.
+            let isFromOrigin = atSender.source == nil
             let times = HopTimes(
-                knownAt: start.at, sentAt: end.sentAt ?? end.at, arrivedAt: end.at,
-                transmission: end.transmission,
-                validationTime: start.source == nil ? .zero : validationTime)
-            return (end, times)
+                knownAt: atSender.at, sentAt: atReceiver.sentAt ?? atReceiver.at,
+                arrivedAt: atReceiver.at, transmission: atReceiver.transmission,
+                validationTime: isFromOrigin ? .zero : validationTime)
+            return (atReceiver, times)
         }
     }
 
     /// The number of hops on the path of the latest arrival. O(arrivals).
     package var lastHopCount: Int {
-        var source = arrivals[arrivals.count - 1].source
+        // Go back from sender to sender. The origin has no sender, so the count stops there.
+        var sender = arrivals[arrivals.count - 1].source
         var count = 0
-        for arrival in arrivals.reversed() where arrival.node == source {
-            source = arrival.source
+        for arrival in arrivals.reversed() {
+            guard arrival.node == sender else { continue }
+            sender = arrival.source
             count += 1
         }
         return count
     }
 
-    /// Returns the time until the latest arrival as the dashboard shows it, by the rule of
-    /// `Scenario.nominalTime`. O(arrivals).
+    /// Returns the time until the latest arrival, as the dashboard shows it. Where all hops take
+    /// the same time, `Scenario.nominalTime` removes the jitter: six hops of 100 ms give 600 ms,
+    /// even if they took 603 ms. O(arrivals).
     package func nominalDuration(in scenario: Scenario) -> TimeSpan {
         scenario.nominalTime(arrivals[arrivals.count - 1].at - acceptedAt, hops: lastHopCount)
     }

@@ -7,8 +7,9 @@ package struct ValueCost: Hashable, Sendable {
     package var usefulCount: Double
     /// The mean number of new values in a useful message.
     package var newValuesPerUsefulMessage = 1.0
-    /// The redundant copies per value, as in the metric `settled-duplicates`; nil if that metric
-    /// leaves out no value.
+    /// The number of copies per value that reached a node which had the value already, again
+    /// without the values that are still spreading. It is nil where it is not computed, such as
+    /// under requests at a rate; the metric `settled-duplicates` then averages over all values.
     var redundantCount: Double?
 
     /// Creates a cost.

@@ -24,8 +24,8 @@ extension ValueJourney {
         public let parent: Int?
         /// The number of hops from the node that accepted the value.
         public let hop: Int
-        /// The message that blocked this delivery: the first that the node received at the same
-        /// instant. Nil if that message brought the value, or if there was none.
+        /// The message behind which the value may have waited at the node; see `Forerunner`. Nil if
+        /// the node received no other message before it at that instant.
         public let behind: Forerunner?
         /// The number of messages with the value that the node has sent since.
         public internal(set) var sentCount = 0
@@ -33,12 +33,15 @@ extension ValueJourney {
         public internal(set) var forgottenAt: Instant?
     }
 
-    /// The first message that a node received at an instant. With one queue per receiver, the other
-    /// messages waited behind it (head-of-line blocking).
+    /// The first of the messages that a node received at one instant.
+    ///
+    /// In Maelstrom's network, each receiver has one queue. A slow message at the head of that
+    /// queue holds up the messages behind it, and they then all arrive at the same instant
+    /// (head-of-line blocking). So the forerunner may explain why the value came late.
     public struct Forerunner: Hashable, Sendable {
         /// The sender.
         public let source: NodeID
-        /// The time that clogs added to its latency.
+        /// The time that clogs (faults that slow links) added to its latency.
         public let delay: TimeSpan
     }
 
@@ -73,8 +76,8 @@ extension ValueJourney {
         public let forgottenAt: Instant?
         /// The number of messages with the value that are in flight to the node.
         public let underWayCount: Int
-        /// The messages with the value that did not reach the node, since it lost the value or
-        /// since the start.
+        /// The messages with the value that failed to reach the node. If the node has lost the
+        /// value in a crash, the list begins at that crash.
         public internal(set) var mishaps: [Mishap] = []
     }
 }

@@ -15,7 +15,8 @@ extension ValueJourney {
 
     /// The reads that decide Maelstrom's verdict on the value.
     public var reads: ValueReads {
-        checker.reads(holders: holders).first ?? .none
+        // The checker tracks only this value, and has no record of it before the broadcast.
+        checker.reads(holders: holders).first ?? ValueReads.none
     }
 
     /// The time at which a node accepted the value from its client; nil before.
@@ -50,7 +51,8 @@ extension ValueJourney {
                 underWayCount: nodes[index].underWayCount)
         }
 
-        // Give each absence the lost messages to its node, from the time at which it began.
+        // Give each absence the lost messages (`mishaps`) that were meant for its node. If the node
+        // has forgotten the value in a crash, messages that were lost before that do not count.
         var indexOfNode = [Int?](repeating: nil, count: nodes.count)
         for (index, absence) in absences.enumerated() { indexOfNode[absence.node.index] = index }
         for mishap in mishaps {

@@ -3,7 +3,7 @@
 /// `explain` command puts it into words.
 ///
 /// `fold` takes the events of the run in order. A message with the value is a *carrier*. A node
-/// learns the value directly after the delivery that brought it, so `arrival` links the two events.
+/// learns the value directly after a carrier arrives, so `latestCarrier` links the two events.
 /// Each `Learning` points to that of its sender, and so the learnings form the broadcast tree.
 ///
 /// Its size depends on the nodes, the faults, the events of the value and the queues of uplinks,
@@ -60,7 +60,8 @@ public struct ValueJourney: Sendable {
     private(set) var holderCount = 0
     private var liveCount: Int
     /// The last message with the value that arrived.
-    private var arrival: Carrier?
+    private var latestCarrier: Carrier?
+    /// The faults that have added a delay to links.
     private(set) var clogs = ClogLog()
     /// The number of messages sent, with or without the value.
     private var sentCount = 0
@@ -70,7 +71,8 @@ public struct ValueJourney: Sendable {
     private var scenario: Scenario?
     /// The queues of messages at their senders; nil without a scenario or a bandwidth limit.
     private var uplinks: UplinkReplay?
-    /// The departures of the messages with the value that are in flight, by their numbers.
+    /// The circumstances under which the carriers in flight were sent, by message number. A carrier
+    /// with nothing to note has no entry.
     private var departures: [Int: Carrier.Departure] = [:]
 
     /// The state of one node.
@@ -83,7 +85,7 @@ public struct ValueJourney: Sendable {
         var underWayCount = 0
         /// The time at which the node last took a message, with or without the value.
         var lastReceivedAt: Instant?
-        /// The first message that the node took at that time.
+        /// The first message that the node took at that time; meaningless while that is nil.
         var firstReceived: (number: Int, source: NodeID) = (-1, NodeID(0))
     }
 
@@ -103,10 +105,14 @@ public struct ValueJourney: Sendable {
         uplinks = UplinkReplay(scenario)
     }
 
+    /// True once a client has asked for the broadcast of the value.
+    private var isBroadcast: Bool { broadcast != nil }
+
     /// Records the next event of the run.
     package mutating func fold(_ event: RunEvent, at instant: Instant) {
         now = instant
-        if case .dropped = event, broadcast != nil { faults.cover(valueCount: value.index + 1) }
+        // The fault log lists drops by value, so it first needs room for this value.
+        if case .dropped = event, isBroadcast { faults.cover(valueCount: value.index + 1) }
         faults.record(event, at: instant)
 
         switch event {
@@ -128,13 +134,12 @@ public struct ValueJourney: Sendable {
         case .impaired(let faults): clogs.change(to: faults, fromMessage: sentCount)
         case .nodes(let killed, .killed): crash(killed)
         case .nodes(let nodes, .paused):
-            outages.begin(nodes, .paused, at: now, keepsPast: broadcast != nil)
-        case .nodes(let nodes, let change):
-            if change == .restarted {
-                liveCount += nodes.count
-                extendCurve()
-            }
-            outages.end(nodes, at: now, keepsPast: broadcast != nil)
+            outages.begin(nodes, .paused, at: now, keepsPast: isBroadcast)
+        case .nodes(let nodes, .resumed): outages.end(nodes, at: now, keepsPast: isBroadcast)
+        case .nodes(let nodes, .restarted):
+            liveCount += nodes.count
+            extendCurve()
+            outages.end(nodes, at: now, keepsPast: isBroadcast)
         case .entered(let phase): self.phase = phase
         case .changed(let change): apply(change)
         case .believed, .cut: break
@@ -148,7 +153,7 @@ public struct ValueJourney: Sendable {
         change.apply(to: &changed)
         let new = changed.network
 
-        // Like the network, start with idle uplinks under new limits.
+        // Under new bandwidth limits, the network starts with idle uplinks, so the replay does too.
         if (old.nodeBandwidth, old.linkBandwidth) != (new.nodeBandwidth, new.linkBandwidth) {
             uplinks = UplinkReplay(changed)
         }
@@ -159,6 +164,7 @@ public struct ValueJourney: Sendable {
 
     private mutating func send(_ message: Message) {
         sentCount += 1
+        // Each message adds to the cost of one value: the one that it spreads, or else the newest.
         let chargedValue = message.content.chargedValue ?? newestValue
         if chargedValue == value { curve?.countSent(at: now) }
         hasSentValues = hasSentValues || message.content.valueCount > 0
@@ -171,9 +177,8 @@ public struct ValueJourney: Sendable {
 
         var carrier = Carrier(message)
         carrier.departure = depart(message)
-        if carrier.departure != Carrier.Departure() {
-            departures[message.number] = carrier.departure
-        }
+        let hasSomethingToNote = carrier.departure != Carrier.Departure()
+        if hasSomethingToNote { departures[message.number] = carrier.departure }
         carriers.countSent(carrier)
         nodes[carrier.destination.index].underWayCount += 1
         if let index = nodes[carrier.source.index].learning { learnings[index].sentCount += 1 }
@@ -187,10 +192,12 @@ public struct ValueJourney: Sendable {
         departure.transmission = uplinks?.send(message, isCopy: true) ?? Transmission()
         departure.validationTime = spreading.validationTime
 
-        // Name the exchange, if the message belongs to one of the protocol's own.
+        // A protocol may also deliver values in messages of its own, apart from dissemination and
+        // anti-entropy. Name that exchange, so that the explanation can say how the value came.
         guard message.content.kind != .dissemination, let control = message.content.controlMessage
         else { return departure }
-        if spreading.traits.file != nil {
+        let isProtocolFile = spreading.traits.file != nil
+        if isProtocolFile {
             departure.ownExchange = "'\(control.verb)' messages"
         } else if spreading.traits.messages.verbs.contains(where: { $0.name == control.verb }) {
             departure.ownExchange = spreading.partialRepair?.name
@@ -205,7 +212,7 @@ public struct ValueJourney: Sendable {
         carrier.departure = departure
 
         // The network's duplicate of a message does not pass the uplink, so it may arrive before
-        // the original has left.
+        // the original has left. The original's times in the uplink then do not apply to it.
         let isBeforeUploadEnds = now - message.sentAt < departure.transmission.total
         if isBeforeUploadEnds, duplicates.contains(message.number) {
             carrier.departure.transmission = Transmission()
@@ -231,7 +238,7 @@ public struct ValueJourney: Sendable {
         guard message.content.carries(value) else { return }
         carriers.deliveredCount += 1
         nodes[node].underWayCount -= 1
-        arrival = takeCarrier(message)
+        latestCarrier = takeCarrier(message)
     }
 
     private mutating func drop(_ carrier: Carrier, _ reason: DropReason) {
@@ -244,10 +251,11 @@ public struct ValueJourney: Sendable {
 
     // MARK: Nodes
 
-    /// Records that `node` has learned the value: from `arrival` or, without a `source`, from a
-    /// client.
+    /// Records that `node` has learned the value: from `latestCarrier` or, without a `source`, from
+    /// a client.
     private mutating func learn(at node: NodeID, from source: NodeID?) {
-        let carrier = source == nil ? nil : arrival
+        let isFromClient = source == nil
+        let carrier = isFromClient ? nil : latestCarrier
         let parent = carrier.flatMap { index(ofLearningAt: $0.source, before: $0.sentAt) }
         let learning = Learning(
             node: node, at: now, carrier: carrier, parent: parent,
@@ -260,16 +268,17 @@ public struct ValueJourney: Sendable {
         checker.learn(Self.onlyValue, at: node)
         holderCount += 1
 
+        // The curve begins with the first learning.
         if curve == nil {
             let clock = scenario.flatMap { RoundClock($0.broadcastProtocol) }
             curve = SpreadCurve(start: now, clock: clock)
         }
         extendCurve()
-        if holderCount == liveCount { complete(by: learnings.count - 1, crashOf: NodeSet()) }
+        if holderCount == liveCount { recordCompletion(byLearning: learnings.count - 1) }
     }
 
-    /// Returns the first message that `node` has taken at this instant; nil if that is `carrier`,
-    /// or if there is none.
+    /// Returns the message behind which `carrier` may have waited at `node`: the first that the
+    /// node has taken at this instant. It is nil if that is `carrier` itself, or if there is none.
     private func forerunner(of carrier: Carrier?, at node: NodeID) -> Forerunner? {
         let record = nodes[node.index]
         let first = record.firstReceived
@@ -280,7 +289,7 @@ public struct ValueJourney: Sendable {
 
     /// Records that nodes crashed and lost the value.
     private mutating func crash(_ crashed: NodeSet) {
-        outages.begin(crashed, .down, at: now, keepsPast: broadcast != nil)
+        outages.begin(crashed, .down, at: now, keepsPast: isBroadcast)
         checker.crash(crashed, holders: holders)
         liveCount -= crashed.count
         for node in crashed where isHeld(by: node) {
@@ -288,7 +297,9 @@ public struct ValueJourney: Sendable {
             holderCount -= 1
         }
         extendCurve()
-        if holderCount == liveCount && holderCount > 0 { complete(by: nil, crashOf: crashed) }
+
+        // The crashed nodes may have been the last ones that lacked the value.
+        if holderCount == liveCount && holderCount > 0 { recordCompletion(byCrashOf: crashed) }
     }
 
     private mutating func extendCurve() {
@@ -296,13 +307,16 @@ public struct ValueJourney: Sendable {
     }
 
     /// Records that every live node holds the value, unless that has happened before.
-    private mutating func complete(by learning: Int?, crashOf crashed: NodeSet) {
+    private mutating func recordCompletion(
+        byLearning learning: Int? = nil, byCrashOf crashed: NodeSet = NodeSet()
+    ) {
         guard completion == nil else { return }
         completion = Completion(
             at: now, learning: learning, crashed: crashed, downNodes: outages.downNodes)
     }
 
-    /// Returns the index in `learnings` of the event by which `node` knew the value at `instant`.
+    /// Returns the index in `learnings` of the event by which `node` knew the value at `instant`. A
+    /// node that has crashed since then may have a later learning too.
     private func index(ofLearningAt node: NodeID, before instant: Instant) -> Int? {
         guard let latest = nodes[node.index].learning else { return nil }
         if learnings[latest].at <= instant { return latest }
@@ -318,12 +332,12 @@ public struct ValueJourney: Sendable {
         switch operation.action {
         case .read:
             checker.invoke(operation, at: now)
-        case .broadcast(let broadcast):
+        case .broadcast(let invoked):
             valueCount += 1
-            guard broadcast == value else { return checker.skip() }
+            guard invoked == value else { return checker.skip() }
             checker.invoke(Self.renumberedForChecker(operation), at: now)
             scenarioAtBroadcast = scenario
-            self.broadcast = Broadcast(node: operation.node, invokedAt: now)
+            broadcast = Broadcast(node: operation.node, invokedAt: now)
         case .call:
             checker.skip()
         }
@@ -341,12 +355,13 @@ public struct ValueJourney: Sendable {
         }
     }
 
-    /// Returns the holders of the single value that the checker tracks.
-    func holders(of value: ValueID) -> NodeSet {
+    /// Returns the nodes that hold the journey's value. The checker asks for them by its own number
+    /// of the value; it knows no other value, so the argument is not needed.
+    func holders(of _: ValueID) -> NodeSet {
         NodeSet((0..<nodes.count).lazy.map(NodeID.init).filter(isHeld))
     }
 
-    /// The value's number in the checker.
+    /// The value's number in the checker, which numbers values in the order in which it sees them.
     private static let onlyValue = ValueID(0)
 
     /// Returns the broadcast of the value with its number in the checker.

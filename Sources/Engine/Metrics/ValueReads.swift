@@ -44,19 +44,24 @@ public struct ValueReads: Sendable {
     public private(set) var lastAbsent: Read?
     /// The read with the value that was invoked last; nil if there is none.
     public private(set) var lastPresent: Read?
-    /// The history index of the broadcast.
-    private let invocation: Int32
+    /// The history index at which a client invoked the broadcast of the value.
+    private let broadcastIndex: Int32
 
-    init(invocation: Int32) { self.invocation = invocation }
+    init(invocation: Int32) { broadcastIndex = invocation }
 
-    /// The reads of a value that was not broadcast.
+    /// The reads of a value that was not broadcast. Its broadcast is later than any event.
     static let none = ValueReads(invocation: .max)
+
+    var isKnown: Bool { known != nil }
+
+    // The history indices at which `lastAbsent` and `lastPresent` were invoked. A read that does
+    // not exist counts as earlier than all events.
+    private var lastAbsentIndex: Int32 { lastAbsent?.invocation ?? Self.beforeAllEvents }
+    private var lastPresentIndex: Int32 { lastPresent?.invocation ?? Self.beforeAllEvents }
+    private static var beforeAllEvents: Int32 { -1 }
 
     /// Maelstrom's verdict at this moment.
     public var verdict: Verdict {
-        // A read that does not exist counts as earlier than all events.
-        let lastAbsentIndex = lastAbsent?.invocation ?? -1
-        let lastPresentIndex = lastPresent?.invocation ?? -1
         if lastAbsentIndex < lastPresentIndex { return .stable(latency) }
         if let known, known.completion < lastAbsentIndex { return .lost }
         return .neverRead
@@ -70,35 +75,35 @@ public struct ValueReads: Sendable {
     }
 
     /// Records that the value is known, unless it was known before.
-    mutating func know(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
+    mutating func markKnown(at instant: Instant, _ historyIndex: Int32, reader: NodeID?) {
         known = known ?? Knowledge(at: instant, reader: reader, completion: historyIndex)
     }
 
     /// Records a read without the value. A read that ended before the broadcast began does not
     /// count.
     mutating func noteAbsence(_ read: Read) {
-        if read.completion > invocation, read.invocation > (lastAbsent?.invocation ?? -1) {
+        if wasBroadcast(before: read.completion), read.invocation > lastAbsentIndex {
             lastAbsent = read
         }
     }
 
-    /// True if a read with its reply at `historyIndex` could have shown the value.
-    func isOlder(thanReadCompletedAt historyIndex: Int32) -> Bool {
-        invocation < historyIndex
-    }
+    /// True if the broadcast of the value began before the event at `historyIndex`.
+    func wasBroadcast(before historyIndex: Int32) -> Bool { broadcastIndex < historyIndex }
 
-    /// Records the latest reads of some nodes. They showed `value` if the node is one of its
-    /// `holders` and did not learn it since.
+    /// Records the latest reads of some nodes. A node's read showed `value` if the node is one of
+    /// the `holders`, and did not learn the value only after that read.
     mutating func note(_ latest: LatestReads, of value: ValueID, _ holders: NodeSet) {
-        // Nearly all values are at every node and in every read. Then only the newest read matters.
-        let nodeCount = latest.newValues.count
-        if holders.count == nodeCount, !latest.allNewValues.contains(value) {
+        // This is a shortcut for the usual case. If all reads showed the value, then the read that
+        // was invoked last decides alone.
+        let isInAllReads =
+            holders.count == latest.nodeCount && !latest.allUnreadValues.contains(value)
+        if isInAllReads {
             if let newest = latest.newest { notePresence(newest) }
             return
         }
 
         for read in latest.reads {
-            if holders.contains(read.node), !latest.newValues[read.node.index].contains(value) {
+            if holders.contains(read.node), !latest.unreadValues[read.node.index].contains(value) {
                 notePresence(read)
             } else {
                 noteAbsence(read)
@@ -107,25 +112,30 @@ public struct ValueReads: Sendable {
     }
 
     private mutating func notePresence(_ read: Read) {
-        if read.invocation > (lastPresent?.invocation ?? -1) { lastPresent = read }
+        if read.invocation > lastPresentIndex { lastPresent = read }
     }
 }
 
 extension ValueReads {
-    /// The latest reads of some nodes.
+    /// The latest read of each of some nodes, with the facts that tell which values it showed.
     struct LatestReads {
         let reads: [ValueReads.Read]
-        /// The values that each node of the cluster has learned since its latest read.
-        let newValues: [ValueSet]
-        /// The values in any of `newValues`.
-        let allNewValues: ValueSet
+        /// Entry i holds the values that node i has learned since its latest read. There is an
+        /// entry for every node of the cluster.
+        let unreadValues: [ValueSet]
+        /// The values in any of `unreadValues`.
+        let allUnreadValues: ValueSet
         /// The read that was invoked last; nil if there is none.
         let newest: ValueReads.Read?
 
-        init(of reads: [ValueReads.Read], _ newValues: [ValueSet]) {
+        var nodeCount: Int { unreadValues.count }
+
+        init(of reads: [ValueReads.Read], _ unreadValues: [ValueSet]) {
             self.reads = reads
-            self.newValues = newValues
-            allNewValues = newValues.joined().reduce(into: ValueSet()) { _ = $0.insert($1) }
+            self.unreadValues = unreadValues
+            var union = ValueSet()
+            for value in unreadValues.joined() { _ = union.insert(value) }
+            allUnreadValues = union
             newest = reads.max { $0.invocation < $1.invocation }
         }
     }

@@ -1,5 +1,16 @@
 /// The reason why some live node lacks a value, or `complete` if none does. `ValueSurvey` decides
 /// the state, and views and reports put it into words. The *holders* are the nodes with the value.
+///
+/// Four properties group the states, and they overlap:
+///
+///                                 isMoving   isUnderWay   isStranded   hasStopped
+///     in flight                      x           x
+///     waiting for validation         x           x
+///     waiting for a repair                       x            x
+///     waiting for anything else                  x
+///     blocked                                                 x
+///     died out, unreachable,                                  x            x
+///       lost, split brain
 package enum ValueState: Hashable, Sendable {
     /// Every live node holds it.
     case complete
@@ -9,8 +20,9 @@ package enum ValueState: Hashable, Sendable {
     case waiting(for: AwaitedEvent)
     /// It would spread further, but for an active fault.
     case blocked(by: Obstacle)
-    /// No node will send it again, although nothing was lost. Nodes that notice a cut do not even
-    /// try to cross it.
+    /// No node will send it again, although no message was lost. `isCutOff` is true if the value
+    /// began during a cut. Nodes that have noticed a cut send nothing across it, so a cut can stop
+    /// a value without any lost message.
     case diedOut(isCutOff: Bool)
     /// No link of the topology leads from its holders to another node.
     case unreachable
@@ -55,8 +67,10 @@ package enum ValueState: Hashable, Sendable {
         }
     }
 
-    /// Returns the predicate of a sentence about `count` values: `wait for a batch`.
+    /// Returns the words that follow the subject in a sentence about `count` values in this state.
+    /// In "3 values wait for a batch", they are "wait for a batch".
     package func predicate(count: Int = 1) -> String {
+        // Each verb agrees with `count`.
         let are = count == 1 ? "is" : "are"
         let were = count == 1 ? "was" : "were"
         let wait = count == 1 ? "waits" : "wait"

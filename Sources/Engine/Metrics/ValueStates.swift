@@ -2,8 +2,10 @@ import Text
 
 /// The states of all accepted values at one instant, as `ValueSurvey` has decided them.
 ///
-/// Only *incomplete* values, which some live node lacks, have an entry. During a fault, a value can
-/// be under way in one part of the cluster and blocked for another; `parts` tells the two apart.
+/// Only *incomplete* values, which some live node lacks, have an entry. The entry's state is that
+/// in the whole cluster. During a fault, however, a value can be *under way* (in flight, or waiting
+/// to be sent) in one part of the cluster and blocked for another. `state(of:at:)` uses `parts` to
+/// give the state at one node.
 package struct ValueStates: Hashable, Sendable {
     /// A value that some live node lacks.
     package struct Entry: Hashable, Sendable {
@@ -12,6 +14,9 @@ package struct ValueStates: Hashable, Sendable {
         package var state: ValueState
         /// The nodes to which a message is bringing it.
         package internal(set) var receivers = NodeSet()
+
+        /// The nodes that hold the value, or to which a message is bringing it.
+        fileprivate var reachedNodes: NodeSet { holders.union(receivers) }
 
         package init(_ value: ValueID, holders: NodeSet, state: ValueState = .unknown) {
             self.value = value
@@ -33,7 +38,8 @@ package struct ValueStates: Hashable, Sendable {
     package let incomplete: [Entry]
     /// The number of accepted values.
     package let acceptedCount: Int
-    /// The groups of live nodes that faults keep apart.
+    /// The groups of live nodes into which no message can pass from outside; empty while no fault
+    /// is active.
     var parts: [NodeSet] = []
     /// Entry i is the kind of fault that keeps values from `parts[i]`.
     var obstacles: [ValueState.Obstacle] = []
@@ -54,25 +60,24 @@ package struct ValueStates: Hashable, Sendable {
         guard entry.state.isUnderWay, !entry.receivers.contains(node),
             let part = parts.firstIndex(where: { $0.contains(node) })
         else { return entry.state }
-        let reached = entry.holders.union(entry.receivers)
-        let isPartCutOff = parts[part].intersection(reached).isEmpty
+        let isPartCutOff = parts[part].intersection(entry.reachedNodes).isEmpty
         return isPartCutOff ? .blocked(by: obstacles[part]) : entry.state
     }
 
-    /// Returns the number of live nodes that faults keep from a value, which may still be spreading
-    /// among the others.
+    /// Returns the number of live nodes that faults keep from a value: the nodes in the parts that
+    /// the value has not reached. It may still be spreading in the other parts.
     package func blockedCount(of entry: Entry) -> Int {
-        let reached = entry.holders.union(entry.receivers)
+        let reached = entry.reachedNodes
         var count = 0
         for part in parts where part.intersection(reached).isEmpty { count += part.count }
         return count
     }
 
-    /// Returns the live nodes that a value can still reach while the faults last; empty if it is
-    /// not under way, or if no fault separates nodes.
+    /// Returns the live nodes that a value can still reach while the faults last: the nodes in the
+    /// parts that it has reached. Empty if the value is not under way, or if there are no `parts`.
     func reachableNodes(of entry: Entry) -> NodeSet {
         guard entry.state.isUnderWay else { return NodeSet() }
-        let reached = entry.holders.union(entry.receivers)
+        let reached = entry.reachedNodes
         var nodes = NodeSet()
         for part in parts where !part.intersection(reached).isEmpty { nodes = nodes.union(part) }
         return nodes
@@ -98,7 +103,8 @@ package struct ValueStates: Hashable, Sendable {
 }
 
 extension [ValueStates.Entry] {
-    /// Returns the index of `value` among ascending entries. O(log count).
+    /// Returns the index of `value` among ascending entries, by binary search; nil if it has no
+    /// entry.
     func index(of value: ValueID) -> Int? {
         var low = 0
         var high = count
@@ -111,8 +117,9 @@ extension [ValueStates.Entry] {
 }
 
 extension ClusterSnapshot {
-    /// The stranded values or, at the end of the run, all incomplete values; the largest group
-    /// first.
+    /// The values to report as missing, the largest group first. During the run, these are only the
+    /// *stranded* values, which have stopped, are blocked, or wait for a repair. At the end of the
+    /// run, all incomplete values are missing.
     package var missingValues: [ValueStates.Group] {
         valueStates.groups.filter { $0.state.isStranded || phase == .finished }
     }

@@ -6,8 +6,12 @@
 /// frequent kinds, through `recordSending`, `recordDelivery` and `recordLearning`.
 ///
 /// The order of events matters: a delivery is followed by one learning for each new value in the
-/// message. `carrier` and `firstNewValue` connect those learnings to their message.
+/// message. `carrier` and `creditedValue` connect those learnings to their message.
+///
+/// A *period* is the part of a run between two changes of settings. A *protocol file* is a protocol
+/// that is not built in. An *uplink* is a node's outgoing queue under a bandwidth limit.
 struct WatchLog: Sendable {
+    /// The latest events, which are numbered from the start of the run.
     private(set) var journal = Journal()
     var messages = MessageLog()
     private(set) var repairs = RepairLog()
@@ -20,7 +24,8 @@ struct WatchLog: Sendable {
     private(set) var redundancy: RedundancyLog
     /// The scenario in force, which tells whether a change begins a period.
     @Indirect var scenario = Scenario()
-    /// The links that a protocol file uses; nil unless it ignores the topology.
+    /// The links that the nodes have used. The simulation sets it only for a protocol file that
+    /// ignores the topology, and only in a small cluster.
     var usedLinks: UsedLinks?
     /// The latest suspicions.
     private(set) var suspicions: SuspicionLog
@@ -29,9 +34,9 @@ struct WatchLog: Sendable {
         number: -1, kind: Message.Kind.dissemination, sentAt: Instant.zero,
         transmission: Transmission()
     )
-    /// The new value towards which that message counts as useful: its first or, if it spans a
-    /// change of settings, its first since the change. Nil if the message has brought nothing new.
-    private var firstNewValue: ValueID?
+    /// The value to whose cost `carrier` was last credited as a useful message; nil while the
+    /// message has brought nothing new. `countCost(ofNewValue:)` has the rule.
+    private var creditedValue: ValueID?
     /// The number of batches sent, including empty ones.
     private(set) var batchCount = 0
     /// The latest lines that a protocol file has printed, each with the number of the next event.
@@ -77,18 +82,19 @@ struct WatchLog: Sendable {
         case .nodes(let nodes, let change):
             suspicions.add(OutageChange(at: instant, nodes: nodes, change: change))
         case .changed(let change):
-            defer { change.apply(to: &scenario) }
-            guard change.beginsPeriod(in: scenario) else { break }
-            loads = Array(repeating: NodeLoad(), count: loads.count)
-            costs.noteChange()
+            if change.beginsPeriod(in: scenario) {
+                loads = Array(repeating: NodeLoad(), count: loads.count)
+                costs.noteChange()
+            }
+            change.apply(to: &scenario)
         default: break
         }
     }
 
     // MARK: Frequent events
 
-    // The next three methods record an event from its parts, without a `RunEvent`. Inlining them
-    // would slow down the event loop.
+    // The simulation calls the next three methods directly, which saves building a `RunEvent`.
+    // They are kept out of line, because inlining them would slow down its event loop.
 
     @inline(never)
     mutating func recordSending(
@@ -124,11 +130,10 @@ struct WatchLog: Sendable {
     @inline(__always)
     private mutating func count(_ content: Message.Content, sentBy source: NodeID) {
         if isNode(source) { loads[source.index].sentCount += 1 }
-        // A control message without values does not count as a batch.
-        if case .batch(let values) = content.payload,
-            !values.isEmpty || content.controlMessage == nil
-        {
-            batchCount += 1
+        if case .batch(let values) = content.payload {
+            // A control message without values has an empty batch as its payload, but is no batch.
+            let isOnlyControl = values.isEmpty && content.controlMessage != nil
+            if !isOnlyControl { batchCount += 1 }
         }
         costs.countSent(content)
     }
@@ -144,10 +149,11 @@ struct WatchLog: Sendable {
 
         // The message counts as a duplicate until `learn` finds that it was useful.
         let transmission = uplinks.finish(message: message.number, as: .duplicate, at: instant)
-        if transmission != nil { uplinks.notice(message, at: instant) }
+        let hasPassedUplink = transmission != nil
+        if hasPassedUplink { uplinks.recordNotice(message, at: instant) }
 
         carrier = (message.number, content.kind, message.sentAt, transmission ?? Transmission())
-        firstNewValue = nil
+        creditedValue = nil
         repairs.recordDelivery(of: message, at: instant)
     }
 
@@ -170,23 +176,36 @@ struct WatchLog: Sendable {
 
         redundancy.countUseful(value, at: node)
         repairs.recordLearning(of: value, by: node)
-        if firstNewValue == nil {
+        let isFirstNewValue = creditedValue == nil
+        if isFirstNewValue {
             uplinks.set(.useful, ofMessage: carrier.number, from: source, at: instant)
         }
-
-        // The message counts as useful for its first new value. A batch with values from both sides
-        // of a change of settings belongs to the later period, so it also counts for the first new
-        // value since the change.
-        let boundary = costs.firstSinceChange
-        let startsCount =
-            if let firstNewValue { firstNewValue < boundary && value >= boundary } else { true }
-        if startsCount {
-            firstNewValue = value
-            costs.countUseful(value)
-        }
-        costs.countNewValue(inMessageOf: firstNewValue ?? value)
+        countCost(ofNewValue: value)
     }
 
-    /// Returns true for a node, and false for one of Maelstrom's services.
+    /// Counts a new value that `carrier` has brought.
+    ///
+    /// A useful message is credited to the first new value that it brings, and its further new
+    /// values are counted there too. But a batch may bring values from before and after a change of
+    /// settings. Such a batch belongs to the later period, so it is credited a second time, to its
+    /// first new value since the change.
+    @inline(__always)
+    private mutating func countCost(ofNewValue value: ValueID) {
+        if let credited = creditedValue {
+            let isFirstSinceChange =
+                credited < costs.firstSinceChange && value >= costs.firstSinceChange
+            guard isFirstSinceChange else {
+                costs.countNewValue(inMessageOf: credited)
+                return
+            }
+        }
+
+        creditedValue = value
+        costs.countUseful(value)
+        costs.countNewValue(inMessageOf: value)
+    }
+
+    /// Returns true for a node, and false for one of Maelstrom's services, such as a key-value
+    /// store. The services have the addresses after the last node.
     private func isNode(_ address: NodeID) -> Bool { address.index < loads.count }
 }

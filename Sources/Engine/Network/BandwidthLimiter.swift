@@ -14,8 +14,8 @@ struct BandwidthLimiter: Sendable {
     /// The same for each link that has carried a message.
     private var linkEnds: [Link: Int] = [:]
 
-    /// Three years in nanoseconds. No run lasts that long, and the limit keeps sums from
-    /// overflowing.
+    /// The limit of any delay, in nanoseconds: about three years. It keeps the sums of times from
+    /// overflowing, even with huge messages or a queue that keeps growing.
     private static let longestDelay = 100_000_000_000_000_000
 
     private struct Link: Hashable, Sendable {
@@ -30,35 +30,38 @@ struct BandwidthLimiter: Sendable {
         linkBandwidth = model.linkBandwidth
     }
 
-    /// Queues a message, and returns its time at the sender. O(1).
+    /// Queues a message, and returns the time that it spends at the sender. O(1).
     mutating func transmit(
         _ byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
     ) -> Transmission {
         // These times are in nanoseconds. `end` becomes the time at which the last byte has left.
-        let now = Int(now.microseconds) * 1_000
+        let now = Self.nanoseconds(of: now)
         var end = now
 
         if let nodeBandwidth {
             while nodeEnds.count <= source.index { nodeEnds.append(0) }
-            end = max(now, nodeEnds[source.index]) + Self.duration(of: byteCount, at: nodeBandwidth)
+            let nodeStart = max(now, nodeEnds[source.index])
+            end = nodeStart + Self.duration(of: byteCount, at: nodeBandwidth)
             end = min(end, now + Self.longestDelay)
             nodeEnds[source.index] = end
         }
 
         if let linkBandwidth {
             let link = Link(source: source, destination: destination)
-            let duration = Self.duration(of: byteCount, at: linkBandwidth)
-            // The link carries the first bytes while the node still sends the last ones.
-            end = max(end, max(now, linkEnds[link] ?? 0) + duration)
+            let linkStart = max(now, linkEnds[link] ?? 0)
+            let linkEnd = linkStart + Self.duration(of: byteCount, at: linkBandwidth)
+            // The link carries the first bytes while the node still sends the last ones. So the
+            // two times do not add up: the message has left when the later of the two is done.
+            end = max(end, linkEnd)
             end = min(end, now + Self.longestDelay)
             linkEnds[link] = end
         }
 
-        // The upload is the time that the message would take alone, and the rest is queuing. Both
-        // `total` and `upload` are rounded up to microseconds.
+        // The upload is the time that the message would take alone, under the lower of the limits.
+        // The rest of the total is queuing.
         let bottleneck = min(nodeBandwidth ?? .max, linkBandwidth ?? .max)
-        let total = Int64((end - now + 999) / 1_000)
-        let upload = Int64((Self.duration(of: byteCount, at: bottleneck) + 999) / 1_000)
+        let total = Self.microseconds(roundingUp: end - now)
+        let upload = Self.microseconds(roundingUp: Self.duration(of: byteCount, at: bottleneck))
         return Transmission(queue: .microseconds(total - upload), upload: .microseconds(upload))
     }
 
@@ -66,17 +69,26 @@ struct BandwidthLimiter: Sendable {
     func isBusy(from source: NodeID, to destination: NodeID, at now: Instant) -> Bool {
         let nodeEnd = source.index < nodeEnds.count ? nodeEnds[source.index] : 0
         let linkEnd = linkEnds[Link(source: source, destination: destination)] ?? 0
-        return max(nodeEnd, linkEnd) > Int(now.microseconds) * 1_000
+        return max(nodeEnd, linkEnd) > Self.nanoseconds(of: now)
+    }
+
+    private static func nanoseconds(of instant: Instant) -> Int {
+        Int(instant.microseconds) * 1_000
+    }
+
+    private static func microseconds(roundingUp nanoseconds: Int) -> Int64 {
+        Int64((nanoseconds + 999) / 1_000)
     }
 
     /// Returns the transmission time in nanoseconds.
     private static func duration(of byteCount: Int, at bitsPerSecond: Int) -> Int {
         // 8 bits per byte, times 10^9 nanoseconds per second.
-        let (product, overflows) = byteCount.multipliedReportingOverflow(by: 8_000_000_000)
-        let time =
-            overflows
-            ? Int(clamping: Int128(byteCount) * 8_000_000_000 / Int128(bitsPerSecond))
-            : product / bitsPerSecond
-        return min(time, longestDelay)
+        let factor = 8_000_000_000
+        let (product, overflows) = byteCount.multipliedReportingOverflow(by: factor)
+        guard overflows else { return min(product / bitsPerSecond, longestDelay) }
+
+        // For a message of more than about 1 GB, the product needs 128 bits.
+        let time = Int128(byteCount) * Int128(factor) / Int128(bitsPerSecond)
+        return min(Int(clamping: time), longestDelay)
     }
 }
