@@ -9,7 +9,8 @@ struct Probability: Hashable, Sendable {
     /// Creates a probability in 0...1.
     init(_ share: Double) {
         precondition((0...1).contains(share), "a probability must be in 0...1, not \(share)")
-        threshold = share < 1 ? UInt64(share * 0x1p64) : nil
+        let twoToThe64 = 0x1p64
+        threshold = share < 1 ? UInt64(share * twoToThe64) : nil
     }
 
     /// Returns true with this probability. Uses no random number if the probability is 0 or 1.

@@ -18,9 +18,9 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         case node
         /// The loss and duplication on impaired links.
         case impairment
-        /// The scheduling delays on Maelstrom's network.
+        /// The scheduling delays that imitate the network of Maelstrom, a test bench.
         case delay
-        /// The behaviour of services, such as `seq-kv`.
+        /// The behaviour of the services that nodes can call, such as the key-value store `seq-kv`.
         case service
     }
 
@@ -34,7 +34,7 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         // Mix in the seed, the purpose and the index, one after the other.
         var mixed = Self.mix(seed &+ Self.increment)
         mixed = Self.mix(mixed ^ (purpose.rawValue &* Self.increment))
-        state = Self.mix(mixed &+ UInt64(truncatingIfNeeded: index) &* 0xD134_2543_DE82_EF95)
+        state = Self.mix(mixed &+ UInt64(truncatingIfNeeded: index) &* Self.indexMultiplier)
     }
 
     /// Creates a stream that continues from `state`.
@@ -54,13 +54,16 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
         precondition(bound > 0, "a random integer needs a positive bound, not \(bound)")
         let range = UInt64(bound)
 
-        // The high word of `random word × range` is in `0..<range`.
+        // Read a random word as a fraction of 2^64, and multiply it by `range`. The high word of
+        // the 128-bit product is then the whole part, which is in `0..<range`.
         var product = next().multipliedFullWidth(by: range)
 
-        // The 2^64 words do not divide evenly among the results. Drawing again whenever the low
-        // word is below 2^64 mod `range` removes the surplus. That threshold is less than
-        // `range`, so the first test nearly always saves the division.
+        // The 2^64 words do not divide evenly among the results: 2^64 mod `range` words are left
+        // over, and would make some results likelier. Drawing again whenever the low word is below
+        // that threshold rejects exactly the surplus. The threshold is less than `range`, so the
+        // outer test nearly always saves the slow division.
         if product.low < range {
+            // `0 &- range` wraps around to 2^64 - `range`, which has the same remainder as 2^64.
             let threshold = (0 &- range) % range
             while product.low < threshold { product = next().multipliedFullWidth(by: range) }
         }
@@ -86,6 +89,9 @@ public struct RandomStream: RandomNumberGenerator, Hashable, Sendable {
     /// SplitMix64's step: 2^64 divided by the golden ratio.
     private static let increment: UInt64 = 0x9E37_79B9_7F4A_7C15
 
+    /// A large odd factor, which turns neighbouring indices into very different words.
+    private static let indexMultiplier: UInt64 = 0xD134_2543_DE82_EF95
+
     /// Scrambles a word, so that similar inputs give unrelated outputs.
     private static func mix(_ input: UInt64) -> UInt64 {
         var word = input
@@ -110,7 +116,7 @@ extension RandomStream {
     public mutating func exponential(mean: Int) -> Int {
         precondition(mean >= 0, "the mean of an exponential number must be 0 or more, not \(mean)")
 
-        // A local copy can stay in a register.
+        // For speed, draw from a local copy, which the compiler can keep in a register.
         var random = self
         defer { self = random }
 

@@ -1,4 +1,4 @@
-/// A record of a Kafka-style log, as a client saw it in a reply from a real node.
+/// A message in a Kafka-style log, as a client saw it in a reply from a node under test.
 public struct LogSighting: Hashable, Sendable {
     /// The key of the log.
     public let key: Int
@@ -18,8 +18,8 @@ public struct LogSighting: Hashable, Sendable {
     }
 }
 
-/// The newest logs of Maelstrom's Kafka workload, as far as clients have seen them. The dashboard
-/// draws them while it watches real nodes, which are programs under test.
+/// The newest logs in the Kafka workload of the test bench Maelstrom, as far as clients have seen
+/// them. The dashboard draws them while it watches real nodes, which are programs under test.
 ///
 /// In that workload, nodes keep an append-only log for each key. A client *sends* a message, to
 /// which the node assigns an *offset*, or *polls* a log to read its messages. The nodes' own state
@@ -49,8 +49,8 @@ public struct KeyLogs: Hashable, Sendable {
 
     /// The number of logs that are kept. The logs with the highest keys remain.
     private static let maxLogs = 16
-    /// The minimum number of offsets kept per log. A log grows to twice this length, and then loses
-    /// this many of its oldest offsets at once.
+    /// The number of offsets that a long log is sure to keep. When a log exceeds twice this length,
+    /// it loses this many of its oldest offsets at once.
     private static let minKeptOffsets = 200
 
     private let nodeCount: Int
@@ -83,6 +83,8 @@ public struct KeyLogs: Hashable, Sendable {
 
         logs.insert(Log(key: key, ends: Array(repeating: nil, count: nodeCount)), at: position)
         guard isFull else { return position }
+
+        // Dropping the first log moves the new log one place forward.
         logs.removeFirst()
         return position - 1
     }
@@ -103,12 +105,14 @@ extension KeyLogs.Log {
             return
         }
 
-        // Otherwise add a place, unless the offset is older than the range that is kept.
-        let isTooOld = preceding == nil && places.count >= KeyLogs.minKeptOffsets
-        if isTooOld { return }
+        // Otherwise add a place. A long log may have dropped its oldest offsets, so it takes no
+        // offset below those that it has.
+        let isBelowAllPlaces = preceding == nil
+        if isBelowAllPlaces, places.count >= KeyLogs.minKeptOffsets { return }
 
         let place = KeyLogs.Place(offset: offset, message: sighting.message, isPolled: isPolled)
-        places.insert(place, at: preceding.map { $0 + 1 } ?? 0)
+        let position = if let preceding { preceding + 1 } else { 0 }
+        places.insert(place, at: position)
     }
 }
 
@@ -129,11 +133,12 @@ extension KeyLogs.Place {
 extension KeyLogs.Log {
     /// Returns the states of the messages in `places`, starting at index `start`.
     public func fates(from start: Int) -> [KeyLogs.Place.Fate] {
-        let lastPolled = places.lastIndex(where: \.isPolled) ?? -1
+        let lastPolled = places.lastIndex(where: \.isPolled)
         return places.indices.dropFirst(start).map { index in
             if places[index].isContested { return .contested }
             if places[index].isPolled { return .polled }
-            return index < lastPolled ? .skipped : .waiting
+            if let lastPolled, index < lastPolled { return .skipped }
+            return .waiting
         }
     }
 }

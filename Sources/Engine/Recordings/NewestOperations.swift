@@ -1,9 +1,9 @@
-/// A micro-operation on a register or a list: one read or write of a client's operation, as far as
-/// the reply shows it.
+/// One read or write of a register or a list, as far as the node's reply shows it. A client's
+/// operation consists of one or more such steps.
 public struct KeyStep: Hashable, Sendable {
     /// The key of the register or list.
     public let key: Int
-    /// The step in a few characters: `r3`, `w4`, `1→2`.
+    /// The step in a few characters: `r3` (read 3), `w4` (wrote 4), `1→2` (changed 1 to 2).
     public let text: String
     /// True if the step is a write.
     public let isWrite: Bool
@@ -18,8 +18,9 @@ public struct KeyStep: Hashable, Sendable {
 
 /// The newest successful operations of clients on registers or lists.
 ///
-/// Some of Maelstrom's workloads, such as `lin-kv`, have nodes keep a register or a list under each
-/// key. While the dashboard watches programs under such a workload, it lists these operations.
+/// In some workloads of the test bench Maelstrom, such as `lin-kv`, nodes keep a register or a list
+/// under each key. While the dashboard watches programs under such a workload, it lists these
+/// operations.
 public struct NewestOperations: Hashable, Sendable {
     /// An operation and the node that carried it out.
     public struct Operation: Hashable, Sendable {
@@ -36,7 +37,8 @@ public struct NewestOperations: Hashable, Sendable {
     public private(set) var count = 0
     /// The newest operations, oldest first.
     public private(set) var latest: [Operation] = []
-    /// A copy of `latest` that is refreshed once per second, so that it stays readable on screen.
+    /// A copy of `latest` for the screen, where `latest` itself would change too fast to read. It
+    /// is refreshed just before the first operation of each second, and whenever it is still empty.
     public private(set) var atLatestSecond: [Operation] = []
     /// The whole second of the run in which `atLatestSecond` was last refreshed.
     private var secondOfCopy = 0

@@ -1,9 +1,10 @@
 /// A summary of the replies that real nodes have sent to their clients.
 ///
-/// Real nodes are programs under test, whose state is visible only in their replies. If their
-/// workload spreads no values, the dashboard shows this summary instead. The workload decides which
-/// parts are filled, besides `counts`:
+/// Real nodes are programs under test, whose state is visible only in their replies. In a broadcast
+/// workload, the dashboard shows how values spread. In any other workload it shows this summary.
+/// `counts` is always filled, and the other properties depend on what the nodes implement:
 ///
+///     workload               properties
 ///     counters               numbers, sum
 ///     Kafka-style logs       logs
 ///     registers and lists    operations
@@ -38,10 +39,11 @@ public struct NodeAnswers: Hashable, Sendable {
         return numbers[node.index] == sum
     }
 
-    /// True if nodes are counters.
+    /// True if the nodes are counters, and at least one has shown its number.
     public var hasNumbers: Bool { numbers.contains { $0 != nil } }
 
-    /// Records a completed operation, with the information in its reply.
+    /// Records a completed operation. `answer` may hold a counter's number from its reply, and
+    /// `keyedAnswer` what the reply showed of logs, registers or lists.
     mutating func record(
         _ operation: ClientOperation, _ answer: Recording.Answer?, _ keyedAnswer: KeyedAnswer?,
         at now: Instant
@@ -55,7 +57,8 @@ public struct NodeAnswers: Hashable, Sendable {
         case nil: break
         }
 
-        // For a counter, the argument of a call is the amount that it adds.
+        // A `call` is any request but a broadcast or a read. For a counter it is an addition, and
+        // its argument is the amount. In other workloads, `sum` has no meaning.
         if case .call(let argument) = operation.action { sum += Int(argument) }
     }
 }
@@ -68,7 +71,7 @@ public enum KeyedAnswer: Hashable, Sendable {
     case steps([KeyStep])
 }
 
-/// A service that real nodes have called, such as `lin-kv`.
+/// A service of the test bench that real nodes have called, such as the key-value store `lin-kv`.
 public struct UsedService: Hashable, Sendable {
     /// The address of the service. Services are numbered after the nodes.
     public let service: NodeID

@@ -1,9 +1,10 @@
-/// An entry of a `Recording`: an event of real nodes, which are programs under test, with what the
-/// tester has read from the message or reply that came with it.
+/// An entry of a `Recording`: an event in a run of real nodes, which are programs under test. It
+/// includes the *details* that the tester has read from the event's message or reply.
 ///
-/// A recording has many events, and most have no such details. So the details lie in a box on the
-/// heap, and all events without details share the box `noDetails`. Writing to a shared box copies
-/// it, which is why the initializer and the setters write only if something changes.
+/// A recording has many events, and most have no details. To keep events small, the details lie in
+/// a box on the heap (`Indirect`), and all events without details share the box `noDetails`.
+/// Writing to a shared box allocates a copy, so the initializer and the setters write only if
+/// something changes.
 package struct RecordedEvent: Hashable, Sendable {
     private struct Details: Hashable, Sendable {
         var answer: Recording.Answer?
@@ -15,16 +16,18 @@ package struct RecordedEvent: Hashable, Sendable {
     private static let noDetails = Indirect(wrappedValue: Details())
     /// The approximate size of a box of details, without its body and words.
     private static let boxBytes = 200
+    /// The size of each broadcast value that a message lists.
     private static let bytesPerValue = 4
 
     package let instant: Instant
     package let event: RunEvent
-    /// The outcome of a delivered message, which for real nodes also depends on its body.
+    /// The effect of a delivered message on its receiver, such as useful or redundant, as the
+    /// tester has judged it from the message and its body.
     package var outcome: MessageOutcome?
     /// True if, by now, some value is *hidden*: a node has got it, although no message to the node
     /// seemed to contain it.
     package var hasHiddenValues = false
-    /// False once so many values are hidden that the outcomes of messages are unknown.
+    /// False once so many values are hidden that useful messages cannot be told from redundant.
     package var areOutcomesKnown = true
     private var details = Self.noDetails
 
@@ -45,7 +48,8 @@ package struct RecordedEvent: Hashable, Sendable {
     /// The new information from nodes that keep logs, registers or lists; nil for other nodes.
     package var keyedAnswer: KeyedAnswer? { details.wrappedValue.keyedAnswer }
 
-    /// A short description of the message or request; nil if its values describe it fully.
+    /// A short description of the message or request, for the screen; nil if the broadcast values
+    /// that it carries say everything about it.
     package var words: String? {
         get { details.wrappedValue.words }
         set { if newValue != words { details.wrappedValue.words = newValue } }
@@ -64,7 +68,8 @@ package struct RecordedEvent: Hashable, Sendable {
             bytes += Self.bytesPerValue * message.content.values.count
         }
 
-        guard details != Self.noDetails else { return bytes }
+        let hasDetails = details != Self.noDetails
+        guard hasDetails else { return bytes }
         return bytes + Self.boxBytes + (body?.byteCount ?? 0) + (words?.utf8.count ?? 0)
     }
 }

@@ -5,7 +5,7 @@
 /// *number* is its index in the recording, and stays valid when `forget(before:)` frees older
 /// events.
 ///
-/// Copies share all but the newest events.
+/// A copy of a recording is cheap, because it shares the storage of all but the newest events.
 public struct Recording: Sendable {
     /// The new information in a real node's reply to a client. Simulated nodes do not need it.
     public enum Answer: Hashable, Sendable {
@@ -15,7 +15,7 @@ public struct Recording: Sendable {
         case number(Int)
     }
 
-    /// The scenario at the start. Its protocol has no meaning, since real nodes have their own.
+    /// The scenario at the start. Its protocol setting is unused, since real nodes bring their own.
     public let scenario: Scenario
     /// The names of the nodes and services.
     public let names: NodeNames
@@ -27,24 +27,26 @@ public struct Recording: Sendable {
     public let hasKeys: Bool
     /// The events, by number.
     private(set) var events = ValueTable<RecordedEvent>()
+
     /// The number of the first event that has not been forgotten.
     private var firstKeptEvent = 0
     /// The approximate size of all events so far, including the forgotten events.
     private var totalBytes = 0
-    /// Entry i is the approximate size of all events before block i.
-    private var bytesBeforeBlock: [Int] = []
-    /// The number of consecutive events that form a block. Sizes are noted only between blocks.
+    /// The number of consecutive events that form a *block*.
     private static let blockLength = 512
+    /// Entry i is `totalBytes` as it was when block i began. `newestEventCount` searches it.
+    private var bytesBeforeBlock: [Int] = []
+
     /// The time up to which all events are known.
     public private(set) var end = Instant.zero
     /// True if there will be no more events.
     public private(set) var isClosed = false
     /// The active faults at `end`.
     private(set) var faults: [Fault] = []
-    /// True if `ClusterCommand.heal` would end an active fault.
+    /// True if the user's command to heal the cluster would end an active fault.
     private(set) var isHealable = false
 
-    /// Creates an empty recording.
+    /// Creates an empty recording of nodes that keep nothing under keys.
     public init(scenario: Scenario, names: NodeNames, hasTopology: Bool, hasValues: Bool) {
         self.init(
             scenario: scenario, names: names, hasTopology: hasTopology, hasValues: hasValues,
@@ -62,7 +64,8 @@ public struct Recording: Sendable {
         self.hasKeys = hasKeys
     }
 
-    /// Appends all the events up to `end`, and sets the faults that are active then.
+    /// Appends `next`, which are all the new events up to `end`, and sets the faults that are
+    /// active then.
     package mutating func add(
         _ next: [RecordedEvent], until end: Instant, faults: [Fault] = [], isHealable: Bool = false
     ) {
@@ -78,18 +81,20 @@ public struct Recording: Sendable {
         self.isHealable = isHealable
     }
 
-    /// Returns the new information in the reply with this event number; nil if there is none.
+    /// Returns what the reply with this event number newly showed of logs, registers or lists; nil
+    /// if there is nothing.
     public func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
         events.indices.contains(number) ? events[number].keyedAnswer : nil
     }
 
-    /// Returns a short description of the message or request with this event number; nil if its
-    /// values describe it fully.
+    /// Returns a short description of the message or request with this event number; nil if it
+    /// needs none beyond the values that it carries.
     package func words(atEvent number: Int) -> String? {
         events.indices.contains(number) ? events[number].words : nil
     }
 
-    /// Returns the body of the message that this event sent; nil if it is no longer kept.
+    /// Returns the body of the message that this event sent, with its short description; nil if the
+    /// event has no body or is no longer kept.
     func body(atEvent number: Int) -> MessageBody? {
         guard (firstKeptEvent..<events.count).contains(number) else { return nil }
         var body = events[number].body
@@ -97,10 +102,11 @@ public struct Recording: Sendable {
         return body
     }
 
-    /// Returns the number of the newest events that take about `bytes` of memory; at least one if
-    /// there is any.
+    /// Returns how many of the newest events together take about `bytes` of memory. It counts back
+    /// by whole blocks, so the result is at least 1 unless the recording is empty.
     package func newestEventCount(within bytes: Int) -> Int {
-        // Find the latest block from which on the events take at least `bytes`.
+        // Find the latest block that, with all later blocks, takes at least `bytes`. If there is
+        // none, all events fit.
         let firstBlock = bytesBeforeBlock.lastIndex { totalBytes - $0 >= bytes } ?? 0
         return events.count - firstBlock * Self.blockLength
     }

@@ -1,32 +1,36 @@
-/// The rounding of latencies on the dashboard. All panes use it, so that the time of a value agrees
-/// with a histogram that contains it.
+/// The rounding of latencies on the dashboard. The panes share it, so that the latency shown for
+/// one value agrees with a histogram that contains that value.
 ///
 /// The network adds jitter, so six hops of 100 ms may be measured as 603 ms. The *nominal* time is
-/// the nearest whole number of hops, here 600 ms.
+/// the nearest whole number of hops, here 600 ms. `Scenario.nominalTime` does the rounding, and
+/// this file decides when to apply it. Two kinds of times stay as measured:
+///
+/// - Times in a *challenge*, a standard test with limits on the latency. Those limits apply to the
+///   measured time, jitter included.
+/// - Long times in a run in which values may have waited. The excess over a whole number of hops
+///   could then be a real wait rather than jitter.
 extension ClusterSnapshot {
     /// The number of hops up to which a path's jitter is too small to be confused with a wait.
     private static let shortPathLength = 10
 
-    /// Returns a latency as the screen shows it, by the rule of `Scenario.nominalTime`. `settings`
-    /// are those under which it was measured; nil for the present settings.
-    ///
-    /// Two kinds of times stay as measured: those in a challenge, whose limits count the jitter,
-    /// and long times that may include the wait for a repair.
+    /// Returns a latency as the screen shows it. `settings` are those under which it was measured;
+    /// nil for the present settings.
     package func nominalTime(_ measured: TimeSpan, under settings: Scenario? = nil) -> TimeSpan {
         let settings = settings ?? scenario
-        guard !ChallengeLimits.areMeant(for: settings) else { return measured }
+        if isChallenge(settings) { return measured }
 
         let nominal = settings.nominalTime(measured)
-        let isShort = nominal <= settings.network.latency.mean * Int64(Self.shortPathLength)
-        return isShort || !mayHaveWaited(under: settings) ? nominal : measured
+        let isLong = nominal > settings.network.latency.mean * Int64(Self.shortPathLength)
+        if isLong, mayHaveWaited(under: settings) { return measured }
+        return nominal
     }
 
     /// Returns the time until the latest arrival of a value, as the screen shows it.
     package func nominalDuration(of path: ValueArrivals) -> TimeSpan {
-        // The jitter of a long path can add up to a hop, so there its hops are counted.
-        if path.lastHopCount > Self.shortPathLength, !mayHaveWaited(under: scenario),
-            !ChallengeLimits.areMeant(for: scenario)
-        {
+        // On a long path, the jitter can add up to a whole hop, so rounding could give one hop too
+        // many. `path.nominalDuration` avoids that by using the real number of hops.
+        let isLong = path.lastHopCount > Self.shortPathLength
+        if isLong, !mayHaveWaited(under: scenario), !isChallenge(scenario) {
             return path.nominalDuration(in: scenario)
         }
 
@@ -34,8 +38,15 @@ extension ClusterSnapshot {
         return nominalTime(lastArrival.at - path.acceptedAt)
     }
 
-    /// Returns true if a value may have waited on its way, because of a fault or for a repair.
+    /// Returns true if `settings` have the cluster and the load of a challenge.
+    private func isChallenge(_ settings: Scenario) -> Bool {
+        ChallengeLimits.areMeant(for: settings)
+    }
+
+    /// Returns true if a value may have waited on its way: for a fault to end, or for the protocol
+    /// to repair a loss.
     private func mayHaveWaited(under settings: Scenario) -> Bool {
-        disturbances.hasFaults || settings.broadcastProtocol.repair != nil
+        let hasRepair = settings.broadcastProtocol.repair != nil
+        return disturbances.hasFaults || hasRepair
     }
 }

@@ -1,11 +1,15 @@
 /// Extra runs that measure a protocol's failure detector, which tells each node which other nodes
 /// are alive (the *membership*).
+///
+/// The detector probes one node in each `probeInterval`. A node that does not answer is suspected,
+/// and is declared dead after a time-out. Faults have three sources: the scenario's list of
+/// `faults`, its `script` of timed commands, and its `nemesis`, which causes random faults.
 extension Experiment {
     /// Runs only the failure detector, with the scenario's faults but no clients, and returns the
     /// report. Faults without an end last until the run is over.
     ///
-    /// Membership updates and values share packets, including probes. To measure detection alone,
-    /// `gossip-lab run` therefore adds this second run.
+    /// In a normal run, the clients' values share packets with the detector's messages. To measure
+    /// detection alone, `gossip-lab run` therefore adds this second run.
     package func membership(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> MembershipReport {
@@ -14,14 +18,15 @@ extension Experiment {
         return MembershipReport(log, nodeCount: scenario.nodeCount)
     }
 
-    /// The failure detector's traffic per node in an idle cluster.
+    /// The failure detector's traffic per node in an idle cluster. Reading it simulates a run.
     package var probeTraffic: ProbeTraffic {
         var quiet = scenario
         quiet.faults = []
         quiet.nemesis = Nemesis()
         quiet.script = nil
         quiet = quiet.forMembership
-        let length = scenario.membership.probeInterval * 30
+        let measuredIntervalCount: Int64 = 30
+        let length = scenario.membership.probeInterval * measuredIntervalCount
         quiet.workload.timeLimit = length
 
         var cluster = SimulatedCluster(quiet, isMeasured: true)
@@ -45,7 +50,8 @@ extension Scenario {
         scenario.workload.rate = 0
         scenario.workload.hasFinalReads = false
 
-        // The script must not undo this: its networks become ideal, and it leaves the load alone.
+        // The script must not undo these settings. Its changes of the network keep the ideal
+        // delivery, and its changes of the clients' load are dropped.
         scenario.script = script(transformedBy: { command in
             switch command {
             case .change(.network(var model)):
@@ -56,8 +62,11 @@ extension Scenario {
             }
         })
 
-        let detectionTime =
-            membership.probeInterval * 10 + membership.minSuspicionTimeout(count: nodeCount) * 3
+        // Leave time for some node to probe a failed node, and then for the suspicion to time out.
+        // Larger factors would give a slow detection more time, and make the run longer.
+        let timeToSuspect = membership.probeInterval * 10
+        let timeToDeclareDead = membership.minSuspicionTimeout(count: nodeCount) * 3
+        let detectionTime = timeToSuspect + timeToDeclareDead
         scenario.workload.timeLimit = lastDisturbanceTime + detectionTime + membershipRepairTime
         return scenario
     }
@@ -67,18 +76,23 @@ extension Scenario {
     private var lastDisturbanceTime: TimeSpan {
         let lastFault = faults.map { max($0.start, $0.end ?? .zero) }.max() ?? .zero
         let lastStep = script?.steps.last?.instant.sinceStart ?? .zero
-        let nemesisEnd = nemesis.families.isEmpty ? .zero : (workload.timeLimit ?? .zero)
+        let hasNemesis = !nemesis.families.isEmpty
+        let nemesisEnd = hasNemesis ? (workload.timeLimit ?? .zero) : .zero
         return max(lastFault, lastStep, nemesisEnd)
     }
 
     /// The extra time that the member lists may need to agree again; zero if all scheduled faults
     /// are lasting crashes.
     ///
-    /// After any other fault, convergence may take a push/pull exchange or two rejoins: at the
-    /// first rejoin, a node may only learn that it must refute its death.
+    /// After any other fault, live nodes may still consider each other dead. They mend that by
+    /// swapping their whole lists: in a periodic *exchange* with a live node, or in a *rejoin* with
+    /// a node that they consider dead. The time allows for one exchange and two rejoins, because at
+    /// the first rejoin a node may only learn that it must refute its death.
     private var membershipRepairTime: TimeSpan {
-        let areLastingCrashes = faults.allSatisfy { fault in
-            if case .kill = fault.fault { fault.end == nil } else { false }
+        let areLastingCrashes = faults.allSatisfy { scheduled in
+            guard case .kill = scheduled.fault else { return false }
+            let isLasting = scheduled.end == nil
+            return isLasting
         }
         if areLastingCrashes, scriptedCommands.allSatisfy(\.command.needsNoRepair) { return .zero }
 
@@ -88,7 +102,8 @@ extension Scenario {
 }
 
 extension LiveCommand {
-    /// True unless the command begins or ends a fault other than a lasting crash.
+    /// True if the command crashes nodes, or neither begins nor ends a fault. (`strike` begins a
+    /// fault.)
     fileprivate var needsNoRepair: Bool {
         switch self {
         case .strike(.kill), .broadcast, .change, .message: true

@@ -2,6 +2,9 @@
 ///
 /// Nobody can intervene in it or rewind it; `WatchedRun` is the interactive counterpart. Each
 /// method simulates the scenario anew from its start.
+///
+/// A run produces a *trace*, the sequence of its events. An observer builds up its results by
+/// taking each event in with its method `fold`. The *digest* is a hash of the trace.
 public struct Experiment: Sendable {
     let scenario: Scenario
 
@@ -19,7 +22,8 @@ public struct Experiment: Sendable {
     }
 
     /// Runs the scenario like `run`, but more slowly, and also returns a report on the groups of
-    /// the latency map; that report is nil if there are fewer than two groups.
+    /// nodes, such as regions, between which the network's latency map sets the latencies. That
+    /// report is nil if there are fewer than two groups.
     package func runByGroups(
         while isWanted: (RunProgress) -> Bool = { _ in true }
     ) -> (report: RunReport, groups: GroupReport?) {
@@ -27,8 +31,8 @@ public struct Experiment: Sendable {
             return (run(while: isWanted), nil)
         }
 
-        // The cluster does not measure itself when it is traced, so `groups` measures the whole run
-        // too.
+        // A cluster that hands out its trace does not measure it. So the overall report must also
+        // be built from `groups.measurements`, which cover the whole run.
         var groups = GroupMeasurements(scenario, in: map.division)
         let cluster = run(while: isWanted) { groups.fold($0, at: $1) }
 
@@ -36,9 +40,8 @@ public struct Experiment: Sendable {
             on: groups.measurements, of: scenario, digest: cluster.digest, at: cluster.now,
             in: cluster.phase)
         let states = cluster.valueStates(inFlight: nil, groups.measurements)
-        return (
-            report.addingSimulationResults(of: cluster, states, groups.measurements), groups.report
-        )
+        let fullReport = report.addingSimulationResults(of: cluster, states, groups.measurements)
+        return (fullReport, groups.report)
     }
 
     /// Repeats the same run and returns the journey of one value through it: how the value spread,
@@ -53,16 +56,22 @@ public struct Experiment: Sendable {
         journey.digest = cluster.simulation.digest.value
         journey.scriptResult = cluster.scriptResult
 
-        // If any node has learned the value, find out in which state the value ended.
+        // The first node to learn the value accepted it from a client. Without such a node, there
+        // is nothing to explain.
         guard let acceptance = journey.learnings.first else { return journey }
         let spread = ValueSpread(
             value: value, origin: acceptance.node, acceptedAt: acceptance.at,
             holders: cluster.simulation.holdings.holders(of: value))
+
+        // Find out in which state the value ended, such as complete or still in flight. The survey
+        // takes the incomplete values among all accepted values, of which there is only one here.
         let isComplete = spread.holderCount + journey.outages.downNodes.count == scenario.nodeCount
         let incomplete = isComplete ? [] : [spread]
         let states = ValueSurvey.states(
             of: incomplete, among: 1, in: cluster, faults: journey.faults)
         journey.state = states.state(of: value)
+
+        // The run may have ended too early for a long timer that might have sent the value.
         if !isComplete { journey.lateTimer = cluster.lateTimer }
         return journey
     }
@@ -79,7 +88,8 @@ public struct Experiment: Sendable {
         // The run advances in slices: a thousandth of its length, but at most 100 ms. That is short
         // enough to call `isWanted` often in a large cluster, and long enough to keep a short run
         // fast.
-        let slice = TimeSpan(microseconds: min(length / 1_000 + 1, 100_000))
+        let maxSliceMicroseconds: Int64 = 100_000
+        let slice = TimeSpan(microseconds: min(length / 1_000 + 1, maxSliceMicroseconds))
 
         var cluster = SimulatedCluster(scenario, isMeasured: receiver == nil)
         var end = Instant.zero
@@ -114,6 +124,7 @@ extension Scenario {
     /// without end.
     func share(overAt now: Instant) -> Double {
         guard let length else { return 0 }
+        // A length of zero counts as one microsecond, to avoid dividing by zero.
         return min(1, now.sinceStart.inSeconds / max(1e-6, length.inSeconds))
     }
 }

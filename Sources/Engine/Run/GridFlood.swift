@@ -1,5 +1,5 @@
-/// A benchmark of the engine with a known number of messages: values flood a grid, each from a
-/// different node and 10 ms after the previous value.
+/// A benchmark of the engine with a known number of messages: values flood a grid, one every 10 ms,
+/// from origins that are scattered over the nodes.
 ///
 /// The network is ideal, with a constant latency of 100 ms. There is no batching or anti-entropy.
 /// The measurements are the same as in an `Experiment`.
@@ -8,6 +8,11 @@ public struct GridFlood: Sendable {
     public let nodeCount: Int
     /// The number of values broadcast.
     public let valueCount: Int
+
+    private static let millisecondsBetweenValues = 10
+    /// The step from one value's origin to the next, modulo the number of nodes. It is a prime, so
+    /// all nodes get their turn unless their number is a multiple of it.
+    private static let originStride = 7_919
 
     private var cluster: SimulatedCluster
 
@@ -24,6 +29,7 @@ public struct GridFlood: Sendable {
         scenario.nodeCount = nodeCount
         scenario.network.delivery = .ideal
         scenario.network.latency = LatencyModel(meanMilliseconds: 100)
+        // No clients and no time limit: `run` broadcasts the values itself.
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
 
@@ -35,9 +41,8 @@ public struct GridFlood: Sendable {
     /// Broadcasts all values and runs until every flood has ended.
     public mutating func run() {
         for value in 0..<valueCount {
-            cluster.run(until: .zero + .milliseconds(Int64(10 * value)))
-            // The factor is a prime far from all grid sizes, so that the origins are scattered.
-            let origin = NodeID(value * 7_919 % nodeCount)
+            cluster.run(until: .zero + .milliseconds(Int64(Self.millisecondsBetweenValues * value)))
+            let origin = NodeID(value * Self.originStride % nodeCount)
             cluster.apply(.broadcast(at: origin))
         }
         cluster.run(until: .distantFuture)
@@ -53,12 +58,13 @@ public struct GridFlood: Sendable {
     /// forwards a value on all its links, except that the n-1 receivers skip the link it came from.
     public var expectedDeliveryCount: Int {
         let links = cluster.simulation.links
+        // An arc is one direction of a link, so there are 2E arcs.
         let arcCount = (0..<nodeCount).reduce(0) { $0 + links.indices(of: NodeID($1)).count }
         return valueCount * (arcCount - (nodeCount - 1))
     }
 
-    /// The sum of i × j over all arcs from node i to node j, modulo 2^32. It shows that another
-    /// program has built the same graph.
+    /// The sum of i × j over each node i and each of its neighbours j, modulo 2^32. Another
+    /// simulator can compute the same sum, to check that it is measured on the same graph.
     package var linkChecksum: Int {
         let links = cluster.simulation.links
         var sum = 0

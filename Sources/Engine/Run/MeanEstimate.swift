@@ -1,5 +1,5 @@
-/// An estimate from a sample, with its 95 % confidence interval. Series, sweeps and races use it to
-/// summarize a metric over several seeds.
+/// An estimate from a sample, with its 95 % confidence interval. It summarizes a metric over
+/// several runs that differ only in their random seeds.
 ///
 /// Depending on the initializer, `mean` is the arithmetic mean, the median, or a share of
 /// successes.
@@ -8,12 +8,14 @@ public struct MeanEstimate: Hashable, Sendable {
     public let count: Int
     /// The estimate; nil if the sample is empty, or if its median is infinite.
     public let mean: Double?
-    /// The 95 % confidence interval of the true mean; nil for fewer than two elements.
+    /// The 95 % confidence interval; nil if `mean` is nil, or for the mean or median of a single
+    /// element.
     public let interval: ClosedRange<Double>?
 
     /// Creates the mean of `sample` with Student's t confidence interval.
     ///
-    /// The two-pass algorithm keeps the precision of large numbers with small differences.
+    /// It finds the mean first, and the squared deviations in a second pass. A single pass would
+    /// lose precision if the numbers are large and their differences small.
     public init(of sample: [Double]) {
         count = sample.count
         guard let first = sample.first else {
@@ -22,7 +24,8 @@ public struct MeanEstimate: Hashable, Sendable {
             return
         }
 
-        // For equal elements the mean is exactly that element, without a rounding error.
+        // Average the differences from the first element. If all elements are equal, the mean is
+        // then exactly that element, without a rounding error.
         let excess = sample.reduce(0) { $0 + ($1 - first) } / Double(count)
         let mean = first + excess
         self.mean = mean
@@ -38,10 +41,10 @@ public struct MeanEstimate: Hashable, Sendable {
     }
 
     /// Creates the median of `sample`, whose elements may be infinite, with a 95 % confidence
-    /// interval from order statistics. With fewer than six elements, the interval is the whole
-    /// range.
+    /// interval between two of its elements. Fewer than six elements cannot give that confidence,
+    /// and the interval is then their whole range.
     ///
-    /// Unlike a mean, the median is robust against a single run with a late value.
+    /// Unlike a mean, the median is hardly affected by a single run with an extreme result.
     package init(medianOf sample: [Double]) {
         count = sample.count
         let sorted = sample.sorted()
@@ -60,7 +63,8 @@ public struct MeanEstimate: Hashable, Sendable {
     /// confidence interval of the median.
     ///
     /// Each element is below the true median with probability 1/2, so the number of such elements
-    /// is binomial. The loop adds up its lower tail until that exceeds 2.5 %.
+    /// is binomial. The loop adds up its lower tail until that exceeds 2.5 %. Above 1,074 elements
+    /// the chances underflow to 0, and the interval shrinks to the middle elements.
     private static func countOutsideMedianInterval(sampleSize: Int) -> Int {
         var rank = 0
         // The chances that exactly `rank`, and at most `rank`, elements are below the median.
@@ -68,9 +72,13 @@ public struct MeanEstimate: Hashable, Sendable {
         var chanceUpToRank = chanceOfRank
         while chanceUpToRank <= 0.025, rank < sampleSize / 2 {
             rank += 1
+            // From one binomial coefficient to the next: C(n, k) = C(n, k - 1) × (n - k + 1) / k.
             chanceOfRank *= Double(sampleSize - rank + 1) / Double(rank)
             chanceUpToRank += chanceOfRank
         }
+
+        // If k elements are skipped, the true median lies below the interval whenever at most k
+        // elements are below it. That chance must not exceed 2.5 %, and for k = `rank` it does.
         return max(0, rank - 1)
     }
 
@@ -103,7 +111,7 @@ public struct MeanEstimate: Hashable, Sendable {
     }
 }
 
-/// Returns a power of two.
+/// Returns 2 to the power of `exponent`.
 private func pow2(_ exponent: Int) -> Double {
     Double(sign: .plus, exponent: exponent, significand: 1)
 }

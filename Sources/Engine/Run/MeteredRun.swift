@@ -1,5 +1,6 @@
-/// A simulated cluster that counts its work, so that a limit has the same effect on every machine.
-/// Lessons run their clusters with it, and `RunSample` measures metrics in it.
+/// A simulated cluster that counts its work, so that a run can be stopped when it gets too costly.
+/// Unlike a limit on real time, a limit on work has the same effect on every machine. Lessons run
+/// their clusters with it, and `RunSample` measures metrics in it.
 ///
 /// Events alone say little about time and memory: a message may carry many values, and building the
 /// links may take longer than the run. Such costs are estimated in *steps*. A step stands for a few
@@ -15,8 +16,10 @@ package struct MeteredRun: Sendable {
 
     /// The simulation's running totals, whose growth is charged in steps.
     private struct Counts {
+        /// The counts of timers, rounds, faults, and the contents of messages.
         var effort = Effort()
         var messageCount = 0
+        /// The number of times that a message has brought a node a new value.
         var learnedCount = 0
         var valueCount = 0
     }
@@ -31,22 +34,26 @@ package struct MeteredRun: Sendable {
     /// The most messages that were in flight when steps were charged.
     private var peakInFlightCount = 0
 
-    /// The mean length of the lists that a node searches for each message, as last measured.
+    /// The mean length of the lists that a node searches for each message, such as its queue of
+    /// values to send, as last measured.
     private var backlog = 0
-    /// The cluster's `activity` at which `backlog` is measured again.
+    /// The `cluster.activity` at which `backlog` is measured again. The activity is a rough count
+    /// of the work so far, cheap enough to read after each event.
     private var nextBacklogActivity = 0
 
-    /// The steps for the peers that a node's timer visits.
+    /// The steps that a node spends on visiting its peers each time one of its timers fires.
     private var peerSteps = 0
-    /// The number of neighbours for each of which a node's timer searches its lists.
+    /// The number of times that a node searches its lists when a timer fires: once per neighbour if
+    /// the protocol keeps a mesh of peers, and otherwise never.
     private var searchedPeerCount = 0
-    /// True if the nodes keep version vectors.
+    /// True if the nodes keep version vectors, which have an entry for each origin of values.
     private var usesVectors = false
 
-    /// The failure detector's verdicts so far; nil if no metric needs them.
+    /// The suspicions and deaths that the failure detectors have declared so far; nil if there is
+    /// no detector, or no metric needs them.
     private(set) var detector: DetectorLog?
-    /// The version of the member lists at the latest sample; nil after a command.
-    private var sampledVersion: Int?
+    /// The count of changes at the latest `sampleMembers`; nil to force the next sample.
+    private var sampledChangeCount: Int?
 
     /// Creates a cluster at the start of `scenario`, in which `metrics` can be measured. Times of
     /// failure detection count from `firstCommand`. Recording single messages makes it slower.
@@ -54,6 +61,7 @@ package struct MeteredRun: Sendable {
         _ scenario: Scenario, measuring metrics: [Metric] = [], firstCommand: Instant = .zero,
         recordsMessages: Bool = false
     ) {
+        // An observed cluster keeps the details of single messages, which the costs of values need.
         let isObserved = recordsMessages || metrics.contains { $0.subject == .valueCosts }
         cluster = SimulatedCluster(scenario, isMeasured: true, isObserved: isObserved)
         if scenario.detectsFailures, metrics.contains(where: { $0.subject == .detector }) {
@@ -64,11 +72,11 @@ package struct MeteredRun: Sendable {
         updateProtocolCosts()
     }
 
-    /// The factor by which other work may exceed a limit on events.
+    /// The divisor that makes steps count less towards `work`. With 20, the steps may take 20 times
+    /// as long as the events that a limit allows.
     package var allowance = 1
 
     /// The work so far, in events: the largest of the events, the messages and the converted steps.
-    /// An event is worth `allowance` times `stepsPerEvent` steps.
     package var work: Int {
         max(
             cluster.simulation.eventCount, counted.messageCount,
@@ -97,6 +105,7 @@ package struct MeteredRun: Sendable {
 
         cluster.moveClock(to: instant)
         if cluster.simulation.eventCount > eventCountBefore { chargeNewWork() }
+        // The call itself costs a little, even if no event was due.
         steps += 10
         return true
     }
@@ -104,7 +113,7 @@ package struct MeteredRun: Sendable {
     /// Carries out a command at once; does nothing if the run is over.
     package mutating func apply(_ command: LiveCommand) {
         cluster.apply(command)
-        sampledVersion = nil
+        sampledChangeCount = nil
 
         switch command {
         case .broadcast: break
@@ -112,7 +121,9 @@ package struct MeteredRun: Sendable {
         case .change:
             steps += 200 * nodeCount + linkSteps
             updateProtocolCosts()
-        default: steps += 10 * nodeCount * (1 + cluster.simulation.faults.count) + inFlightCount
+        default:
+            // The other commands begin or end faults.
+            steps += 10 * nodeCount * (1 + cluster.simulation.faults.count) + inFlightCount
         }
         chargeNewWork()
     }
@@ -122,18 +133,23 @@ package struct MeteredRun: Sendable {
     /// True if `sampleMembers` must be called after each `samplingInterval`.
     package var samplesMembers: Bool { detector != nil }
 
-    /// Returns the time between two samples: at most 10 ms, and at most two operations at `rate`.
+    /// Returns the time between two samples: at most 10 ms, and at most the time in which clients
+    /// start two operations, at `rate` operations per second.
     package static func samplingInterval(at rate: Double) -> TimeSpan {
-        min(.milliseconds(10), .microseconds(max(1, Int64(2e6 / max(1, rate)))))
+        let microsecondsForTwoOperations = Int64(2e6 / max(1, rate))
+        return min(.milliseconds(10), .microseconds(max(1, microsecondsForTwoOperations)))
     }
 
-    /// Records the member lists if they have changed.
+    /// Records the member lists if a change has been counted, or `apply` was called, since the
+    /// previous sample.
     package mutating func sampleMembers() {
-        // This sum grows with every verdict and every fault, so it serves as a version of the
-        // lists.
-        let version = cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
-        guard samplesMembers, sampledVersion != version else { return }
-        sampledVersion = version
+        // The count grows when a detector changes a node's status, and when a fault begins or ends.
+        // It misses a `restart` command. If that command comes through `apply`, `apply` forces a
+        // sample. If it comes from the scenario's script, it shows only with the next change.
+        let changeCount =
+            cluster.simulation.effort.verdictCount + cluster.simulation.effort.faultCount
+        guard samplesMembers, sampledChangeCount != changeCount else { return }
+        sampledChangeCount = changeCount
         if let matrix = membership() { detector?.record(matrix, at: cluster.simulation.now) }
     }
 
@@ -184,10 +200,10 @@ package struct MeteredRun: Sendable {
 
     // MARK: Counting
 
-    /// The growth of the cluster's `activity`, a cheap measure of work, between two charges.
+    /// The growth of `cluster.activity` after which a running cluster's work is charged again.
     private static let chargingInterval = 256
 
-    /// The number of directed links. An implicit topology links all nodes, and stores no links.
+    /// The number of directed links. A complete graph may be implicit, and then stores no links.
     private var linkCount: Int {
         let isImplicit = cluster.simulation.current.overlay.isImplicitCompleteGraph(
             nodeCount: nodeCount)
@@ -204,14 +220,17 @@ package struct MeteredRun: Sendable {
 
     /// Updates the estimates that depend on the protocol and the topology.
     private mutating func updateProtocolCosts() {
-        let spreading = cluster.simulation.current.broadcastProtocol
-        usesVectors = spreading.usesVectors
-        searchedPeerCount = spreading.traits.sending.hasMesh ? linkCount / nodeCount : 0
+        let broadcastProtocol = cluster.simulation.current.broadcastProtocol
+        usesVectors = broadcastProtocol.usesVectors
+        searchedPeerCount = broadcastProtocol.traits.sending.hasMesh ? linkCount / nodeCount : 0
 
-        let sendsBatches = spreading.batchTick != nil && !cluster.simulation.current.detectsFailures
+        let sendsBatches =
+            broadcastProtocol.batchTick != nil && !cluster.simulation.current.detectsFailures
         let drawsSeveralNeighbors =
-            spreading.gossipsWithNeighbors && (spreading.antiEntropy?.fanout ?? 1) > 1
-        if sendsBatches && spreading.rule.receivers == .all {
+            broadcastProtocol.gossipsWithNeighbors
+            && (broadcastProtocol.antiEntropy?.fanout ?? 1) > 1
+        // A timer visits all nodes, or the neighbours of its node, or too few peers to count.
+        if sendsBatches && broadcastProtocol.rule.receivers == .all {
             peerSteps = 4 * nodeCount
         } else if sendsBatches || drawsSeveralNeighbors {
             peerSteps = linkCount / nodeCount
@@ -220,7 +239,7 @@ package struct MeteredRun: Sendable {
         }
 
         // Comparing two version vectors visits every node.
-        if let repair = spreading.antiEntropy, repair.usesVectors {
+        if let repair = broadcastProtocol.antiEntropy, repair.usesVectors {
             peerSteps += 2 * nodeCount * min(repair.fanout, nodeCount)
         }
     }
@@ -238,12 +257,16 @@ package struct MeteredRun: Sendable {
 
         let inFlightCount = inFlightCount
         let activeFaultCount = cluster.simulation.faults.count
+        // A set of values is a bit set, with 64 values in each word.
         let wordsPerValueSet = new.valueCount / 64
-        // A version vector has an entry for each origin, which the first values allocate.
+
+        // A node adds an entry to its version vector when it learns its first value from an origin.
+        // As an estimate, the vectors grow until there has been one arrival per node and origin.
         let originCount = usesVectors ? min(new.valueCount, nodeCount) : 0
         let areVectorsGrowing = new.learnedCount <= originCount * nodeCount
 
-        // Messages, and the lists and sets of values in them.
+        // Messages, each of which is checked against the faults and the pending commands. Then the
+        // items that messages list one by one, and the whole sets of values that they carry.
         let checksPerMessage = activeFaultCount + cluster.simulation.pendingCommands.count
         steps += (new.messageCount - old.messageCount) * checksPerMessage
         steps += (new.effort.listedCount - old.effort.listedCount) * (4 + backlog / 8)
@@ -268,20 +291,22 @@ package struct MeteredRun: Sendable {
         let newCrashCount = new.effort.crashCount - old.effort.crashCount
         if newCrashCount > 0 { steps += newCrashCount * valueSteps }
 
-        // Messages in flight are charged only as far as they exceed the previous peak.
+        // Messages in flight cost memory, so only those beyond the previous peak are charged.
         if inFlightCount > peakInFlightCount {
             steps += (inFlightCount - peakInFlightCount) * 200
             peakInFlightCount = inFlightCount
         }
     }
 
-    /// Measures the backlog: the values that nodes have yet to send, and their lists of peers.
+    /// Measures `backlog` anew, and charges the steps for doing so.
     private mutating func measureBacklog() {
+        // Measuring visits every node, so a large cluster is measured less often.
         nextBacklogActivity = cluster.activity + max(2_000, 10 * nodeCount)
 
-        let current = cluster.simulation.current
+        // Only a protocol with its own messages and state, a *strategy*, is charged for its lists.
+        let hasStrategy = cluster.simulation.current.broadcastProtocol.strategyType != nil
         var total = 0
-        if current.broadcastProtocol.strategyType != nil {
+        if hasStrategy {
             for node in cluster.nodes.all { total += node.backlog }
         }
         steps += total
@@ -290,14 +315,15 @@ package struct MeteredRun: Sendable {
 }
 
 extension Overlay {
-    /// Returns the work of building the links between `nodeCount` nodes, in the events of
-    /// `MeteredRun`. It builds them once.
+    /// Returns the work of building this topology's links between `nodeCount` nodes, in the unit of
+    /// `MeteredRun.work`. To count the links, this method builds them itself.
     package func work(nodeCount: Int) -> Int {
         let linkCount = neighbors(nodeCount: nodeCount).reduce(0) { $0 + $1.count }
         return steps(forLinks: linkCount) / MeteredRun.stepsPerEvent + 1
     }
 
-    /// Returns the steps for building `count` links of this topology, and for applying its edits.
+    /// Returns the steps for building `count` links of this topology, and for applying its
+    /// `edits`, the changes made to it by hand.
     fileprivate func steps(forLinks count: Int) -> Int {
         count * (isRandom ? 40 : 10) + 200 * edits.count
     }

@@ -1,11 +1,11 @@
-/// The hold model of event queues, a load for timing the simulator's queue alone: the number of
-/// pending events is constant, and each event taken out is replaced by a new one at a random later
-/// time.
+/// A benchmark of the simulator's event queue alone, by the *hold model*. One "hold" takes out the
+/// earliest event and inserts a new event at a random later time, so the number of pending events
+/// is constant.
 ///
 /// Jones, "An empirical comparison of priority-queue and event-set implementations", 1986. The new
-/// event is uniformly 0..<200 ms later, with the same mean as the messages of an experiment.
+/// event is uniformly 0..<200 ms later. The mean of 100 ms is the default latency of a message.
 public struct QueueHold: Sendable {
-    /// The number of events taken out.
+    /// The number of holds so far, each of which has taken out one event.
     public private(set) var heldCount = 0
     /// The due time of the event taken out last.
     public private(set) var now = Instant.zero
@@ -31,7 +31,9 @@ public struct QueueHold: Sendable {
     }
 
     private mutating func insert() {
-        let ahead = random.span(below: .milliseconds(200))
-        queue.insert(.waking(NodeID(heldCount & 0xFFFF)), at: now + ahead)
+        let delay = random.span(below: .milliseconds(200))
+        // No event is ever handled, so its kind and its node are arbitrary.
+        let anyNode = NodeID(heldCount & 0xFFFF)
+        queue.insert(.waking(anyNode), at: now + delay)
     }
 }

@@ -73,7 +73,8 @@ public struct RaceReport: Sendable {
     public let requestedCount: Int
     /// The runs under the seeds that both finished, by ascending seeds.
     public let heats: [Heat]
-    /// The challenge that the user has named; nil for none.
+    /// The challenge (a standard test with limits on cost and latency) by which the user has asked
+    /// to judge the runs; nil for none.
     package var chosenChallenge: BroadcastChallenge?
 
     /// Creates the report on `heats`, in any order.
@@ -121,17 +122,21 @@ public struct RaceReport: Sendable {
             difference: MeanEstimate(of: pairs.map { $0.a - $0.b }))
     }
 
-    /// The metrics that decide the race. Clients that send values at an interval do not read, so
-    /// that their operations are no measure of cost.
+    /// The metrics that decide the race: usually the messages per client operation, and the maximum
+    /// latency.
+    ///
+    /// Clients that send values at a fixed interval never read. Their number of operations is then
+    /// no basis for the cost, so the bytes and the mean delivery time decide instead.
     package var criteria: (cost: Metric, speed: Metric) {
-        if a.scenario.workload.valueInterval == nil {
-            (cost: .messagesPerOperation, speed: .latency(1))
-        } else {
-            (cost: .bytes, speed: .deliveryMean)
-        }
+        let sendsValuesAtInterval = a.scenario.workload.valueInterval != nil
+        if sendsValuesAtInterval { return (cost: .bytes, speed: .deliveryMean) }
+
+        let maximumLatency = Metric.latency(1)
+        return (cost: .messagesPerOperation, speed: maximumLatency)
     }
 
-    /// The side whose values reach clearly fewer nodes; nil if both reach about as many.
+    /// The side whose values reach clearly fewer nodes; nil if both reach about as many, if
+    /// the reach is unknown, or if an early end of the runs explains the difference.
     package var lessReaching: Side? {
         let reach = comparison(by: .reachedShare)
         guard let a = reach.a.mean, let b = reach.b.mean, !Metric.isSameReach(a, b) else {
@@ -139,15 +144,17 @@ public struct RaceReport: Sendable {
         }
         let side: Side = a < b ? .a : .b
 
-        // After an early end, a side may lack only the values that are still under way.
+        // A scenario's script can end its runs early, while values are still under way. If nothing
+        // had gone wrong by then, the lower reach does not count against the side.
         let wasOnlyCutShort = heats.allSatisfy { $0[side].endsEarly && !$0[side].hasFailed }
         return wasOnlyCutShort ? nil : side
     }
 
-    /// Returns the side that is significantly better in `metric`. A side that reaches fewer nodes
-    /// is never better, because that alone saves time and messages.
+    /// Returns the side that is significantly better in `metric`; nil if neither is. For the reach,
+    /// higher is better, and for any other metric, lower. The `lessReaching` side is never better,
+    /// because it may have saved time and messages merely by leaving nodes out.
     package func better(in metric: Metric) -> Side? {
-        guard metric != .reachedShare else { return lessReaching?.other }
+        if metric == .reachedShare { return lessReaching?.other }
         guard let lower = comparison(by: metric).lower, lower != lessReaching else { return nil }
         return lower
     }

@@ -1,6 +1,7 @@
-/// The winner of a race between two scenarios, and the reasons; see `RaceReport.verdict`.
+/// The winner of a race, and the reasons. A race (`RaceReport`) runs two scenarios, the sides `a`
+/// and `b`, under the same seeds, and compares their cost and speed.
 public struct RaceVerdict: Hashable, Sendable {
-    /// The sides whose values all reached every node.
+    /// The sides that have no invalid run, such as a run in which a value missed a node.
     public let complete: [RaceReport.Side]
     /// The side with the lower cost, usually messages per operation; nil if the difference is not
     /// significant.
@@ -19,31 +20,39 @@ public struct RaceVerdict: Hashable, Sendable {
         self.faster = faster
     }
 
-    /// The only complete side. If both are complete, the side that is better in messages or latency
-    /// and worse in neither; nil if there is none.
+    /// The winner, by the first rule that applies:
+    ///
+    /// 1. Only one side is complete: that side. If neither is complete: nil.
+    /// 2. The latencies are unknown, or one side is cheaper and the other faster: nil.
+    /// 3. The side that is cheaper, faster, or both; nil if there is none.
     public var winner: RaceReport.Side? {
-        guard complete.count == 2 else { return complete.first }
+        let areBothComplete = complete.count == 2
+        guard areBothComplete else { return complete.first }
         guard areLatenciesKnown else { return nil }
         if let cheaper, let faster, cheaper != faster { return nil }
         return cheaper ?? faster
     }
 
-    /// Returns the reasons, such as `heap wins: it needs fewer messages and is faster`; nil if no
-    /// difference is shown.
+    /// Returns the reasons, such as `tree wins: it needs fewer messages and is faster`; nil if
+    /// neither side is cheaper or faster.
     ///
-    /// `names` are those of the sides a and b. `verb` follows the winner's name, such as `wins`;
-    /// nil to leave it out. `cost` and `speed` describe the better side or, if neither is better,
-    /// both sides.
+    /// - Parameters:
+    ///   - names: The names of the sides a and b, in that order.
+    ///   - verb: The word after the better side's name, such as `wins`; nil to leave it out.
+    ///   - cost: A phrase for the cheaper side, such as `needs fewer messages`, and a clause for a
+    ///     tie, such as `messages are equal`.
+    ///   - speed: The same for the latency, such as `is faster` and `latencies are equal`.
     public func text(
         names: [String], verb: String?, cost: (better: String, equal: String),
         speed: (better: String, equal: String)
     ) -> String? {
         let name = { (side: RaceReport.Side) in names[side == .a ? 0 : 1] }
-        guard let first = cheaper ?? faster else { return nil }
+        // The sentence begins with the cheaper side or, if there is none, with the faster side.
+        guard let subject = cheaper ?? faster else { return nil }
 
         // A trade-off: one side is cheaper, and the other is faster.
-        if let faster, faster != first {
-            return "\(name(first)) \(cost.better), but \(name(faster)) \(speed.better)"
+        if let faster, faster != subject {
+            return "\(name(subject)) \(cost.better), but \(name(faster)) \(speed.better)"
         }
 
         let reasons =
@@ -54,7 +63,7 @@ public struct RaceVerdict: Hashable, Sendable {
             } else {
                 "\(cost.better) and \(speed.better)"
             }
-        guard let verb else { return "\(name(first)) \(reasons)" }
-        return "\(name(first)) \(verb): it \(reasons)"
+        guard let verb else { return "\(name(subject)) \(reasons)" }
+        return "\(name(subject)) \(verb): it \(reasons)"
     }
 }

@@ -1,15 +1,20 @@
-/// The course over time of the metrics that a protocol file (a protocol written in Python) defines,
-/// by recording numbers and marking nodes. The dashboard and the NDJSON trace show them.
+/// The custom metrics of a protocol over time, as one curve for each metric.
+///
+/// A protocol written in Python can record numbers at its nodes, and mark nodes. The protocol's
+/// monitor turns these into metrics, and samples them during the run. The dashboard and the NDJSON
+/// trace show the curves.
 package struct RecordedCurves: Sendable {
     /// The times of the samples, ascending. The last one is the run's present.
     package let instants: [Instant]
-    /// Each metric with its value at each of those times; nil where no node had the number.
+    /// Each metric with its value at each of those times; nil where a sample lacks the metric.
     package let curves: [(name: String, values: [Double?])]
 
     /// Creates the curves of `cluster`; nil if it has kept no samples, or has nothing to show.
     init?(_ cluster: SimulatedCluster) {
+        // `monitored` is the view of the cluster that a monitor reads.
         let monitored = cluster.simulation.monitored(cluster.nodes)
-        let samples = cluster.simulation.convergence.monitor?.metricSamples(of: monitored) ?? []
+        guard let monitor = cluster.simulation.convergence.monitor else { return nil }
+        let samples = monitor.metricSamples(of: monitored)
 
         // The metrics of all samples, each once, in order of first appearance.
         var names: [String] = []

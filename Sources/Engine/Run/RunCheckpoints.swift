@@ -7,15 +7,18 @@
 ///     interval 1 s   0  1  2  3  4  5  6
 ///     interval 2 s   0     2     4     6     8     10
 struct RunCheckpoints: Sendable {
-    /// A state of the run and the number of commands before it.
+    /// A state of the run, and the number of the user's commands that it includes.
     struct Checkpoint: Sendable {
         let run: WatchedRun
         let commandCount: Int
         /// The approximate size of the state that it does not share with the previous checkpoint.
+        /// The first checkpoint counts as 0.
         fileprivate let bytes: Int
 
         /// Creates the checkpoint after `previous`, which is nil for the first checkpoint.
         fileprivate init(_ run: WatchedRun, commandCount: Int, after previous: Checkpoint?) {
+            // A run of real programs holds their recorded events. Leave those out, or the
+            // checkpoint would keep them in memory after the history has discarded them.
             self.run = run.withoutRecording
             self.commandCount = commandCount
             bytes = previous.map { run.estimatedBytes(notSharedWith: $0.run) } ?? 0
@@ -24,7 +27,7 @@ struct RunCheckpoints: Sendable {
 
     /// The size limit of all checkpoints together, by `WatchedRun.estimatedBytes`.
     private static let maxBytes = 80_000_000
-    /// The maximum number of checkpoints; more would make nothing faster.
+    /// The maximum number of checkpoints. More checkpoints shorten a replay, but take more memory.
     private static let maxCount = 64
 
     /// The checkpoints in order of time. The first is the beginning of the history.
@@ -41,6 +44,8 @@ struct RunCheckpoints: Sendable {
 
     /// The approximate size of all checkpoints.
     var bytes: Int { all.reduce(0) { $0 + $1.bytes } }
+
+    private var isOverLimit: Bool { count > Self.maxCount || bytes > Self.maxBytes }
 
     /// The moment of the first checkpoint.
     var beginning: WatchedRun.Moment { all[0].run.moment }
@@ -59,7 +64,8 @@ struct RunCheckpoints: Sendable {
         guard run.now >= last.run.now + interval else { return }
         all.append(Checkpoint(run, commandCount: commandCount, after: last))
 
-        while count > Self.maxCount || bytes > Self.maxBytes, count > 2 {
+        // Thinning two checkpoints would leave only the beginning, so two stay whatever their size.
+        while isOverLimit && count > 2 {
             removeEveryOther()
             interval = interval * 2
         }

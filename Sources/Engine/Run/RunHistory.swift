@@ -2,7 +2,9 @@
 /// `run`.
 ///
 /// The history keeps all commands with their moments, and some states as checkpoints. Any other
-/// state is computed by deterministic replay from a checkpoint.
+/// state is computed by deterministic replay from a checkpoint. A *command* is an action of the
+/// user, such as a crash or a change of settings. An *instant* is a time on the simulated clock. A
+/// *moment* is an instant and a count of events, which tells apart the events of one instant.
 ///
 ///     beginning                run.moment               end
 ///         ●─────c────●──────c──────┼───●────c─────●──────┤     ● checkpoint, c command
@@ -12,7 +14,8 @@
 /// recorded commands, and extends the recorded run once it passes `end`. A new command discards
 /// everything after the moment shown.
 ///
-/// Real nodes cannot be simulated again, so their history replays the events of a `Recording`.
+/// Real nodes, which are programs under test, cannot be simulated again. Their history replays the
+/// events of a `Recording`.
 public struct RunHistory: Sendable {
     /// The run at the moment shown.
     public private(set) var run: WatchedRun
@@ -22,11 +25,12 @@ public struct RunHistory: Sendable {
     /// The commands given, in order.
     public private(set) var entries: [Entry] = []
     /// The number of commands carried out in `run`.
-    private var commandCount = 0
+    private var appliedCount = 0
     /// The commands carried out in `run`.
-    package var appliedEntries: ArraySlice<Entry> { entries.prefix(commandCount) }
+    package var appliedEntries: ArraySlice<Entry> { entries.prefix(appliedCount) }
 
     private var checkpoints: RunCheckpoints
+    /// The faults and changes that have been collected from the run, for `markedEvents`.
     private var markLog = RunMarks()
 
     /// The events of real nodes; nil for a simulated cluster.
@@ -63,7 +67,7 @@ public struct RunHistory: Sendable {
     public var beginning: WatchedRun.Moment { checkpoints.beginning }
 
     /// True if the moment shown is the end of the recorded run.
-    public var isLive: Bool { commandCount == entries.count && run.moment >= end }
+    public var isLive: Bool { appliedCount == entries.count && run.moment >= end }
 
     /// The faults and changes in the recorded run, oldest first; only the newest 10,000.
     package var markedEvents: [NumberedEvent] { markLog.events }
@@ -88,11 +92,13 @@ public struct RunHistory: Sendable {
         forgetOldest(keeping: count, ifMoreThan: 2 * count)
     }
 
-    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. That
-    /// is the better limit, because a reply can be twenty times as large as another event.
+    /// Like `forgetOldest(keeping:)`, but keeps the events that take about `bytes` of memory. Bytes
+    /// are the better limit, because a node's reply can be twenty times as large as another event.
     package mutating func forgetOldest(keepingBytes bytes: Int) {
         guard let count = recording?.newestEventCount(within: bytes) else { return }
-        forgetOldest(keeping: count, ifMoreThan: count + count / 8)
+        // Discarding takes a replay, so wait until there is an excess of an eighth.
+        let toleratedExcess = count / 8
+        forgetOldest(keeping: count, ifMoreThan: count + toleratedExcess)
     }
 
     private mutating func forgetOldest(keeping count: Int, ifMoreThan limit: Int) {
@@ -113,19 +119,20 @@ public struct RunHistory: Sendable {
         checkpoints.moveBeginning(to: start)
 
         if run.moment < start.moment {
-            // No checkpoint matches, so this restores the new beginning.
-            restoreLastCheckpoint { _ in false }
+            // The moment shown is gone. Show the new beginning, the first of the checkpoints.
+            restoreLastCheckpoint { $0.run.moment <= start.moment }
         } else {
+            // Give `run` the shortened recording, or it would keep the old events in memory.
             run.learn(of: recording)
         }
     }
 
     // MARK: Running
 
-    /// Runs to `moment`, or to the end if that comes first.
+    /// Runs to `moment`, or until the run is over if that comes first.
     public mutating func advance(to moment: WatchedRun.Moment) {
-        // Stop just before the instant, since some of the events due at it may come after the
-        // moment.
+        // Advancing to the instant itself would run all its events, and so could pass the moment.
+        // Advance to just before the instant, and run the rest by the count of events.
         advance(to: moment.instant - .microseconds(1))
         run.run(to: moment)
         markLog.collect(from: run)
@@ -137,7 +144,7 @@ public struct RunHistory: Sendable {
     public mutating func advance(to instant: Instant) {
         // Nothing is known of real nodes beyond their recording.
         let instant = recording.map { min(instant, $0.end) } ?? instant
-        while commandCount < entries.count, entries[commandCount].moment.instant <= instant {
+        while appliedCount < entries.count, entries[appliedCount].moment.instant <= instant {
             replayNextCommand()
         }
         guard instant >= run.now else { return }
@@ -146,29 +153,30 @@ public struct RunHistory: Sendable {
         repeat {
             run.run(until: min(instant, run.now + checkpoints.interval))
             markLog.collect(from: run)
-            checkpoints.addIfDue(run, commandCount: commandCount)
+            checkpoints.addIfDue(run, commandCount: appliedCount)
         } while run.now < instant && run.phase != .finished
         end = max(end, run.moment)
     }
 
-    /// Runs to the next milestone, and returns false if there is none at `limit` or before; all
-    /// other events up to `limit` have then happened.
+    /// Runs to the next milestone, such as the arrival of a message. Returns false if there is none
+    /// at `limit` or before; all other events up to `limit` have then happened.
     ///
     /// In the past, this repeats the recorded events and commands. A command counts as an event.
     public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
-        let start = run.count(of: milestone)
-        return step(until: limit) { milestone == .event || $0.count(of: milestone) > start }
+        let oldCount = run.count(of: milestone)
+        return step(until: limit) { milestone == .event || $0.count(of: milestone) > oldCount }
     }
 
     /// Runs until a node learns a value, and returns false if none does at `limit` or before.
     package mutating func stepToNews(until limit: Instant) -> Bool {
-        let start = run.learnedCount
-        return step(until: limit) { $0.learnedCount > start }
+        let oldCount = run.learnedCount
+        return step(until: limit) { $0.learnedCount > oldCount }
     }
 
-    /// Runs until `node` queues a value in its uplink, and returns false if it does not at `limit`
-    /// or before.
+    /// Runs until `node` queues a value in its uplink, where messages wait for bandwidth. Returns
+    /// false if it does not at `limit` or before.
     package mutating func stepToUpload(by node: NodeID, until limit: Instant) -> Bool {
+        // The uplink's `end` is the time by which its queued values will have left the node.
         let oldEnd = run.cluster.watchLog.uplinks[node].end
         return step(until: limit) { $0.cluster.watchLog.uplinks[node].end > oldEnd }
     }
@@ -183,15 +191,15 @@ public struct RunHistory: Sendable {
         return isReached
     }
 
-    /// Repeats the command given at this moment, or runs the next event; returns false if there is
-    /// neither at `limit` or before.
+    /// Repeats the next recorded command if no event comes before it, and otherwise runs the next
+    /// event. Returns false if there is neither at `limit` or before.
     private mutating func stepOnce(until limit: Instant) -> Bool {
         let isCommandNext =
-            commandCount < entries.count
-            && entries[commandCount].moment.eventCount == run.moment.eventCount
+            appliedCount < entries.count
+            && entries[appliedCount].moment.eventCount == run.moment.eventCount
         guard isCommandNext else { return run.step(until: limit) }
 
-        guard entries[commandCount].moment.instant <= limit else { return false }
+        guard entries[appliedCount].moment.instant <= limit else { return false }
         replayNextCommand()
         return true
     }
@@ -203,14 +211,16 @@ public struct RunHistory: Sendable {
     @discardableResult
     @_disfavoredOverload
     package mutating func apply(_ command: LiveCommand) -> Bool {
+        // 1. Discard the recorded future: its marked events, commands and checkpoints.
         let isInPast = !isLive
         if isInPast { markLog.removeAll(fromEvent: run.journal.eventCount) }
-        entries.removeSubrange(commandCount...)
-        checkpoints.removeAll(after: run.moment, commandCount: commandCount)
+        entries.removeSubrange(appliedCount...)
+        checkpoints.removeAll(after: run.moment, commandCount: appliedCount)
 
+        // 2. Record the command, and carry it out.
         run.run(until: run.now)
         entries.append(Entry(moment: run.moment, command: command))
-        commandCount += 1
+        appliedCount += 1
         run.apply(command)
 
         end = run.moment
@@ -223,7 +233,7 @@ public struct RunHistory: Sendable {
         guard !isLive else { return run }
         var history = self
         history.go(to: end)
-        while history.commandCount < entries.count { history.replayNextCommand() }
+        while history.appliedCount < entries.count { history.replayNextCommand() }
         return history.run
     }
 
@@ -233,7 +243,8 @@ public struct RunHistory: Sendable {
     public mutating func seek(to instant: Instant) {
         let instant = max(.zero, min(instant, end.instant))
 
-        // A checkpoint is needed to go back, and is a shortcut on the way forward.
+        // Going back needs a checkpoint. Going forward can skip to a checkpoint that lies between
+        // the moment shown and `instant`.
         let nearest = checkpoints.last { $0.run.now <= instant }
         let hasShortcut = nearest.map { $0.run.moment > run.moment } ?? false
         if instant < run.now || hasShortcut {
@@ -242,8 +253,9 @@ public struct RunHistory: Sendable {
         advance(to: instant)
     }
 
-    /// Goes back to the latest milestone before the moment shown, or from the first event to the
-    /// start. Returns false and changes nothing if there is no milestone at `limit` or later.
+    /// Goes back to the latest milestone before the moment shown. Returns false and changes nothing
+    /// if there is none at `limit` or later. For the milestone `.event`, the start of the run
+    /// counts as the milestone before the first event.
     ///
     /// The search runs forward from checkpoints, so it may also find a milestone shortly before
     /// `limit`.
@@ -265,12 +277,12 @@ public struct RunHistory: Sendable {
         since limit: Instant, stopsAtAnyEvent: Bool, _ counter: (WatchedRun) -> Int
     ) -> Bool {
         let originalRun = run
-        let originalCommandCount = commandCount
+        let originalAppliedCount = appliedCount
 
         guard let stop = findPreviousStop(since: limit, stopsAtAnyEvent: stopsAtAnyEvent, counter)
         else {
             run = originalRun
-            commandCount = originalCommandCount
+            appliedCount = originalAppliedCount
             return false
         }
         go(to: stop)
@@ -299,6 +311,7 @@ public struct RunHistory: Sendable {
             while run.moment < segmentEnd {
                 let before = run.moment
                 guard stepOnce(until: segmentEnd.instant), run.moment < shown else { break }
+                // A repeated command may leave the moment as it was, and is then no stop.
                 guard run.moment > before else { continue }
                 if stopsAtAnyEvent || counter(run) != count {
                     count = counter(run)
@@ -316,9 +329,10 @@ public struct RunHistory: Sendable {
 
     /// Shows a moment of the recorded run, before any command given at that moment.
     private mutating func go(to moment: WatchedRun.Moment) {
-        // A checkpoint at the moment itself may include commands given then.
+        // Start strictly before the moment, because a checkpoint at the moment itself may already
+        // include the commands given then.
         restoreLastCheckpoint { $0.run.moment < moment }
-        while commandCount < entries.count, entries[commandCount].moment < moment {
+        while appliedCount < entries.count, entries[appliedCount].moment < moment {
             replayNextCommand()
         }
         run.run(to: moment)
@@ -330,16 +344,16 @@ public struct RunHistory: Sendable {
     ) {
         let checkpoint = checkpoints.lastOrBeginning(where: isMatch)
         run = checkpoint.run
-        commandCount = checkpoint.commandCount
+        appliedCount = checkpoint.commandCount
 
         // A checkpoint is stored without the events of real nodes.
         if let recording { run.learn(of: recording) }
     }
 
     private mutating func replayNextCommand() {
-        run.run(to: entries[commandCount].moment)
-        run.apply(entries[commandCount].liveCommand)
-        commandCount += 1
+        run.run(to: entries[appliedCount].moment)
+        run.apply(entries[appliedCount].liveCommand)
+        appliedCount += 1
     }
 
     // MARK: Checkpoints

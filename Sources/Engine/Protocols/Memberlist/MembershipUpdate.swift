@@ -1,6 +1,7 @@
 /// A claim that SWIM nodes gossip about the status of a node, such as "n3 suspects n7".
 struct MembershipUpdate: Hashable, Sendable {
     let status: MemberStatus
+    /// The node that the claim is about.
     let node: NodeID
     /// The incarnation number, which orders claims about the node. Only the node itself increases
     /// it, to refute a suspicion.
@@ -8,22 +9,31 @@ struct MembershipUpdate: Hashable, Sendable {
     /// The node that makes the claim.
     let source: NodeID
 
-    /// The size in a memberlist packet in bytes, assuming node names of nine characters.
-    var size: Int { status == .alive ? 67 : 47 }
+    /// The bytes that the update takes in a packet of HashiCorp's memberlist library, assuming node
+    /// names of nine characters.
+    var size: Int { status == .alive ? Self.aliveBytes : Self.suspectOrDeadBytes }
+
+    private static let aliveBytes = 67
+    private static let suspectOrDeadBytes = 47
+    fileprivate static let fieldCount = 4
 }
 
-/// The encoding in a control message. Each update is four numbers: its status, node, incarnation
-/// and source.
+/// The encoding of updates in a `ControlMessage`, which carries a flat list of numbers. Each update
+/// is four fields in that list: its status, node, incarnation and source.
 extension [MembershipUpdate] {
     /// Decodes updates from the numbers of a control message; nil if they are malformed.
     init?(_ numbers: ArraySlice<Int>, nodeCount: Int) {
-        guard numbers.count.isMultiple(of: 4) else { return nil }
+        let fieldCount = MembershipUpdate.fieldCount
+        guard numbers.count.isMultiple(of: fieldCount) else { return nil }
+
         self = []
-        reserveCapacity(numbers.count / 4)
-        for index in stride(from: numbers.startIndex, to: numbers.endIndex, by: 4) {
+        reserveCapacity(numbers.count / fieldCount)
+        for index in stride(from: numbers.startIndex, to: numbers.endIndex, by: fieldCount) {
             let node = numbers[index + 1]
             let incarnation = numbers[index + 2]
             let source = numbers[index + 3]
+
+            // The incarnation must be below `Int.max`, because a refutation adds 1 to it.
             guard let status = MemberStatus(rawValue: numbers[index]),
                 (0..<nodeCount).contains(node),
                 (0..<Int.max).contains(incarnation),
@@ -40,7 +50,7 @@ extension [MembershipUpdate] {
     /// The updates, encoded as the numbers of a control message.
     var numbers: [Int] {
         var numbers: [Int] = []
-        numbers.reserveCapacity(4 * count)
+        numbers.reserveCapacity(MembershipUpdate.fieldCount * count)
         for update in self {
             numbers.append(update.status.rawValue)
             numbers.append(update.node.index)
@@ -50,6 +60,6 @@ extension [MembershipUpdate] {
         return numbers
     }
 
-    /// The bytes in a packet.
+    /// The bytes that all the updates take in a packet.
     var size: Int { reduce(0) { $0 + $1.size } }
 }

@@ -6,15 +6,18 @@ enum SWIMMessage: Hashable, Sendable {
     case ack(sequenceNumber: Int)
     /// Asks the receiver to ping `target`, and to pass the `ack` on: an indirect probe.
     case pingRequest(sequenceNumber: Int, target: NodeID)
-    /// Says that the target of an indirect probe has not replied in time, as in Lifeguard.
+    /// Says that the target of an indirect probe has not replied in time. It comes from
+    /// Lifeguard, a set of extensions to SWIM.
     case nack(sequenceNumber: Int)
     /// Only carries updates and values.
     case gossip
     /// Carries the sender's whole member list over TCP, and asks for the receiver's.
     case pushPull
+    /// Answers a `pushPull` with the sender's whole member list.
     case pushPullReply
 
-    /// The kind of a message. Its raw value is the verb in traces and digests.
+    /// The kind of a message. It has two names: the raw value is sent between the nodes, and so
+    /// appears in the trace of a run, whereas `displayName` is only for people.
     enum Verb: String, CaseIterable {
         case ping, ack
         case pingRequest = "ask"
@@ -36,7 +39,8 @@ enum SWIMMessage: Hashable, Sendable {
         }
     }
 
-    /// The bytes in a memberlist packet; 0 for a push/pull, which is not sent as a packet.
+    /// The bytes that the message takes in a packet of HashiCorp's memberlist library; 0 for a
+    /// push/pull, which is not sent as a packet.
     var size: Int {
         switch self {
         case .ping: 76
@@ -48,7 +52,8 @@ enum SWIMMessage: Hashable, Sendable {
     }
 }
 
-/// The encoding as a control message. Its numbers are the fields of the case, and then the updates.
+/// The encoding as a `ControlMessage`, which is a verb and a list of numbers. The numbers are the
+/// fields of the case, such as its sequence number, followed by the membership updates.
 extension SWIMMessage {
     private var header: (verb: Verb, fields: [Int]) {
         switch self {
@@ -98,19 +103,24 @@ extension SWIMMessage {
         }
     }
 
-    /// Returns a label such as `ping, n7 suspect`; nil for a message of another protocol. An update
-    /// shows its incarnation number once that has been raised.
+    /// Returns a label such as `ping, n7 suspect`; nil for a message of another protocol. If n7 has
+    /// raised its incarnation number from the initial 1, the label shows it: `n7 suspect #2`.
     @Sendable static func words(for controlMessage: ControlMessage) -> MessageWords? {
-        guard let (message, updates) = decode(controlMessage, nodeCount: Int(Int32.max)) else {
+        // The size of the cluster is not known here, so accept any node ID.
+        let largestNodeCount = Int(Int32.max)
+        guard let (message, updates) = decode(controlMessage, nodeCount: largestNodeCount) else {
             return nil
         }
 
         var name = message.header.verb.displayName
         if case .pingRequest(_, let target) = message { name += " \(target)" }
-        let claims = updates.map {
-            "\($0.node) \($0.status)" + ($0.incarnation > 1 ? " #\($0.incarnation)" : "")
+        let claims = updates.map { update -> String in
+            let claim = "\(update.node) \(update.status)"
+            let isIncarnationRaised = update.incarnation > 1
+            return isIncarnationRaised ? "\(claim) #\(update.incarnation)" : claim
         }
 
+        // Gossip only carries updates, so its label consists of the claims alone.
         let parts = message == .gossip ? claims : [name] + claims
         return MessageWords(label: parts.joined(separator: ", "))
     }

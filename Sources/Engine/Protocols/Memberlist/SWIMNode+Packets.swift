@@ -2,9 +2,12 @@
 ///
 /// A packet is a `SWIMMessage`, such as a ping, with a `Piggyback`: the queued membership updates
 /// and values that fit beside the message. A packet of gossip is sent only for its piggyback.
+/// "Like memberlist" marks a detail that is copied from HashiCorp's library of that name.
 extension SWIMNode {
     /// The bytes that remain in a UDP packet beside a ping.
     private static let piggybackRoom = 1_320
+    /// The limit on the draws of `randomMembers`, per node of the cluster.
+    private static let maxDrawsPerNode = 3
 
     // MARK: Receiving
 
@@ -12,7 +15,7 @@ extension SWIMNode {
     mutating func receive(
         _ controlMessage: ControlMessage, from source: NodeID, on host: inout some NodeHost
     ) {
-        guard let (message, received) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
+        guard let (message, updates) = SWIMMessage.decode(controlMessage, nodeCount: nodeCount)
         else { return }
 
         switch message {
@@ -22,42 +25,50 @@ extension SWIMNode {
             receiveAck(to: number, on: &host)
         case .pingRequest(let number, let target):
             // Ping the target on behalf of `source`. `receiveAck` passes the reply on.
-            pingCount += 1
+            lastSequenceNumber += 1
             pingRequests.append(
                 PingRequest(
-                    number: pingCount, source: source, sourceNumber: number,
+                    sequenceNumber: lastSequenceNumber, requester: source,
+                    requesterSequenceNumber: number,
                     deadline: host.now + settings.probeTimeout))
-            send(.ping(sequenceNumber: pingCount), to: target, on: &host)
+            send(.ping(sequenceNumber: lastSequenceNumber), to: target, on: &host)
         case .nack(let number):
-            if probe?.number == number { probe?.nackCount += 1 }
+            if probe?.sequenceNumber == number { probe?.nackCount += 1 }
         case .gossip:
             break
         case .pushPull, .pushPullReply:
+            // Here the updates are the peer's whole member list, which has its own rules.
             if message == .pushPull { sendState(.pushPullReply, to: source, on: &host) }
-            merge(received, on: &host)
+            merge(updates, on: &host)
             return setTimer(on: &host)
         }
 
-        // Like memberlist, apply the `alive` updates first, and each group newest first.
-        for update in received.reversed() where update.status == .alive { take(update, on: &host) }
-        for update in received.reversed() where update.status != .alive { take(update, on: &host) }
+        // Like memberlist, apply the `alive` updates first, and each group in reverse order.
+        for update in updates.reversed() where update.status == .alive { apply(update, on: &host) }
+        for update in updates.reversed() where update.status != .alive { apply(update, on: &host) }
         setTimer(on: &host)
     }
 
     /// Handles the `ack` to a ping, which was for another node's probe or for this node's own.
     private mutating func receiveAck(to number: Int, on host: inout some NodeHost) {
-        if let index = pingRequests.firstIndex(where: { $0.number == number }) {
+        if let index = pingRequests.firstIndex(where: { $0.sequenceNumber == number }) {
             let request = pingRequests.remove(at: index)
-            send(.ack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
+            send(
+                .ack(sequenceNumber: request.requesterSequenceNumber), to: request.requester,
+                on: &host)
             return
         }
 
-        guard let current = probe, current.number == number, host.now < current.deadline else {
+        guard let current = probe, current.sequenceNumber == number, host.now < current.deadline
+        else {
             return
         }
         switch current.step {
-        case .awaitingAck, .awaitingIndirectAck: finishProbe(healthChange: -1, on: &host)
-        case .pingDue, .indirectProbesDue: probe?.isAcknowledged = true
+        case .awaitingAck, .awaitingIndirectAck:
+            finishSuccessfulProbe(on: &host)
+        case .pingDue, .indirectProbesDue:
+            // A stall has held the probe up. It sees the acknowledgement when it continues.
+            probe?.isAcknowledged = true
         }
     }
 
@@ -73,15 +84,17 @@ extension SWIMNode {
         traffic.packets += 1
         traffic.bytes += message.size + piggyback.updates.size
 
+        // The kind classifies the packet for the statistics: without values, it spreads nothing.
+        let kind: Message.Kind = piggyback.values.isEmpty ? .repair : .dissemination
         host.send(
-            message.encoded(with: piggyback.updates),
-            piggyback.values.isEmpty ? .repair : .dissemination, carrying: piggyback.values,
+            message.encoded(with: piggyback.updates), kind, carrying: piggyback.values,
             to: destination)
     }
 
     /// Sends a packet of gossip. Without updates, it is a plain batch of values.
-    mutating func send(_ piggyback: Piggyback, to destination: NodeID, on host: inout some NodeHost)
-    {
+    mutating func sendGossipPacket(
+        _ piggyback: Piggyback, to destination: NodeID, on host: inout some NodeHost
+    ) {
         if piggyback.updates.isEmpty {
             let content = Message.Content(kind: .dissemination, payload: .batch(piggyback.values))
             return host.send(content, to: destination)
@@ -95,7 +108,8 @@ extension SWIMNode {
         let updates = updateQueue.next(
             room: Self.piggybackRoom, limit: gossip.retransmitLimit(nodeCount: list.count))
 
-        // A packet with its own TCP connection is larger than a datagram. Only values use the rest.
+        // If each packet has its own TCP connection, it may be larger than a UDP datagram. That
+        // extra room is only for values, which also get the room that the updates have left.
         let extraRoom = host.packetSize - MemberlistNode.datagramSize
         let valueRoom = extraRoom + Self.piggybackRoom - updates.size
         let values = valueQueue.next(room: valueRoom, size: host.valueSize)
@@ -105,7 +119,8 @@ extension SWIMNode {
 
     // MARK: Gossip
 
-    /// Returns true if a node that was declared dead may still get gossip. O(changed entries).
+    /// Returns true if a node that was declared dead may still get gossip. It searches the
+    /// entries of the member list that have had an update.
     func gossipsToDead(at now: Instant) -> Bool {
         list.changed.contains {
             $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
@@ -124,7 +139,8 @@ extension SWIMNode {
         }
 
         if isStalled {
-            stalledBatch = (peers, nextPiggyback(on: &host))
+            // A stalled node cannot send. It keeps the peers and the first packet for `resume`.
+            stalledGossip = (peers, nextPiggyback(on: &host))
         } else {
             sendGossip(peers[...], on: &host)
         }
@@ -135,17 +151,17 @@ extension SWIMNode {
         for peer in peers {
             let piggyback = nextPiggyback(on: &host)
             if piggyback.isEmpty { return }
-            send(piggyback, to: peer, on: &host)
+            sendGossipPacket(piggyback, to: peer, on: &host)
         }
     }
 
-    /// Returns up to `count` random peers from the list. As in memberlist, it may find fewer if
-    /// many are dead.
+    /// Returns up to `count` different random peers that are wanted and not forgotten. Like
+    /// memberlist, it gives up after a limited number of draws, so it may miss some that qualify.
     mutating func randomMembers(
         count: Int, where isWanted: (NodeID, MemberList.Entry) -> Bool
     ) -> [NodeID] {
         var chosen: [NodeID] = []
-        for _ in 0..<3 * nodeCount {
+        for _ in 0..<Self.maxDrawsPerNode * nodeCount {
             if chosen.count >= count { break }
             let node = NodeID(random.integer(below: nodeCount))
             let entry = list[node]

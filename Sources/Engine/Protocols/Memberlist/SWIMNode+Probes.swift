@@ -1,13 +1,17 @@
 /// The probes with which a SWIM node tests whether a member is alive, one member at a time.
 ///
-///     beginProbe         beginIndirectProbe                endProbe
+///     beginProbe         beginIndirectProbe               expireProbe
 ///     ────┬──────────────────────┬─────────────────────────────┬────▶ time
-///       ping              probe.timeout:                 probe.deadline:
+///       ping              probe.indirectProbeTime:       probe.deadline:
 ///                         ask helpers to ping the        suspect the target, unless
 ///                         target, and try TCP            it has acknowledged
 ///
 /// An `ack`, direct or through a helper, finishes the probe early. Each probe also changes the
-/// node's `health` score, which is 0 at best. A higher score gives the next targets more time.
+/// node's `healthScore`, which is 0 at best. A higher score gives the next targets more time.
+///
+/// A *stalled* node is paused while its timers keep running. It cannot send, so its probe waits at
+/// the step that is due until the node resumes. `gossip.isLegacy` selects an older model of the
+/// protocol, for replaying old runs.
 extension SWIMNode {
     /// The time for which dead nodes still receive gossip.
     var gossipToDeadTime: TimeSpan {
@@ -32,10 +36,11 @@ extension SWIMNode {
             let entry = list[node]
             if node == id || entry.status == .dead { continue }
 
-            pingCount += 1
+            lastSequenceNumber += 1
+            let timeAllowed = settings.probeInterval * Int64(healthScore + 1)
             probe = Probe(
-                number: pingCount, node: node,
-                deadline: host.now + settings.probeInterval * Int64(health + 1), entry: entry)
+                sequenceNumber: lastSequenceNumber, target: node,
+                deadline: host.now + timeAllowed, entry: entry)
             if !isStalled { sendPing(on: &host) }
             return
         }
@@ -43,75 +48,88 @@ extension SWIMNode {
 
     /// Sends the direct ping of the current probe, and starts its time-out.
     mutating func sendPing(on host: inout some NodeHost) {
-        guard let started = probe else { return }
+        guard let current = probe else { return }
 
-        // Buddy system: the ping carries the suspicion, so that the target can refute it at once.
-        let entry = started.entry
-        let tellsSuspect = entry.status != .alive && settings.usesBuddySystem
+        // With the "buddy system", a ping to a suspect carries the suspicion in place of the queued
+        // updates, so that the suspect can refute it at once.
+        let entry = current.entry
+        let shouldTellSuspect = entry.status != .alive && settings.usesBuddySystem
         let piggyback =
-            tellsSuspect
-            ? Piggyback(updates: [makeUpdate(.suspect, of: started.node, entry.incarnation)])
+            shouldTellSuspect
+            ? Piggyback(updates: [makeUpdate(.suspect, of: current.target, entry.incarnation)])
             : nextPiggyback(on: &host)
-        send(.ping(sequenceNumber: started.number), with: piggyback, to: started.node, on: &host)
+        send(
+            .ping(sequenceNumber: current.sequenceNumber), with: piggyback, to: current.target,
+            on: &host)
 
         probe?.step = .awaitingAck
-        probe?.timeout = min(started.deadline, host.now + settings.probeTimeout)
+        probe?.indirectProbeTime = min(current.deadline, host.now + settings.probeTimeout)
     }
 
     /// Asks a few live members to ping the target, which has not answered the direct ping in time.
     mutating func beginIndirectProbe(on host: inout some NodeHost) {
-        guard let silent = probe else { return }
-        probe?.timeout = .distantFuture
+        guard let current = probe else { return }
+        probe?.indirectProbeTime = .distantFuture
         if isStalled {
             probe?.step = .indirectProbesDue
             return
         }
         probe?.step = .awaitingIndirectAck
-        if silent.isAcknowledged { return finishProbe(healthChange: -1, on: &host) }
+        if current.isAcknowledged { return finishSuccessfulProbe(on: &host) }
 
         let helpers = randomMembers(count: settings.indirectProbeCount) { node, entry in
-            node != silent.node && entry.status == .alive
+            node != current.target && entry.status == .alive
         }
         probe?.helpers = helpers
-        let request = SWIMMessage.pingRequest(sequenceNumber: silent.number, target: silent.node)
+        let request = SWIMMessage.pingRequest(
+            sequenceNumber: current.sequenceNumber, target: current.target)
         for helper in helpers { send(request, to: helper, on: &host) }
 
-        // The TCP fallback adds nothing if every packet already uses TCP, as in Mimir and Loki.
-        if gossip.isLegacy || !host.opensConnections { probe?.stream.start(at: host.now) }
-        tryStreams(on: &host)
+        // Also ping over TCP. That adds nothing, and is skipped, if every packet already uses TCP.
+        let triesTCPPing = gossip.isLegacy || !host.opensConnections
+        if triesTCPPing { probe?.connection.start(at: host.now) }
+        attemptDueConnections(on: &host)
     }
 
     /// Ends a probe that has reached its deadline, and suspects the target if it never
     /// acknowledged.
-    mutating func endProbe(on host: inout some NodeHost) {
-        guard let ended = probe else { return }
-        if ended.isAcknowledged { return finishProbe(healthChange: -1, on: &host) }
+    mutating func expireProbe(on host: inout some NodeHost) {
+        guard let current = probe else { return }
+        if current.isAcknowledged { return finishSuccessfulProbe(on: &host) }
 
-        take(makeUpdate(.suspect, of: ended.node, ended.entry.incarnation), on: &host)
+        apply(makeUpdate(.suspect, of: current.target, current.entry.incarnation), on: &host)
 
         // A helper sends a nack if the target does not answer it either. That shows that this node
-        // can still receive, so only missing nacks count against its health.
-        let penalty = ended.helpers.isEmpty ? 1 : ended.helpers.count - ended.nackCount
-        finishProbe(healthChange: penalty, on: &host)
+        // can still receive, so only missing nacks count against its health. Without helpers there
+        // is no such evidence, and the failure counts once.
+        let penalty = current.helpers.isEmpty ? 1 : current.helpers.count - current.nackCount
+        finishProbe(scoreChange: penalty, on: &host)
     }
 
-    /// Clears the probe, and begins the next probe if it is overdue. A success has the
-    /// `healthChange` -1, because a lower score is better.
-    mutating func finishProbe(healthChange: Int, on host: inout some NodeHost) {
-        adjustHealth(by: healthChange)
+    /// Finishes a probe whose target has answered. That lowers, and so improves, the health score.
+    mutating func finishSuccessfulProbe(on host: inout some NodeHost) {
+        finishProbe(scoreChange: -1, on: &host)
+    }
+
+    /// Adjusts the health score, clears the probe, and begins the next probe if it is overdue.
+    private mutating func finishProbe(scoreChange: Int, on host: inout some NodeHost) {
+        adjustHealthScore(by: scoreChange)
         probe = nil
-        if hasMissedTick {
-            hasMissedTick = false
+        if isNextProbeOverdue {
+            isNextProbeOverdue = false
             beginProbe(on: &host)
         }
     }
 
-    mutating func adjustHealth(by change: Int) {
-        health = min(settings.maxHealthMultiplier - 1, max(0, health + change))
+    mutating func adjustHealthScore(by change: Int) {
+        // `beginProbe` multiplies the probe interval by the score plus 1.
+        let worstScore = settings.maxHealthMultiplier - 1
+        healthScore = min(worstScore, max(0, healthScore + change))
     }
 
     /// Tells the node that asked for an indirect probe that its target has not replied in time.
     mutating func sendNack(_ request: PingRequest, on host: inout some NodeHost) {
-        send(.nack(sequenceNumber: request.sourceNumber), to: request.source, on: &host)
+        let nack = SWIMMessage.nack(sequenceNumber: request.requesterSequenceNumber)
+        send(nack, to: request.requester, on: &host)
     }
 }

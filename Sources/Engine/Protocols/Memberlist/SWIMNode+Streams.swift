@@ -1,21 +1,29 @@
-/// Everything that uses TCP: the push/pull exchange, the rejoin, and the fallback ping of a probe.
+/// The uses of TCP by a SWIM node: push/pulls, and the fallback ping of a probe.
 ///
-/// In a push/pull, two nodes send each other their whole member lists. A rejoin is a push/pull with
-/// a node that was declared dead. `gossip.isLegacy` selects an older model, for replaying old runs.
+/// In a push/pull, two nodes send each other their whole member lists. It is called an *exchange*
+/// if the peer is alive, and a *rejoin* if the peer was declared dead. A node that is stalled
+/// (paused while its timers keep running) begins neither.
 ///
-/// Loss affects only the handshake. An open connection delivers everything.
+/// Loss affects only the handshake, and an open connection delivers everything. It is the other way
+/// round with `gossip.isLegacy`, which selects an older model for replaying old runs.
 extension SWIMNode {
+    /// The incarnation that marks, in a push/pull, a dead node that the sender has forgotten. Real
+    /// incarnations start at 1.
+    private static let forgottenIncarnation = 0
+
     /// The time between two exchanges, which is longer in a large cluster.
     var exchangeInterval: TimeSpan {
         gossip.exchangeInterval * Int64(MemberlistNode.exchangeScale(nodeCount: list.count))
     }
 
-    /// Returns true if the node's own push/pull carries the values, so that no other exchange is
-    /// needed.
+    /// Tells the general anti-entropy, which runs beside this node and repairs lost values, whether
+    /// to skip its exchange with `peers`. Sends nothing, and returns true if the node's own
+    /// push/pull carries the values anyway.
     func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         gossip.exchangesValues
     }
 
+    /// Returns true if the general anti-entropy may choose `peer`.
     func mayExchange(with peer: NodeID) -> Bool { gossip.isLegacy || list[peer].status == .alive }
 
     /// Begins a push/pull with a random live member.
@@ -24,15 +32,15 @@ extension SWIMNode {
         let peers = randomMembers(count: 1) { _, entry in entry.status == .alive }
         guard let peer = peers.first else { return }
 
-        exchange = Exchange(peer: peer, stream: ConnectionAttempts(next: host.now))
-        tryStreams(on: &host)
+        pendingExchange = Exchange(peer: peer, connection: ConnectionAttempts(next: host.now))
+        attemptDueConnections(on: &host)
     }
 
-    /// Begins a push/pull with a random dead node, as Serf does: with the probability dead / alive,
-    /// so that the cluster tries each dead node about once in an interval.
+    /// Begins a push/pull with a random dead node, with the probability dead / alive. All live
+    /// nodes together thus try each dead node about once in an interval.
     ///
-    /// This is the slowest variant of rejoining. Alertmanager tries all dead peers, and dskit (the
-    /// library of Mimir and Loki) all its seed nodes, so they send more than we simulate.
+    /// This is how HashiCorp's Serf rejoins. Other users of memberlist send more than we simulate:
+    /// Alertmanager tries all dead peers, and Mimir and Loki try all their seed nodes.
     mutating func beginRejoin(on host: inout some NodeHost) {
         let dead = list.changed.filter { $0.entry.status == .dead }
         guard !isStalled, !gossip.isLegacy, !dead.isEmpty else { return }
@@ -41,32 +49,33 @@ extension SWIMNode {
         guard random.integer(below: aliveCount) < dead.count else { return }
 
         let peer = dead[random.integer(below: dead.count)].node
-        rejoin = Exchange(peer: peer, stream: ConnectionAttempts(next: host.now))
-        tryStreams(on: &host)
+        pendingRejoin = Exchange(peer: peer, connection: ConnectionAttempts(next: host.now))
+        attemptDueConnections(on: &host)
     }
 
     /// Makes the connection attempts that are due. Connecting to a probed node counts as an
     /// acknowledgement.
-    mutating func tryStreams(on host: inout some NodeHost) {
-        if let current = probe, current.stream.next <= host.now {
-            if connect(to: current.node, on: &host) {
+    mutating func attemptDueConnections(on host: inout some NodeHost) {
+        if let current = probe, current.connection.next <= host.now {
+            if connect(to: current.target, on: &host) {
                 probe?.isAcknowledged = true
-                probe?.stream.next = .distantFuture
+                probe?.connection.next = .distantFuture
             } else {
-                probe?.stream.fail()
+                probe?.connection.fail()
             }
         }
 
-        exchange = attempt(exchange, on: &host)
-        rejoin = attempt(rejoin, on: &host)
+        pendingExchange = attemptIfDue(pendingExchange, on: &host)
+        pendingRejoin = attemptIfDue(pendingRejoin, on: &host)
     }
 
     /// Tries to open an exchange that is due, and sends the first half of its push/pull. Returns
-    /// the exchange with its next attempt, or nil once it is open.
-    private func attempt(_ exchange: Exchange?, on host: inout some NodeHost) -> Exchange? {
-        guard var due = exchange, due.stream.next <= host.now else { return exchange }
+    /// what remains to be done: nil if the exchange has opened or there was none, and otherwise the
+    /// exchange, with a failed attempt counted.
+    private func attemptIfDue(_ exchange: Exchange?, on host: inout some NodeHost) -> Exchange? {
+        guard var due = exchange, due.connection.next <= host.now else { return exchange }
         guard connect(to: due.peer, on: &host) else {
-            due.stream.fail()
+            due.connection.fail()
             return due
         }
         sendState(.pushPull, to: due.peer, on: &host)
@@ -75,7 +84,8 @@ extension SWIMNode {
 
     /// Makes one attempt to open a connection, and returns true if it succeeds.
     private func connect(to peer: NodeID, on host: inout some NodeHost) -> Bool {
-        host.canReach(peer) && (gossip.isLegacy || !host.losesHandshake(with: peer))
+        guard host.canReach(peer) else { return false }
+        return gossip.isLegacy || !host.losesHandshake(with: peer)
     }
 
     /// Sends one half of a push/pull: the list of members and, with `exchangesValues`, all values.
@@ -87,13 +97,15 @@ extension SWIMNode {
         if gossip.isLegacy { host.send(content, to: peer) } else { host.stream(content, to: peer) }
     }
 
-    /// The member list, omitting nodes that have been alive from the start. A forgotten node has
-    /// incarnation 0.
-    var memberStates: [MembershipUpdate] {
+    /// The member list as a push/pull carries it: this node, and the nodes about which it has
+    /// accepted an update (`list.changed`). The omitted nodes have been alive from the start.
+    private var memberStates: [MembershipUpdate] {
         let others = list.changed.map { node, entry in
-            MembershipUpdate(
-                status: entry.isKnown ? entry.status : .alive, node: node,
-                incarnation: entry.isKnown ? entry.incarnation : 0, source: node)
+            let isForgotten = !entry.isKnown
+            return MembershipUpdate(
+                status: isForgotten ? .alive : entry.status, node: node,
+                incarnation: isForgotten ? Self.forgottenIncarnation : entry.incarnation,
+                source: node)
         }
         return others
             + [MembershipUpdate(status: .alive, node: id, incarnation: incarnation, source: id)]
@@ -102,20 +114,19 @@ extension SWIMNode {
     /// Merges the member list of a peer. A node that the peer has declared dead is only suspected
     /// here.
     mutating func merge(_ memberStates: [MembershipUpdate], on host: inout some NodeHost) {
-        // Incarnation 0 stands for a node that the peer has forgotten.
-        for update in memberStates where update.incarnation > 0 {
+        for update in memberStates where update.incarnation > Self.forgottenIncarnation {
             let isAlive = update.status == .alive
             let claim = isAlive ? update : makeUpdate(.suspect, of: update.node, update.incarnation)
-            take(claim, on: &host)
+            apply(claim, on: &host)
         }
 
         // The peer omits the nodes that it has always seen as alive. If this node has forgotten
-        // such a node, the omission brings it back.
+        // such a node, the omission brings it back, with its initial incarnation.
         let forgotten = Array(list.changed.lazy.filter { !$0.entry.isKnown }.map(\.node))
         if forgotten.isEmpty { return }
         let mentioned = NodeSet(memberStates.map(\.node))
         for node in forgotten where !mentioned.contains(node) {
-            take(
+            apply(
                 MembershipUpdate(status: .alive, node: node, incarnation: 1, source: node),
                 on: &host)
         }

@@ -3,6 +3,9 @@
 /// There are two kinds of pause. Normally the timer stops too, and the node shifts its deadlines
 /// when it resumes. In a stall (`--stall`), the timer keeps firing, as on an overloaded machine.
 /// The node then holds its packets back, and may suspect healthy nodes when it resumes.
+///
+/// An *exchange* is a swap of whole member lists (a push/pull) with a live node, and a *rejoin* is
+/// the same with a dead node. A deadline of `.distantFuture` means that nothing is planned.
 extension SWIMNode {
     // MARK: Deadlines
 
@@ -10,13 +13,14 @@ extension SWIMNode {
     ///
     /// A stalled node neither connects nor ends its probe, so those deadlines wait for `resume`.
     mutating func setTimer(on host: inout some NodeHost) {
-        var next = min(probeTick, gossipTick, exchangeTick, rejoinTick, list.nextDeadline)
+        var next = min(
+            nextProbeTime, nextGossipTime, nextExchangeTime, nextRejoinTime, list.nextDeadline)
         if let probe {
-            next = min(next, probe.timeout)
-            if !isStalled { next = min(next, probe.deadline, probe.stream.next) }
+            next = min(next, probe.indirectProbeTime)
+            if !isStalled { next = min(next, probe.deadline, probe.connection.next) }
         }
-        if !isStalled, let exchange { next = min(next, exchange.stream.next) }
-        if !isStalled, let rejoin { next = min(next, rejoin.stream.next) }
+        if !isStalled, let pendingExchange { next = min(next, pendingExchange.connection.next) }
+        if !isStalled, let pendingRejoin { next = min(next, pendingRejoin.connection.next) }
         for request in pingRequests { next = min(next, request.deadline) }
 
         if next == nextWakeUp { return }
@@ -28,43 +32,47 @@ extension SWIMNode {
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == Self.timer else { return }
         let now = host.now
+        // The host's timer is no longer set, so `setTimer` must not skip setting it.
         nextWakeUp = .distantFuture
 
-        // 1. Declare the suspects dead that have not refuted the suspicion in time.
+        // 1. Declare each suspect dead that has not refuted the suspicion in time.
         for node in list.overdue(at: now) {
-            take(makeUpdate(.dead, of: node, list[node].incarnation), on: &host)
+            apply(makeUpdate(.dead, of: node, list[node].incarnation), on: &host)
         }
 
-        // 2. Tell other nodes of the indirect probes that have failed.
+        // 2. If another node asked for a ping that got no answer in time, tell it so with a nack.
         for request in pingRequests where request.deadline <= now {
             if isStalled { stalledNacks.append(request) } else { sendNack(request, on: &host) }
         }
         pingRequests.removeAll { $0.deadline <= now }
 
         // 3. Advance this node's own probe, and retry its connections.
-        while probeTick <= now {
-            probeTick = probeTick + settings.probeInterval
-            if probe == nil { beginProbe(on: &host) } else { hasMissedTick = true }
+        while nextProbeTime <= now {
+            nextProbeTime = nextProbeTime + settings.probeInterval
+            let isProbing = probe != nil
+            if isProbing { isNextProbeOverdue = true } else { beginProbe(on: &host) }
         }
-        if let probe, probe.timeout <= now { beginIndirectProbe(on: &host) }
+        if let probe, probe.indirectProbeTime <= now { beginIndirectProbe(on: &host) }
         if !isStalled {
-            tryStreams(on: &host)
-            if let probe, probe.deadline <= now { endProbe(on: &host) }
+            attemptDueConnections(on: &host)
+            if let probe, probe.deadline <= now { expireProbe(on: &host) }
         }
 
-        // 4. Gossip once, however many ticks have passed. A stall holds back only one batch.
-        if gossipTick <= now {
-            while gossipTick <= now { gossipTick = gossipTick + gossip.interval }
-            if stalledBatch == nil { sendGossip(on: &host) }
+        // 4. Gossip once, however many intervals have passed. A stalled node saves one round of
+        // gossip for `resume`, and skips the later rounds.
+        if nextGossipTime <= now {
+            while nextGossipTime <= now { nextGossipTime = nextGossipTime + gossip.interval }
+            let hasSavedGossip = stalledGossip != nil
+            if !hasSavedGossip { sendGossip(on: &host) }
         }
 
         // 5. Begin a push/pull with a live node, and perhaps another with a dead node.
-        if exchangeTick <= now {
-            exchangeTick = now + exchangeInterval
+        if nextExchangeTime <= now {
+            nextExchangeTime = now + exchangeInterval
             beginExchange(on: &host)
         }
-        if rejoinTick <= now, let interval = settings.rejoinInterval {
-            rejoinTick = now + interval
+        if nextRejoinTime <= now, let interval = settings.rejoinInterval {
+            nextRejoinTime = now + interval
             beginRejoin(on: &host)
         }
 
@@ -75,7 +83,7 @@ extension SWIMNode {
 
     mutating func stall() { isStalled = true }
 
-    /// Resumes after a pause, and sends everything that the node was about to send.
+    /// Resumes after a pause. After a stall, it sends everything that the node has held back.
     mutating func resume(on host: inout some NodeHost) {
         guard isStalled else { return postponeDeadlines(past: host.now, on: &host) }
         isStalled = false
@@ -83,12 +91,12 @@ extension SWIMNode {
         for request in stalledNacks { sendNack(request, on: &host) }
         stalledNacks = []
 
-        if let batch = stalledBatch {
-            stalledBatch = nil
-            if let firstPeer = batch.peers.first {
-                send(batch.firstPacket, to: firstPeer, on: &host)
+        if let saved = stalledGossip {
+            stalledGossip = nil
+            if let firstPeer = saved.peers.first {
+                sendGossipPacket(saved.firstPacket, to: firstPeer, on: &host)
             }
-            sendGossip(batch.peers.dropFirst(), on: &host)
+            sendGossip(saved.peers.dropFirst(), on: &host)
         }
 
         // The probe's deadline has not moved, so its target may be suspected at once.
@@ -97,25 +105,29 @@ extension SWIMNode {
         case .indirectProbesDue: beginIndirectProbe(on: &host)
         case .awaitingAck, .awaitingIndirectAck, nil: break
         }
-        if let probe, probe.deadline <= host.now { endProbe(on: &host) }
+        if let probe, probe.deadline <= host.now { expireProbe(on: &host) }
 
         setTimer(on: &host)
     }
 
-    /// Shifts the deadlines past a pause, so that the node reads its waiting packets before they
-    /// expire.
+    /// Shifts the deadlines after a normal pause, if the timer fell due in it. The node can then
+    /// read the packets that have waited, such as an `ack`, before a deadline expires. Connection
+    /// attempts are not shifted.
     private mutating func postponeDeadlines(past now: Instant, on host: inout some NodeHost) {
         guard nextWakeUp <= now else { return }
 
-        // Shift by the time for which the timer is overdue, and 5 ms more.
-        let gap = now - nextWakeUp + .milliseconds(5)
-        probeTick = probeTick + gap
-        gossipTick = gossipTick + gap
-        exchangeTick = exchangeTick + gap
-        if rejoinTick < .distantFuture { rejoinTick = rejoinTick + gap }
+        // The earliest deadline moves to just after `now`, and the others keep their distances.
+        let timeToReadPackets = TimeSpan.milliseconds(5)
+        let gap = now - nextWakeUp + timeToReadPackets
+        nextProbeTime = nextProbeTime + gap
+        nextGossipTime = nextGossipTime + gap
+        nextExchangeTime = nextExchangeTime + gap
+        if nextRejoinTime < .distantFuture { nextRejoinTime = nextRejoinTime + gap }
         if let current = probe {
             probe?.deadline = current.deadline + gap
-            if current.timeout < .distantFuture { probe?.timeout = current.timeout + gap }
+            if current.indirectProbeTime < .distantFuture {
+                probe?.indirectProbeTime = current.indirectProbeTime + gap
+            }
         }
         for index in pingRequests.indices {
             pingRequests[index].deadline = pingRequests[index].deadline + gap

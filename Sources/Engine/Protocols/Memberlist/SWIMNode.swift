@@ -1,12 +1,16 @@
 /// A node that gossips values as `MemberlistNode` does, and detects failures as HashiCorp's
-/// memberlist library does: SWIM with Lifeguard. Every packet piggybacks membership updates, and
-/// values if there is room.
+/// memberlist library does: by the protocol SWIM, with its extensions called Lifeguard. Every
+/// packet piggybacks membership updates, and values if there is room. The node reaches the clock
+/// and the network through its `host`.
 ///
 /// In each interval, the node pings the next member of its list. Without an acknowledgement, it
 /// tries indirect probes and a TCP ping. If all fail, it gossips a suspicion, and the suspect is
 /// declared dead unless it refutes the suspicion in time. A node whose probes often fail raises its
-/// local health multiplier, which makes it slower to suspect others. A periodic push/pull, in which
-/// two nodes exchange their whole member lists over TCP, repairs what gossip has missed.
+/// `healthScore`, which makes it slower to suspect others.
+///
+/// In a push/pull, two nodes send each other their whole member lists over TCP, which repairs what
+/// gossip has missed. A periodic push/pull with a live node is called an *exchange* here, and a
+/// push/pull with a node that was declared dead is a *rejoin*.
 ///
 /// This file has the state, the start, and the handling of membership updates. The rest is in
 /// `SWIMNode+Timers`, `+Probes`, `+Packets` and `+Streams`.
@@ -33,7 +37,7 @@ struct SWIMNode: DisseminationStrategy {
     /// The version of claims about this node. The node raises it to refute a suspicion.
     var incarnation = 1
     /// Lifeguard's local health score: 0 is healthy, and higher scores slow down probing.
-    var health = 0
+    var healthScore = 0
 
     /// The number of packets sent, and their bytes.
     var traffic = (packets: 0, bytes: 0)
@@ -43,37 +47,40 @@ struct SWIMNode: DisseminationStrategy {
     /// The probe in progress. A node has at most one at a time.
     var probe: Probe?
     /// The latest sequence number of a ping, whether for this node's probe or for another node's.
-    var pingCount = 0
-    /// The order in which the members are probed in this round, and the position in that order.
+    var lastSequenceNumber = 0
+    /// The order in which the members are probed in this round, which is one pass over all members.
     var order: ProbeOrder
+    /// The position in `order` of the next member to probe.
     var nextProbeIndex = 0
     /// The indirect probes that this node is making for other nodes.
     var pingRequests: [PingRequest] = []
     /// The push/pull with a live node, until its connection has opened.
-    var exchange: Exchange?
+    var pendingExchange: Exchange?
     /// The push/pull with a dead node, until its connection has opened.
-    var rejoin: Exchange?
+    var pendingRejoin: Exchange?
 
     // MARK: Deadlines
 
     /// The time at which the next probe is due.
-    var probeTick = Instant.zero
-    /// True if a probe took longer than the interval, so that the next probe starts at once.
-    var hasMissedTick = false
-    /// The times at which the next gossip, push/pull and rejoin are due.
-    var gossipTick = Instant.zero
-    var exchangeTick = Instant.zero
-    var rejoinTick = Instant.distantFuture
+    var nextProbeTime = Instant.zero
+    /// True if the next probe fell due during the current probe, and so starts when that ends.
+    var isNextProbeOverdue = false
+    /// The times at which the next gossip, exchange and rejoin are due.
+    var nextGossipTime = Instant.zero
+    var nextExchangeTime = Instant.zero
+    var nextRejoinTime = Instant.distantFuture
     /// The time to which the host's timer is set: the earliest of all deadlines.
     var nextWakeUp = Instant.distantFuture
 
     // MARK: Stalls
 
-    /// True while the node neither sends nor receives, although its timers keep running.
+    /// True during a *stall*: a pause in which the node neither sends nor receives, although its
+    /// timers keep running.
     var isStalled = false
     /// The gossip that fell due during the stall: its receivers, and the first receiver's packet.
-    var stalledBatch: (peers: [NodeID], firstPacket: Piggyback)?
-    /// The requests that timed out during the stall, and still need their `nack`.
+    var stalledGossip: (peers: [NodeID], firstPacket: Piggyback)?
+    /// The `pingRequests` that timed out during the stall. Their requesters still need a `nack`,
+    /// the reply that the target has not answered.
     var stalledNacks: [PingRequest] = []
 
     // MARK: Types
@@ -97,27 +104,27 @@ struct SWIMNode: DisseminationStrategy {
         }
 
         /// The sequence number of the ping, which its `ack` or `nack` repeats.
-        let number: Int
-        /// The target.
-        let node: NodeID
+        let sequenceNumber: Int
+        let target: NodeID
         /// The time at which the target becomes a suspect, unless it has acknowledged.
         var deadline: Instant
         /// The target's entry in the list when the probe began.
         let entry: MemberList.Entry
         var step = Step.pingDue
         /// The time at which indirect probes begin; the distant future unless `awaitingAck`.
-        var timeout = Instant.distantFuture
+        var indirectProbeTime = Instant.distantFuture
         /// The nodes that have been asked to probe indirectly.
         var helpers: [NodeID] = []
         /// The number of replies in which a helper said that the target has not answered.
         var nackCount = 0
-        /// True if the target has answered, for example the TCP ping, but the probe goes on.
+        /// True if the target has answered in a way that does not end the probe at once, such as by
+        /// accepting the TCP connection. The probe then ends later, as a success.
         var isAcknowledged = false
         /// The attempts of the TCP ping.
-        var stream = ConnectionAttempts()
+        var connection = ConnectionAttempts()
     }
 
-    /// The attempts to open a stream, as TCP retransmits its SYN: at once, and 1, 3 and 7 s later.
+    /// The attempts to open a connection. As in TCP, they come at once, and 1, 3 and 7 s later.
     struct ConnectionAttempts: Sendable {
         private static let maxRetries = 3
 
@@ -129,8 +136,11 @@ struct SWIMNode: DisseminationStrategy {
 
         /// Plans a retry after 1, 2 or 4 s, or gives up.
         mutating func fail() {
-            let retries = failureCount < Self.maxRetries
-            next = retries ? next + .seconds(1 << Int64(failureCount)) : .distantFuture
+            if failureCount < Self.maxRetries {
+                next = next + .seconds(1 << Int64(failureCount))
+            } else {
+                next = .distantFuture
+            }
             failureCount += 1
         }
     }
@@ -138,21 +148,22 @@ struct SWIMNode: DisseminationStrategy {
     /// An indirect probe that another node has requested.
     struct PingRequest: Sendable {
         /// The sequence number of this node's ping to the target.
-        let number: Int
-        /// The node that asked, and the sequence number that it expects in the reply.
-        let source: NodeID
-        let sourceNumber: Int
-        /// The time at which `source` gets a `nack`, unless the target has acknowledged.
+        let sequenceNumber: Int
+        let requester: NodeID
+        /// The sequence number that the requester expects in the reply.
+        let requesterSequenceNumber: Int
+        /// The time at which the requester gets a `nack`, unless the target has acknowledged.
         var deadline: Instant
     }
 
     /// A push/pull whose connection has not opened yet.
     struct Exchange: Sendable {
         let peer: NodeID
-        var stream = ConnectionAttempts()
+        var connection = ConnectionAttempts()
     }
 
-    /// The single host timer that wakes the node for all its deadlines.
+    /// The single host timer that wakes the node for all its deadlines. Unlike other timers, it
+    /// keeps firing during a stall.
     static let timer = unpausedTimer
 
     // MARK: Life cycle
@@ -165,12 +176,15 @@ struct SWIMNode: DisseminationStrategy {
         self.nodeCount = nodeCount
         self.random = RandomStream(state: random.next())
         gossip = GossipSettings(broadcastProtocol)
+        valueQueue = ValueQueue(retransmitLimit: gossip.retransmitLimit(nodeCount: nodeCount))
+
+        // These are placeholders until `start`, which gets the time and the settings from the host.
         list = MemberList(nodeCount: nodeCount, settings: settings, at: .zero)
         order = ProbeOrder(nodeCount: nodeCount, key: 0)
-        valueQueue = ValueQueue(retransmitLimit: gossip.retransmitLimit(nodeCount: nodeCount))
     }
 
-    /// Starts the timers at random phases. A restarted node first does a push/pull.
+    /// Starts the timers at random phases. A node that starts later than the run, as after a
+    /// restart, first does a push/pull.
     mutating func start(on host: inout some NodeHost) {
         let now = host.now
         let joinsRunningCluster = now > .zero
@@ -179,14 +193,14 @@ struct SWIMNode: DisseminationStrategy {
         beginRound(at: now)
         nextProbeIndex = random.integer(below: nodeCount)
 
-        probeTick = now + random.span(below: settings.probeInterval)
-        gossipTick = now + random.span(below: gossip.interval)
-        exchangeTick = joinsRunningCluster ? now : now + random.span(below: exchangeInterval)
+        nextProbeTime = now + random.span(below: settings.probeInterval)
+        nextGossipTime = now + random.span(below: gossip.interval)
+        nextExchangeTime = joinsRunningCluster ? now : now + random.span(below: exchangeInterval)
         if let interval = settings.rejoinInterval {
-            // Draw from a copy, so that enabling rejoins does not change a run in which no node
-            // dies.
-            var phases = random
-            rejoinTick = now + phases.span(below: interval)
+            // Draw from a copy of the generator. Otherwise merely enabling rejoins would shift all
+            // later random numbers, and so change even a run in which no node dies.
+            var copy = random
+            nextRejoinTime = now + copy.span(below: interval)
         }
 
         // If the push/pull carries only members, the values need a request of their own.
@@ -198,16 +212,18 @@ struct SWIMNode: DisseminationStrategy {
         setTimer(on: &host)
     }
 
+    /// Adopts new gossip settings. Returns false if the new protocol needs another kind of node.
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {
-        guard broadcastProtocol.rule.probes == true else { return false }
+        let detectsFailures = broadcastProtocol.rule.probes == true
+        guard detectsFailures else { return false }
 
         let previous = gossip
         gossip = GossipSettings(broadcastProtocol)
         valueQueue.retransmitLimit = gossip.retransmitLimit(nodeCount: nodeCount)
         if previous.interval != gossip.interval {
-            gossipTick = host.now + random.span(below: gossip.interval)
+            nextGossipTime = host.now + random.span(below: gossip.interval)
             setTimer(on: &host)
         }
         return true
@@ -215,12 +231,16 @@ struct SWIMNode: DisseminationStrategy {
 
     // MARK: Values
 
+    /// Queues a value that the node has just learned.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         valueQueue.append(value)
     }
 
+    /// The values that the node has yet to gossip, or to gossip again.
     var unsent: [ValueID] { valueQueue.values }
 
+    /// The length of the lists that the node searches for each message, from which `MeteredRun`
+    /// estimates the work of a run.
     var backlog: Int { unsent.count + list.changed.count }
 
     var estimatedBytes: Int {
@@ -228,6 +248,7 @@ struct SWIMNode: DisseminationStrategy {
             + valueQueue.estimatedBytes
     }
 
+    /// Handles a packet: first its values, then its SWIM message and membership updates.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
@@ -244,21 +265,25 @@ struct SWIMNode: DisseminationStrategy {
         MembershipUpdate(status: status, node: node, incarnation: incarnation, source: id)
     }
 
-    /// Applies an update, and gossips it further if it is new. An update that suspects this node or
-    /// declares it dead triggers a refutation: an `alive` update with a higher incarnation.
-    mutating func take(_ update: MembershipUpdate, on host: inout some NodeHost) {
-        if update.node == id {
-            // An `alive` with the current incarnation is only the echo of this node's own claim.
-            let leastToRefute = update.status == .alive ? incarnation + 1 : incarnation
-            guard update.incarnation >= leastToRefute else { return }
+    /// Applies an update to the member list, and gossips it further unless it is stale.
+    mutating func apply(_ update: MembershipUpdate, on host: inout some NodeHost) {
+        if update.node == id { return refuteIfNeeded(update) }
 
-            incarnation = update.incarnation + 1
-            adjustHealth(by: 1)
-            return updateQueue.insert(makeUpdate(.alive, of: id, incarnation))
-        }
-
-        guard case .accepted(let isNew) = list.take(update, at: host.now) else { return }
+        guard case .accepted(let hasStatusChanged) = list.take(update, at: host.now) else { return }
         updateQueue.insert(update)
-        if isNew { host.note(update.status, of: update.node) }
+        if hasStatusChanged { host.note(update.status, of: update.node) }
+    }
+
+    /// Answers a claim about this node with an `alive` update that has a higher incarnation. Stale
+    /// claims need no answer, and neither does the echo of this node's own `alive`.
+    private mutating func refuteIfNeeded(_ update: MembershipUpdate) {
+        let isStale = update.incarnation < incarnation
+        let isOwnEcho = update.status == .alive && update.incarnation == incarnation
+        if isStale || isOwnEcho { return }
+
+        incarnation = update.incarnation + 1
+        // In Lifeguard, having to refute a claim counts as a sign that this node is unhealthy.
+        adjustHealthScore(by: 1)
+        updateQueue.insert(makeUpdate(.alive, of: id, incarnation))
     }
 }

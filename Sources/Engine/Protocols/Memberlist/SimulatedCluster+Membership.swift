@@ -1,7 +1,8 @@
 /// The state of the failure detectors (`SWIMNode`) of all nodes, for the dashboard and reports.
 ///
 /// An outage is a crash or a pause. A `FailureRumor` records how the suspicion about one node has
-/// spread: the belief of each other node, and since when.
+/// spread: the belief of each other node, and since when. `watchLog.suspicions.alarms` holds the
+/// latest rumours, oldest first. A node is *live* unless it is down, so a paused node is live.
 extension SimulatedCluster {
     /// Returns the member list of `node`; nil if it is down or has no failure detector.
     func memberView(of node: NodeID) -> MemberView? {
@@ -35,15 +36,21 @@ extension SimulatedCluster {
     /// if no recent suspicion has ended that way.
     func latestDetection(names: NodeNames) -> MonitoredCluster.Detection? {
         let states = simulation.outages.states
-        for rumor in watchLog.suspicions.alarms.reversed()
-        where states[rumor.node.index] != .running {
-            let others = states.indices.filter { $0 != rumor.node.index && states[$0] != .down }
-            let verdicts = others.compactMap { rumor.beliefs[$0] }.filter { $0.status == .dead }
-            guard verdicts.count == others.count, let lastVerdict = verdicts.map(\.at).max()
+        for rumor in watchLog.suspicions.alarms.reversed() {
+            let isInOutage = states[rumor.node.index] != .running
+            guard isInOutage else { continue }
+
+            // A verdict is an observer's belief that the node is dead. Each observer must have one.
+            let observers = states.indices.filter { $0 != rumor.node.index && states[$0] != .down }
+            let verdicts = observers.compactMap { rumor.beliefs[$0] }.filter { $0.status == .dead }
+            guard verdicts.count == observers.count, let lastVerdict = verdicts.map(\.at).max()
             else { continue }
 
-            // A rumour that starts with its first suspicion has no known outage as its cause.
-            guard let firstSuspicion = rumor.alarm, firstSuspicion > rumor.start else { continue }
+            // `rumor.start` is the start of the outage that caused the rumour or, if no such outage
+            // is known, the time of the first suspicion. Detection times need a known outage.
+            guard let firstSuspicion = rumor.alarm else { continue }
+            let followsKnownOutage = firstSuspicion > rumor.start
+            guard followsKnownOutage else { continue }
 
             return MonitoredCluster.Detection(
                 name: names[rumor.node], firstSuspicion: firstSuspicion - rumor.start,
@@ -52,10 +59,11 @@ extension SimulatedCluster {
         return nil
     }
 
-    /// The number of live nodes that some node has declared dead (false positives).
+    /// The number of live nodes that some live node has declared dead (false positives).
     var declaredDeadCount: Int {
         var declaredDead = NodeSet()
         for (node, state) in zip(nodes.all, simulation.outages.states) where state != .down {
+            // `changed` omits only nodes that have always counted as alive.
             for (other, entry) in node.member?.list.changed ?? [] where entry.status == .dead {
                 declaredDead.insert(other)
             }
@@ -64,15 +72,19 @@ extension SimulatedCluster {
     }
 
     /// The membership lists of all nodes, and the indirect probes in progress; nil if the nodes run
-    /// no failure detector. A node that is down has no row.
+    /// no failure detector. The row of a node that is down is nil.
     var membership: MembershipMatrix? {
         guard current.detectsFailures else { return nil }
 
         var probes: [MembershipMatrix.IndirectProbe] = []
         var rows: [MembershipMatrix.Row?] = []
         for (node, state) in zip(nodes.all, simulation.outages.states) {
-            guard state != .down, let member = node.member else {
-                rows.append(state == .down ? nil : MembershipMatrix.Row())
+            if state == .down {
+                rows.append(nil)
+                continue
+            }
+            guard let member = node.member else {
+                rows.append(MembershipMatrix.Row())
                 continue
             }
 
@@ -86,7 +98,7 @@ extension SimulatedCluster {
             if state == .running, let probe = member.probe, probe.step == .awaitingIndirectAck {
                 probes.append(
                     MembershipMatrix.IndirectProbe(
-                        source: member.id, target: probe.node, helpers: probe.helpers,
+                        source: member.id, target: probe.target, helpers: probe.helpers,
                         deadline: probe.deadline))
             }
         }
@@ -118,7 +130,7 @@ extension MemberView {
             Entry(
                 node: node, status: entry.status, isForgotten: !entry.isKnown, since: entry.since)
         }
-        healthScore = member.health
-        probed = member.probe?.node
+        healthScore = member.healthScore
+        probed = member.probe?.target
     }
 }

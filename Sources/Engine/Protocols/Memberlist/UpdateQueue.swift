@@ -1,4 +1,4 @@
-/// The membership updates that a `SWIMNode` has yet to gossip, each up to the retransmit limit.
+/// The membership updates that a `SWIMNode` has yet to gossip, each in a limited number of packets.
 ///
 /// A packet takes the least-sent updates first, then the longest, then the newest. So that no
 /// packet needs a sort, the updates are kept in rows in that order:
@@ -10,12 +10,14 @@
 struct UpdateQueue: Sendable {
     private struct Item: Sendable {
         let update: MembershipUpdate
-        /// The number of updates inserted before this update.
-        let number: Int
+        /// The number of updates inserted before this update, so a newer update has a higher value.
+        let serial: Int
     }
 
-    /// The number of rows for each number of sends: one for long updates, and one for short.
+    /// The rows come in pairs, for long and for short updates. Each send moves an update one pair.
     private static let rowsPerSend = 2
+    private static let rowOfNewLongUpdates = 0
+    private static let rowOfNewShortUpdates = 1
 
     /// The updates. Within a row, all have the same size, and the newest come last.
     private var rows: [[Item]] = []
@@ -29,6 +31,7 @@ struct UpdateQueue: Sendable {
 
     /// Adds an update, which replaces any older update about the same node. O(updates).
     mutating func insert(_ update: MembershipUpdate) {
+        // Remove the older update. The queue has at most one for each node.
         for row in rows.indices {
             guard let index = rows[row].lastIndex(where: { $0.update.node == update.node }) else {
                 continue
@@ -39,8 +42,8 @@ struct UpdateQueue: Sendable {
         }
 
         while rows.count < Self.rowsPerSend { rows.append([]) }
-        let row = update.status == .alive ? 0 : 1
-        rows[row].append(Item(update: update, number: insertionCount))
+        let row = update.status == .alive ? Self.rowOfNewLongUpdates : Self.rowOfNewShortUpdates
+        rows[row].append(Item(update: update, serial: insertionCount))
         insertionCount += 1
         count += 1
     }
@@ -57,7 +60,7 @@ struct UpdateQueue: Sendable {
         for row in rows.indices {
             guard let size = rows[row].last?.update.size, size <= room else { continue }
             let items = Array(rows[row].suffix(room / size))
-            // Replace an emptied row, or it would keep its peak capacity.
+            // An emptied row gets a new array, because `removeLast` would not free its memory.
             if items.count == rows[row].count {
                 rows[row] = []
             } else {
@@ -68,7 +71,8 @@ struct UpdateQueue: Sendable {
             moves.append((row + Self.rowsPerSend, items))
         }
 
-        // 2. Count them as sent. Moving them during the loop could put them in the packet twice.
+        // 2. Count them as sent by moving them down. Had step 1 done so, it could have met them
+        // again in their new rows, and put them in the packet twice.
         for (row, items) in moves { merge(items, into: row) }
 
         // 3. Drop the rows of the updates that have reached the limit.
@@ -76,17 +80,20 @@ struct UpdateQueue: Sendable {
         return taken
     }
 
-    /// Merges `items`, which are sorted like a row, into `row`. They usually form a single run.
+    /// Merges `items` into `row`. Both are sorted by `serial`, and the row stays sorted.
+    ///
+    /// Items that belong in the same gap of the row, which usually all do, are inserted at once.
+    /// For the row `1 5 9`, the items `2 3 7` are inserted as the runs `2 3` and `7`.
     private mutating func merge(_ items: [Item], into row: Int) {
         while rows.count <= row { rows.append([]) }
 
         var rest = items[...]
         var index = 0
         while let first = rest.first {
-            // Find the place of `first`. All items that are older than the item there go with it.
-            while index < rows[row].count && rows[row][index].number < first.number { index += 1 }
-            let nextInRow = index < rows[row].count ? rows[row][index].number : .max
-            let run = rest.prefix { $0.number < nextInRow }
+            // Find the gap for `first`, and then all the items that belong in that gap.
+            while index < rows[row].count && rows[row][index].serial < first.serial { index += 1 }
+            let serialAfterGap = index < rows[row].count ? rows[row][index].serial : .max
+            let run = rest.prefix { $0.serial < serialAfterGap }
             rows[row].insert(contentsOf: run, at: index)
             rest.removeFirst(run.count)
         }

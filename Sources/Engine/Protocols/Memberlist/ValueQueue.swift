@@ -1,19 +1,21 @@
-/// The values that a memberlist node gossips, each up to the retransmit limit.
+/// The values that a node of the memberlist protocol has yet to gossip. Each value is sent in
+/// `retransmitLimit` packets.
 ///
-/// The node calls `next` for each packet, and afterwards `removeSent`. In a packet, a value takes
-/// the digits of its number, a separator, and its payload.
+/// The node calls `next` for each packet, and afterwards `removeSent`. A value is identified by a
+/// number. In a packet it takes one byte for each digit of that number, a separator, and a payload
+/// that has the same size for all values.
 struct ValueQueue: Sendable {
     private struct Item: Hashable, Sendable {
         let value: ValueID
         var sentCount = 0
     }
 
-    /// The maximum number of digits in a value.
-    private static let longestNumber = 10
+    private static let maxDigitCount = 10
+    private static let separatorBytes = 1
 
     /// The values in the order in which the node learned them.
     private var items: [Item] = []
-    /// The number of packets for each value.
+    /// The number of packets in which each value is sent.
     var retransmitLimit: Int
 
     init(retransmitLimit: Int) {
@@ -33,8 +35,9 @@ struct ValueQueue: Sendable {
     mutating func next(room: Int, size: Int) -> [ValueID] {
         if items.isEmpty { return [] }
 
-        let allSurelyFit = items.count * (Self.longestNumber + 1 + size) <= room
-        return allSurelyFit ? takeAll() : takeLeastSent(room: room, size: size)
+        let maxBytesPerValue = Self.maxDigitCount + Self.separatorBytes + size
+        let allSurelyFit = items.count * maxBytesPerValue <= room
+        return allSurelyFit ? takeAll() : takeLeastSent(room: room, payloadBytes: size)
     }
 
     /// Returns all values below the retransmit limit, oldest first, and counts them as sent.
@@ -50,16 +53,19 @@ struct ValueQueue: Sendable {
 
     /// Returns the values that fit in `room` bytes, and counts them as sent. The least-sent values
     /// come first, and among them the newest.
-    private mutating func takeLeastSent(room: Int, size: Int) -> [ValueID] {
+    private mutating func takeLeastSent(room: Int, payloadBytes: Int) -> [ValueID] {
+        let bytesBesideDigits = Self.separatorBytes + payloadBytes
         var room = room
         var chosen: [Int] = []
-        // A few of the newest values usually fill the packet, so the queue need not be sorted.
+
+        // Scan the queue once for each count of sends. A few of the newest values usually fill the
+        // packet and end the search, which saves sorting the queue.
         search: for sentCount in 0..<retransmitLimit {
             for index in items.indices.reversed() where items[index].sentCount == sentCount {
-                // Stop once not even a value of one digit fits, with its separator.
-                if room < size + 2 { break search }
+                // Stop once not even a value of one digit fits.
+                if room < 1 + bytesBesideDigits { break search }
 
-                let bytes = items[index].value.rawValue.decimalDigitCount + 1 + size
+                let bytes = items[index].value.rawValue.decimalDigitCount + bytesBesideDigits
                 if bytes > room { continue }
                 room -= bytes
                 chosen.append(index)

@@ -5,21 +5,25 @@
 /// onto it. A tree starts as a flood, and a node that receives a duplicate prunes the link that
 /// brought it. A tree is identified by its root, which is the origin of its values.
 ///
-/// A value costs n-1 messages, plus an announcement each way on every lazy link. Links must be
-/// bidirectional. Lost announcements are not retried, so cuts also need anti-entropy. A single
-/// shared tree would work only for one value at a time: two concurrent values can prune a cycle in
-/// two places.
+/// Once its tree has formed, a value costs n-1 messages in a cluster of n nodes, plus an
+/// announcement each way on every lazy link. Links must be bidirectional. A lost announcement is
+/// not sent again, so recovering from a partition also takes anti-entropy.
+///
+/// The origins cannot share one tree. Two values that spread at the same time could prune the same
+/// cycle of links in two different places, which would split the tree.
 ///
 /// Leitao, Pereira and Rodrigues, "Epidemic broadcast trees", 2007, without the optimization that
 /// moves a tree to faster links.
 struct PlumtreeNode: DisseminationStrategy {
     private let id: NodeID
     private let nodeCount: Int
+    /// The time for which the node waits for an announced value before it asks for it.
     private let graftTimeout: TimeSpan
     /// The neighbours that get only announcements of values, by the root of their tree.
     private var lazyPeers: [NodeID: NodeSet] = [:]
-    /// The node's parent in the tree of each root. The parent is never pruned, or two values in
-    /// flight could disconnect the node from both sides.
+    /// The node's parent in the tree of each root: the neighbour that brought the root's first
+    /// value, or was grafted last. The node never prunes its parent. Otherwise two values that
+    /// arrive over two links in opposite orders could make the node prune both links.
     private var parents: [NodeID: NodeID] = [:]
     /// The neighbour that delivered the latest new value of each root.
     private var latestSenders: [NodeID: NodeID] = [:]
@@ -40,7 +44,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private struct PendingValue: Hashable, Sendable {
         let value: ValueID
         let root: NodeID
-        /// The node that sent it; nil for a client or an exchange.
+        /// The neighbour that pushed it; nil if it came without a tree, as from a client.
         let source: NodeID?
     }
 
@@ -53,14 +57,17 @@ struct PlumtreeNode: DisseminationStrategy {
         let deadline: Instant
     }
 
-    /// The verbs of messages. A message's numbers are the roots of the values that it carries,
-    /// followed by the roots of the values that it names.
+    /// The types of messages. A message can *carry* values, which delivers them, and *name* values,
+    /// which only refers to them. Its `numbers` give the root of each value, in this order:
+    ///
+    ///     values     carried[0]  carried[1]  named[0]
+    ///     numbers    its root    its root    its root
     private enum Verb {
         /// Carries values, and announces the named values.
         static let push = "push"
         /// Adds the link to the trees of the named values, and requests those values.
         static let graft = "graft"
-        /// Removes the link from the trees with these roots.
+        /// Removes the link from some trees. It has no values, and its numbers are their roots.
         static let prune = "prune"
     }
 
@@ -73,6 +80,8 @@ struct PlumtreeNode: DisseminationStrategy {
         graftTimeout = broadcastProtocol.rule.graftTimeout ?? .zero
     }
 
+    /// Returns the values that the node will forward at `event`, and those that it will fetch for
+    /// itself by a graft. Reports use this to tell a waiting value from one that has stopped.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         let graft = AwaitedEvent(noun: "a graft", isRepair: true)
         return [
@@ -82,9 +91,11 @@ struct PlumtreeNode: DisseminationStrategy {
     }
 
     var estimatedBytes: Int {
-        32 * lazyPeers.capacity + 12 * (parents.capacity + latestSenders.capacity)
-            + pending.bufferBytes
-            + announcements.bufferBytes
+        let bytesPerSetEntry = 32
+        let bytesPerNodeEntry = 12
+        return bytesPerSetEntry * lazyPeers.capacity
+            + bytesPerNodeEntry * (parents.capacity + latestSenders.capacity)
+            + pending.bufferBytes + announcements.bufferBytes
     }
 
     /// Reports the eager and the lazy links in the tree of the latest value.
@@ -100,7 +111,8 @@ struct PlumtreeNode: DisseminationStrategy {
 
     // MARK: Forwarding
 
-    /// Queues a value that has come without a tree. This node becomes its root.
+    /// Queues a value that has come without a tree, as from a client or by anti-entropy.
+    /// This node becomes its root.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         pending.append(PendingValue(value: value, root: id, source: nil))
     }
@@ -118,6 +130,7 @@ struct PlumtreeNode: DisseminationStrategy {
             }
             if eager.isEmpty && lazy.isEmpty { continue }
 
+            // In the statistics, a message with only announcements counts as repair.
             let kind: Message.Kind = eager.isEmpty ? .repair : .dissemination
             send(Verb.push, kind, carrying: eager, naming: lazy, to: neighbor, on: &host)
         }
@@ -142,10 +155,12 @@ struct PlumtreeNode: DisseminationStrategy {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        // After a change of protocol, the numbers of a message may mean something else.
-        guard controlMessage.numbers.count >= values.count,
-            controlMessage.numbers.allSatisfy((0..<nodeCount).contains)
-        else { return learnAndTake(values, from: source, on: &host) }
+        // If the cluster has just switched to Plumtree, this may be a message of the previous
+        // protocol. The node then takes its values, and ignores the rest.
+        let canNumbersBeRoots =
+            controlMessage.numbers.count >= values.count
+            && controlMessage.numbers.allSatisfy((0..<nodeCount).contains)
+        guard canNumbersBeRoots else { return learnAndTake(values, from: source, on: &host) }
 
         let roots = controlMessage.numbers.map { NodeID($0) }
         let namedWithRoots = zip(controlMessage.named, roots.dropFirst(values.count))
@@ -165,21 +180,23 @@ struct PlumtreeNode: DisseminationStrategy {
     private mutating func receivePushed(
         _ pushed: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
-        // The array fixes the order of the messages, because a dictionary has no stable order.
         var rootsToPrune: [NodeID: [NodeID]] = [:]
+        // The keys of `rootsToPrune`. A dictionary has no stable order, but the messages need one.
         var neighborsToPrune: [NodeID] = []
         for item in pushed {
             let root = item.root
-            if host.learn(item.value, from: source) {
+            let isNew = host.learn(item.value, from: source)
+            if isNew {
                 parents[root] = parents[root] ?? source
                 latestSenders[root] = source
                 pending.append(PendingValue(value: item.value, root: root, source: source))
                 continue
             }
 
-            // The parent must stay. If the duplicate is the parent's, prune the neighbour that
-            // delivered the latest new value instead.
-            let neighbor = parents[root] == source ? (latestSenders[root] ?? source) : source
+            // A duplicate shows that two links bring this root's values. Prune the link to its
+            // sender, unless that is the parent: then prune the sender of the latest new value.
+            let isFromParent = parents[root] == source
+            let neighbor = isFromParent ? (latestSenders[root] ?? source) : source
             if neighbor == parents[root] { continue }
 
             let isListed = rootsToPrune[neighbor]?.contains(root) ?? false
@@ -199,6 +216,7 @@ struct PlumtreeNode: DisseminationStrategy {
     private mutating func receiveAnnounced(
         _ announced: [RootedValue], from source: NodeID, on host: inout some NodeHost
     ) {
+        // The timer is set whenever an announcement waits, for the earliest deadline.
         let isTimerSet = !announcements.isEmpty
         for item in announced where !host.holds(item.value) {
             let deadline = host.now + graftTimeout
@@ -225,8 +243,8 @@ struct PlumtreeNode: DisseminationStrategy {
         let due = announcements.prefix { $0.deadline <= host.now }
         announcements.removeFirst(due.count)
 
-        // The array fixes the order of the messages, because a dictionary has no stable order.
         var wanted: [NodeID: [RootedValue]] = [:]
+        // The keys of `wanted`. A dictionary has no stable order, but the messages need one.
         var holders: [NodeID] = []
         var requested = ValueSet()
         for announcement in due where !host.holds(announcement.value) {
@@ -240,6 +258,7 @@ struct PlumtreeNode: DisseminationStrategy {
                 wanted[holder, default: []].append(RootedValue(value: value, root: root))
                 parents[root] = holder
             } else {
+                // Another holder is being asked for this value, so this holder must wait again.
                 let deadline = host.now + graftTimeout
                 announcements.append(
                     IHave(value: value, root: root, holder: holder, deadline: deadline))
@@ -256,7 +275,7 @@ struct PlumtreeNode: DisseminationStrategy {
 extension DisseminationRule {
     private static let graftTimeoutKey = SettingKey("graft-timeout", default: TimeSpan.seconds(1))
 
-    /// Returns the rule of `PlumtreeNode`.
+    /// Returns the description of the protocol, by which a scenario selects `PlumtreeNode`.
     package static func plumtree(graftTimeout: TimeSpan = .seconds(1)) -> DisseminationRule {
         let traits = ProtocolTraits(
             name: "plumtree", routing: .given, strategyType: { _ in PlumtreeNode.self },

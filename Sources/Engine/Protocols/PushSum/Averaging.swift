@@ -3,8 +3,11 @@
 /// In push-sum, the nodes estimate the mean of their inputs. Each holds a mass, which is a sum and
 /// a weight, and estimates sum / weight. Messages only move mass around, so the sums should add up
 /// to the total of the inputs, and the weights to the number of nodes. The shortfall is `lost`.
+///
+/// Three numbers are easy to confuse: `mean` is the right answer, `limit` is the answer that the
+/// nodes are heading for, and `meanOfAll` would be the right answer if no node were down.
 struct Averaging {
-    /// The range of the estimates.
+    /// The range of the estimates at one instant.
     struct Sample: Hashable, Sendable {
         let instant: Instant
         let estimates: ClosedRange<Double>
@@ -20,7 +23,8 @@ struct Averaging {
         /// True if every estimate is within the tolerance.
         var isRight: Bool { error <= Averaging.tolerance }
 
-        /// True if the estimates are so close to each other that they will hardly change again.
+        /// True if the estimates are so close to each other that they will hardly change again:
+        /// they differ by at most a tenth of the tolerance.
         var isSettled: Bool {
             estimates.upperBound - estimates.lowerBound <= mean * Averaging.tolerance / 10
         }
@@ -29,15 +33,19 @@ struct Averaging {
     /// The relative error up to which an estimate counts as right: 0.1 %.
     static let tolerance = 0.001
 
+    /// The lost weight, and the lost sum as a share of the mean, that count as a rounding error.
+    private static let roundingError = 1e-6
+
     /// Entry i is the estimate of node i; nil if the node is down.
     private(set) var estimates: [Double?] = []
-    /// The present range of the estimates; nil if all nodes are down.
+    /// The present range of the estimates; nil if no live node runs push-sum.
     let latest: Sample?
-    /// The true mean: that of the live nodes' inputs, or of all inputs if no node is live.
+    /// The true mean: that of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
+    /// the cluster `countsDownNodes` in its results.
     let mean: Double
     /// The mean of all inputs, including those of nodes that are down.
     let meanOfAll: Double
-    /// The number of nodes that the true mean leaves out.
+    /// The number of nodes that are down; 0 if the cluster `countsDownNodes` like live nodes.
     let downCount: Int
     /// The mass that neither a live node nor a message holds. It is negative if duplicates have
     /// added more than was lost.
@@ -46,7 +54,9 @@ struct Averaging {
     let limit: Double?
 
     /// True if mass was lost or added, beyond rounding errors.
-    var isMassChanged: Bool { abs(lost.weight) > 1e-6 || abs(lost.sum) > mean * 1e-6 }
+    var isMassChanged: Bool {
+        abs(lost.weight) > Self.roundingError || abs(lost.sum) > mean * Self.roundingError
+    }
 
     /// Adds up the mass of the nodes of `cluster` and of `messages`. O(nodes + messages).
     init(_ cluster: MonitoredCluster, messages: [Message]) {
@@ -59,9 +69,11 @@ struct Averaging {
         var highest = -Double.infinity
         estimates = Array(repeating: nil, count: cluster.nodes.count)
         for index in cluster.nodes.indices {
-            // A node that was stopped during the switch to push-sum has not adopted it yet. It
-            // counts with its initial mass, but not for the range of the estimates.
+            // A node that was stopped when the cluster switched protocols does not run push-sum
+            // yet. It counts with the mass that it will start with, in which node i has the input
+            // i + 1, but it is left out of the range of the estimates.
             let node = cluster.nodes[index].strategy(as: PushSumNode.self)
+            let runsPushSum = node != nil
             let mass = node?.mass ?? PushSumMass(sum: Double(index + 1), weight: 1)
             let input = node?.input ?? mass.sum
             inputTotal += input
@@ -73,16 +85,21 @@ struct Averaging {
 
             held.add(mass)
             estimates[index] = mass.estimate
-            if node != nil {
+            if runsPushSum {
                 lowest = min(lowest, mass.estimate)
                 highest = max(highest, mass.estimate)
             }
         }
+
+        // With `--legacy-convergence`, the true mean includes the inputs of nodes that are down.
         if cluster.countsDownNodes { downCount = 0 }
 
         // 2. Add the mass in flight, unless it goes to a node that the true mean leaves out.
+        let leavesOutDownNodes = downCount > 0
         for message in messages {
-            if downCount > 0, cluster.nodeStates[message.destination.index] == .down { continue }
+            if leavesOutDownNodes, cluster.nodeStates[message.destination.index] == .down {
+                continue
+            }
             if let share = message.content.controlMessage.flatMap(PushSumShare.init) {
                 held.add(share.mass)
             }
@@ -105,16 +122,20 @@ struct Averaging {
 }
 
 extension Averaging {
-    /// Returns true if the estimates in `part` of `cluster` will hardly change again. Only nodes
-    /// with enough weight to send count. They must either agree, or all be dormant: restarted, and
-    /// idle until a message arrives.
+    /// Returns true if the estimates in `part`, a connected group of nodes, will hardly change
+    /// again. Only nodes with enough weight to send count. They must either agree, or all be
+    /// dormant: restarted, and idle until a message arrives.
     func isSettled(_ part: [NodeID], of cluster: MonitoredCluster) -> Bool {
-        let active = part.filter {
-            cluster.nodes[$0.index].strategy(as: PushSumNode.self)?.mass.isDivisible == true
+        let senders = part.filter { id in
+            guard let node = cluster.nodes[id.index].strategy(as: PushSumNode.self) else {
+                return false
+            }
+            return node.mass.isDivisible
         }
-        let estimates = active.compactMap { self.estimates[$0.index] }
+        let estimates = senders.compactMap { self.estimates[$0.index] }
         guard let lowest = estimates.min(), let highest = estimates.max() else { return true }
-        return Sample(instant: cluster.now, estimates: lowest...highest, mean: mean).isSettled
-            || active.allSatisfy(cluster.dormantNodes.contains)
+
+        let sample = Sample(instant: cluster.now, estimates: lowest...highest, mean: mean)
+        return sample.isSettled || senders.allSatisfy(cluster.dormantNodes.contains)
     }
 }

@@ -16,19 +16,27 @@ struct PushSumMass: Hashable, Sendable {
         weight += other.weight
     }
 
-    /// True if the weight is large enough to send half of it.
+    /// True if half of the mass can be sent, because a message (`PushSumShare`) can encode its
+    /// `scale`. That fails once lost messages have left the node with a tiny weight.
     var isDivisible: Bool { PushSumShare.scales.contains(scale) }
 
-    /// The number of binary places with which a `PushSumShare` encodes half of this mass. The
-    /// smaller the weight is, the more places it gets, so that it always has about 31 bits.
-    var scale: Int { 31 - Int(weight.exponent) }
+    /// The number of binary places with which a message encodes half of this mass as whole numbers.
+    /// The smaller the weight is, the more places it gets, so that it keeps its precision. Half of
+    /// the weight 1 is sent as 2^30 with 31 places, and half of 1/4 as 2^30 with 33 places.
+    var scale: Int { Self.encodedWeightBits - Int(weight.exponent) }
 
-    /// The mass in words; without details if a number is too large to write.
+    /// The approximate number of significant bits of the weight in a message.
+    private static let encodedWeightBits = 31
+
+    /// The description of a message with this mass; without details if a number is too large.
     var words: MessageWords {
-        guard max(abs(sum), weight, abs(estimate)) < 1e12 else { return MessageWords() }
+        let tooLargeToWrite = 1e12
+        guard max(abs(sum), weight, abs(estimate)) < tooLargeToWrite else { return MessageWords() }
 
-        let digits = weight < 0.01 ? 6 : 3
-        let parts = "sum \(sum.fixed(digits)), weight \(weight.fixed(digits))"
+        // With three decimal places, a small weight would lose most of its significant digits.
+        let isWeightSmall = weight < 0.01
+        let places = isWeightSmall ? 6 : 3
+        let parts = "sum \(sum.fixed(places)), weight \(weight.fixed(places))"
         return MessageWords(details: "\(parts), estimate \(estimate.fixed(2))")
     }
 }

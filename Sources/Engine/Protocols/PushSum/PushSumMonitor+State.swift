@@ -2,16 +2,22 @@ import Text
 
 /// Push-sum on the dashboard: each node's estimate, and the course of all estimates.
 ///
-/// The nodes estimate the mean of their inputs, and `Averaging` compares them with the true mean.
-/// Captions come in several versions, the longest first, and the first that fits is shown.
+/// The nodes estimate the mean of their inputs, and `Averaging` compares the estimates with the
+/// true mean. They are *right* if all are within 0.1 % of it, and *settled* if they agree closely.
+/// Each node computes its estimate from a *mass* (a sum and a weight), parts of which it sends to
+/// others, so lost or duplicated messages shift the result.
+///
+/// The dashboard gets a headline number, two charts, and a `Marking`: the colours of the nodes on
+/// the map, with a caption. Captions come in several versions, the longest first, and the first
+/// that fits is shown.
 extension PushSumMonitor {
-    /// The relative errors between the steps of the scale, on either side of the true mean.
-    private static let bounds = [Averaging.tolerance, 0.01, 0.1, 0.3]
+    /// The relative errors at which an estimate's shade moves one step further from 0.
+    private static let shadeThresholds = [Averaging.tolerance, 0.01, 0.1, 0.3]
 
     /// Returns the shade (colour) of an estimate on the map, from -4 for more than 30 % below
     /// `mean` to 4 for as much above it. It is 0 within 0.1 % of the mean.
     static func shade(of estimate: Double, mean: Double) -> Int {
-        let distance = bounds.count { abs(estimate - mean) > $0 * mean }
+        let distance = shadeThresholds.count { abs(estimate - mean) > $0 * mean }
         return estimate < mean ? -distance : distance
     }
 
@@ -43,7 +49,9 @@ extension PushSumMonitor {
 
         // A headline's captions replace the map's caption on a small screen. A caption of success
         // or warning already states the result, so it stays.
-        guard caption?.tone == .neutral else { return headline }
+        let captionStatesResult = caption?.tone != .neutral
+        if captionStatesResult { return headline }
+
         let start = "round \(round): "
         let mean = "true mean \(averaging.mean.fixed(2))"
         headline.captions = [
@@ -55,11 +63,12 @@ extension PushSumMonitor {
 
     /// Returns the live nodes, grouped by the shades of their estimates.
     private func marking(of averaging: Averaging) -> Marking {
+        // There is one group for each shade, starting with the lowest.
         var groups = Marking.scaleGroups
         for (index, estimate) in averaging.estimates.enumerated() {
             guard let estimate else { continue }
-            let step = Self.shade(of: estimate, mean: averaging.mean) - NodeMark.shades.lowerBound
-            groups[step].nodes.insert(NodeID(index))
+            let shade = Self.shade(of: estimate, mean: averaging.mean)
+            groups[shade - NodeMark.shades.lowerBound].nodes.insert(NodeID(index))
         }
         return Marking(
             groups: groups, numbers: averaging.estimates,
@@ -90,8 +99,8 @@ extension PushSumMonitor {
             return Marking.Caption(versions: versions, tone: .warning)
         }
 
-        // 3. Lost or added mass has moved the limit of the estimates. While nodes are down, the
-        // messages to them keep losing mass, so the limit is not known yet.
+        // 3. Lost or added mass has moved the `limit`, the value that the estimates approach. While
+        // nodes are down, the messages to them keep losing mass, so the limit is not known yet.
         if averaging.downCount == 0, averaging.isMassChanged, let limit = averaging.limit,
             abs(limit - averaging.mean) > Averaging.tolerance * averaging.mean
         {
@@ -114,33 +123,46 @@ extension PushSumMonitor {
 
     // MARK: Charts
 
-    private static let noNode = [ProtocolChart.Note(label: "no node is running")]
+    private static let noNodeNotes = [ProtocolChart.Note(label: "no node is running")]
 
     /// Returns a chart of the range of the estimates in each round.
     private func estimatesChart(of averaging: Averaging) -> ProtocolChart {
-        let mean = ProtocolChart.Note(label: "true mean", value: averaging.mean.fixed(2))
+        var notes = Self.noNodeNotes
+        if let latest = averaging.latest {
+            notes = [
+                ProtocolChart.Note(label: "true mean", value: averaging.mean.fixed(2)),
+                ProtocolChart.Note(value: latest.rangeText),
+            ]
+        }
         return ProtocolChart(
             name: "estimates", subtitle: "lowest to highest", axis: .linear,
             target: history.last?.mean ?? averaging.mean, samples: samples(\.estimates),
-            notes: averaging.latest.map { [mean, .init(value: $0.rangeText)] } ?? Self.noNode)
+            notes: notes)
     }
 
     /// Returns a chart of the largest error in each round, with a note on lost mass.
     private func errorChart(of averaging: Averaging) -> ProtocolChart {
-        let lost = averaging.lost.weight
-        let change = "weight \(abs(lost).fixed(2)) \(lost >= 0 ? "lost" : "added")"
-        let mass: ProtocolChart.Note =
-            averaging.isMassChanged
-            ? .init(value: change, isWarning: true) : .init(label: "no mass lost")
-        let error = averaging.latest.map {
-            ProtocolChart.Note(label: "max", value: $0.error.percentText)
+        var notes = Self.noNodeNotes
+        if let latest = averaging.latest {
+            notes = [
+                ProtocolChart.Note(label: "max", value: latest.error.percentText),
+                massNote(about: averaging),
+            ]
         }
         return ProtocolChart(
             name: "error", subtitle: "of the worst estimate", axis: .logarithmicShare,
             target: Averaging.tolerance, samples: samples { 0...$0.error },
-            notes: error.map { [$0, mass] } ?? Self.noNode)
+            notes: notes)
     }
 
+    private func massNote(about averaging: Averaging) -> ProtocolChart.Note {
+        guard averaging.isMassChanged else { return ProtocolChart.Note(label: "no mass lost") }
+        let lost = averaging.lost.weight
+        let change = "weight \(abs(lost).fixed(2)) \(lost >= 0 ? "lost" : "added")"
+        return ProtocolChart.Note(value: change, isWarning: true)
+    }
+
+    /// Returns a chart's sample for each round in `history`; `range` gives its vertical extent.
     private func samples(
         _ range: (Averaging.Sample) -> ClosedRange<Double>
     ) -> [ProtocolChart.Sample] {

@@ -4,7 +4,11 @@ import Text
 ///
 /// In push-sum (`PushSumNode`), each node estimates the mean of all inputs from its mass: a sum and
 /// a weight. Lost or duplicated mass shifts the value on which the estimates settle. The monitor
-/// takes its numbers from an `Averaging`, decides when a run is over, and writes the report.
+/// takes its numbers from an `Averaging`, decides when a run is over, and writes the report. Its
+/// output for the dashboard is in `PushSumMonitor+State`.
+///
+/// The estimates are *right* if all are within 0.1 % of the true mean. They are *settled* if they
+/// agree so closely that they will hardly change again, whether they are right or not.
 struct PushSumMonitor: ProtocolMonitor {
     static let goal = ProtocolGoal(
         subject: "the estimates", condition: "every estimate is within 0.1 %")
@@ -21,24 +25,27 @@ struct PushSumMonitor: ProtocolMonitor {
     private static let historyLength = 480
 
     /// The time at which push-sum started or an input last changed.
-    private var since = Instant.zero
+    private var startTime = Instant.zero
     /// The number of rounds from then until every estimate was within the tolerance; nil before.
     private(set) var convergedAfter: Int?
-    /// The latest rounds, oldest first. Only the dashboard keeps them.
+    /// A sample of each of the latest rounds, oldest first; empty unless a dashboard shows the run.
     private(set) var history: [Averaging.Sample] = []
 
+    /// Starts counting the rounds until convergence anew.
     mutating func restart(at now: Instant) {
-        since = now
+        startTime = now
         convergedAfter = nil
     }
 
-    /// Returns the reason to end the run, by the first rule that applies; nil to go on.
+    /// Records the round in `history` and `convergedAfter`. Returns the reason to end the run, by
+    /// the first rule that applies; nil to go on.
     ///
     /// 1. All estimates are right: `converged`.
     /// 2. They agree on a wrong value: `shifted`.
     /// 3. After lasting faults, each connected part of the cluster has settled: `unreachable` if
     ///    there are several parts, and otherwise `shifted`.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding? {
+        // The rules need only the estimates, on which the mass in flight has no effect yet.
         let averaging = Averaging(cluster, messages: [])
         guard let sample = averaging.latest else { return nil }
 
@@ -53,6 +60,7 @@ struct PushSumMonitor: ProtocolMonitor {
         }
         if sample.isSettled { return .shifted }
 
+        // `finalParts` is nil unless the run has had faults and none of them is due to end.
         guard let parts = cluster.finalParts(),
             parts.allSatisfy({ averaging.isSettled($0, of: cluster) })
         else { return nil }
@@ -61,7 +69,7 @@ struct PushSumMonitor: ProtocolMonitor {
 
     /// Returns the number of rounds that have begun since push-sum started or an input changed.
     func roundCount(in cluster: MonitoredCluster) -> Int {
-        Int(cluster.now.round(of: cluster.roundLength) - since.round(of: cluster.roundLength))
+        Int(cluster.now.round(of: cluster.roundLength) - startTime.round(of: cluster.roundLength))
     }
 
     func metrics(of averaging: Averaging) -> ProtocolMetricValues {
@@ -77,21 +85,24 @@ struct PushSumMonitor: ProtocolMonitor {
         let averaging = Averaging(cluster, messages: cluster.messagesInFlight())
         let latest = averaging.latest
         let partCount = cluster.finalParts()?.count ?? 1
+        let isConverged = latest?.isRight ?? false
+        let isChanging = latest.map { !$0.isSettled } ?? false
         let verdict = latest.map { self.verdict(on: $0, of: averaging, partCount: partCount) }
         return ProtocolReport(
             metrics: metrics(of: averaging), lines: lines(about: averaging, isSplit: partCount > 1),
-            members: members(about: averaging),
+            members: jsonMembers(about: averaging),
             progress: ProtocolReport.Progress(
-                goal: Self.goal, isMet: latest?.isRight == true,
+                goal: Self.goal, isMet: isConverged,
                 verdict: verdict ?? "no node is running", rounds: convergedAfter,
-                isChanging: latest?.isSettled == false))
+                isChanging: isChanging))
     }
 
     /// Returns the result in one clause, such as `estimates are up to … off`.
     private func verdict(
         on latest: Averaging.Sample, of averaging: Averaging, partCount: Int
     ) -> String {
-        let mean = averaging.downCount > 0 ? "the live nodes' mean" : "the true mean"
+        let hasDownNodes = averaging.downCount > 0
+        let mean = hasDownNodes ? "the live nodes' mean" : "the true mean"
         if latest.isRight { return "\(Self.goal.condition) of \(mean)" }
 
         let error = latest.error.percentText
@@ -99,7 +110,7 @@ struct PushSumMonitor: ProtocolMonitor {
             return "the live nodes are split into \(partCount.grouped) parts, and their estimates "
                 + "are up to \(error) off"
         }
-        guard averaging.downCount > 0, latest.isSettled else {
+        guard hasDownNodes, latest.isSettled else {
             return "estimates are up to \(error) off"
         }
         return "the live nodes settle at \(latest.middle.fixed(2)), which is \(error) off their "
@@ -109,11 +120,12 @@ struct PushSumMonitor: ProtocolMonitor {
     /// Returns the lines of the text report. `isSplit` is true if faults have divided the cluster.
     private func lines(about averaging: Averaging, isSplit: Bool) -> [ProtocolField] {
         var mean = averaging.mean.fixed(4)
-        if averaging.downCount > 0, averaging.latest != nil {
-            let count = averaging.estimates.count
+        let hasEstimates = averaging.latest != nil
+        if averaging.downCount > 0, hasEstimates {
+            let nodeCount = averaging.estimates.count
             mean +=
-                " of the \((count - averaging.downCount).grouped("live node")), "
-                + "\(averaging.meanOfAll.fixed(4)) of all \(count.grouped)"
+                " of the \((nodeCount - averaging.downCount).grouped("live node")), "
+                + "\(averaging.meanOfAll.fixed(4)) of all \(nodeCount.grouped)"
         }
         let range = averaging.latest.map {
             "\($0.estimates.lowerBound.fixed(4)) to \($0.estimates.upperBound.fixed(4)), "
@@ -134,8 +146,10 @@ struct PushSumMonitor: ProtocolMonitor {
         let isLoss = lost.weight >= 0
         let change = isLoss ? "lost" : "added by duplicates or restarts"
         let sum = isLoss ? lost.sum : -lost.sum
+        // Each node starts with the weight 1.
+        let initialWeight = averaging.estimates.count
         var text =
-            "weight \(abs(lost.weight).fixed(3)) of \(averaging.estimates.count) and sum "
+            "weight \(abs(lost.weight).fixed(3)) of \(initialWeight) and sum "
             + "\(sum.fixed(3)) \(change)"
 
         // A split cluster has no single result, because each part has a result of its own.
@@ -147,8 +161,9 @@ struct PushSumMonitor: ProtocolMonitor {
     }
 
     /// Returns the members of the JSON report.
-    private func members(about averaging: Averaging) -> [ProtocolField] {
+    private func jsonMembers(about averaging: Averaging) -> [ProtocolField] {
         let latest = averaging.latest
+        // Report mere rounding errors as no loss.
         let lost = averaging.isMassChanged ? averaging.lost : PushSumMass(sum: 0, weight: 0)
         return [
             ProtocolField("true-mean", .number(averaging.mean)),

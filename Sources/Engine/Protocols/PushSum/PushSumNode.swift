@@ -6,11 +6,14 @@
 /// shifts the result for good.
 ///
 /// Kempe, Dobra and Gehrke, "Gossip-based computation of aggregate information", 2003. In addition,
-/// each message pushes the values of clients, so that the node also serves broadcasts.
+/// each message carries all the values that clients have broadcast and the node holds. Those values
+/// play no part in the mean; they let the node also serve as a broadcast protocol.
 struct PushSumNode: DisseminationStrategy {
     private let nodeCount: Int
+    /// The times of the rounds, and the random choice of a peer for each.
     private var rounds: RoundSchedule
     private(set) var input: Double
+    /// The node's sum and weight.
     private(set) var mass: PushSumMass
 
     init(
@@ -28,9 +31,11 @@ struct PushSumNode: DisseminationStrategy {
 
     mutating func start(on host: inout some NodeHost) { rounds.setTimer(on: &host) }
 
-    /// Does nothing, because each round's message carries all of the node's values anyway.
+    /// Is told of a new broadcast value, and need not queue it, because each round's message
+    /// carries all of the node's values anyway.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {}
 
+    /// Adopts new settings. Returns false if the new protocol is not push-sum.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
@@ -40,7 +45,8 @@ struct PushSumNode: DisseminationStrategy {
         return true
     }
 
-    /// Raises the input by the number of nodes, and so the true mean by 1.
+    /// Raises the input when the user broadcasts at this node by hand. It adds the number of nodes,
+    /// so that the mean of all inputs rises by 1.
     mutating func handleManualBroadcast() {
         input += Double(nodeCount)
         mass.sum += Double(nodeCount)
@@ -51,7 +57,8 @@ struct PushSumNode: DisseminationStrategy {
             ("estimate", mass.estimate), ("sum", mass.sum), ("weight", mass.weight),
             ("input", input),
         ]
-        return NodeReport(fields: numbers.map { ProtocolField($0, .number($1)) })
+        return NodeReport(
+            fields: numbers.map { name, number in ProtocolField(name, .number(number)) })
     }
 
     /// Begins a round: sends half of the mass to a random peer.
@@ -60,7 +67,8 @@ struct PushSumNode: DisseminationStrategy {
 
         if let peer = rounds.nextPeer(among: host.neighbors), let share = PushSumShare(halfOf: mass)
         {
-            // Subtract the rounded share rather than halve the mass, so that the total stays exact.
+            // Encoding has rounded the share. Subtract exactly what is sent, because halving the
+            // mass would add that rounding error to the total.
             let sent = share.mass
             mass.sum -= sent.sum
             mass.weight -= sent.weight
@@ -79,7 +87,7 @@ struct PushSumNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
-    /// Returns the rule of `PushSumNode`.
+    /// Returns the description of the protocol, by which a scenario selects `PushSumNode`.
     package static func pushSum(
         roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {

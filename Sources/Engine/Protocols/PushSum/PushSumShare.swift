@@ -1,17 +1,20 @@
 /// The only message of push-sum: half of its sender's mass, which is a sum and a weight.
 ///
-/// The wire has only whole numbers, so the sum and the weight are fixed-point numbers with `scale`
-/// binary places. The scale gives the weight 31 bits.
+/// A message can carry only whole numbers, so the sum and the weight are fixed-point numbers: the
+/// stored `sum` stands for `sum` / 2^`scale`. `PushSumMass.scale` chooses the scale so that the
+/// stored weight has about 31 significant bits, however small the real weight is.
 struct PushSumShare: Hashable, Sendable {
     static let verb = MessageVerb("share", .computation)
-    /// The possible scales. The largest keeps weights clear of underflow.
+    /// The allowed scales. A smaller weight needs a larger scale, so the upper limit stops a node
+    /// from halving its weight further, well before a `Double` underflows near 2^-1022.
     static let scales = -64...900
 
     private let sum: Int
     private let weight: Int
     private let scale: Int
 
-    /// Creates a share with half of `mass`; nil if the weight is too small to divide.
+    /// Creates a share with half of `mass`; nil if the weight is too small to divide, or if a
+    /// number is too large to encode.
     init?(halfOf mass: PushSumMass) {
         // The factor 2^(scale - 1) both halves a number and converts it to fixed point.
         let factor = Double(sign: .plus, exponent: mass.scale - 1, significand: 1)
@@ -45,7 +48,8 @@ struct PushSumShare: Hashable, Sendable {
         return PushSumMass(sum: Double(sum) * unit, weight: Double(weight) * unit)
     }
 
-    /// Returns the encoded message.
+    /// Returns the encoded message. It also carries `values`, the broadcast values that the sender
+    /// holds, which play no part in the mean.
     func content(carrying values: ValueSet) -> Message.Content {
         Message.Content(Self.verb, payload: .all(values), numbers: [sum, weight, scale])
     }

@@ -4,12 +4,18 @@ import Text
 ///
 /// A node is susceptible until it hears a rumour, infective while it spreads the rumour, and
 /// removed once it has stopped. The residue is the share of the nodes that a finished rumour has
-/// missed. Captions come in several versions, the longest first, and the first that fits is shown.
+/// missed.
+///
+/// The dashboard gets the residue as its headline number, and a `Marking` for each recent rumour:
+/// the symbols of the nodes on the map, with a caption. Captions come in several versions, the
+/// longest first, and the first that fits is shown.
 struct RumorMonitor: ProtocolMonitor {
+    // A shade is a colour: orange above zero, and blue below.
     private static let infective = NodeMark("!", shade: 1, "infective")
     private static let removed = NodeMark("✓", shade: -3, "removed")
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
+        // The live nodes that still spread each rumour. A node's `unsent` lists those rumours.
         var spreaders: [ValueID: NodeSet] = [:]
         for (node, state) in zip(cluster.nodes, cluster.nodeStates) where state != .down {
             for value in node.unsent { spreaders[value, default: NodeSet()].insert(node.id) }
@@ -26,21 +32,26 @@ struct RumorMonitor: ProtocolMonitor {
                     Marking.Group(mark: Self.infective, nodes: infective),
                     Marking.Group(mark: Self.removed, nodes: removed),
                 ], unmarked: "susceptible",
-                caption: caption(about: spread, infective.count, of: liveCount, in: cluster))
+                caption: caption(
+                    about: spread, infectiveCount: infective.count, liveCount: liveCount,
+                    in: cluster))
         }
 
-        // A rumour is finished once it has reached all live nodes, or has died out.
+        // A rumour is finished once it has reached all live nodes, or has died out. The headline
+        // is about the latest such rumour or, under load, about several.
         let finished = cluster.latestValues { [spreaders] spread in
             if spread.holderCount >= liveCount { return true }
-            return spreaders[spread.value] == nil && !cluster.isOnItsWay(spread.value)
+            let hasSpreaders = spreaders[spread.value] != nil
+            return !hasSpreaders && !cluster.isOnItsWay(spread.value)
         }
         return ProtocolState(
-            headline: headline(about: finished, of: liveCount, in: cluster), markings: markings)
+            headline: headline(about: finished, liveCount: liveCount, in: cluster),
+            markings: markings)
     }
 
     /// Returns the residue of the `finished` rumours: of one rumour, or the mean of several.
     private func headline(
-        about finished: [ValueSpread], of liveCount: Int, in cluster: MonitoredCluster
+        about finished: [ValueSpread], liveCount: Int, in cluster: MonitoredCluster
     ) -> ProtocolState.Headline {
         guard let latest = finished.first, liveCount > 0 else {
             let note = "The share of the nodes that a rumour has missed when it dies out."
@@ -50,6 +61,7 @@ struct RumorMonitor: ProtocolMonitor {
         let missing = finished.reduce(0) { $0 + max(0, liveCount - $1.holderCount) }
         let residue = ProtocolState.Headline.percent(
             Double(missing) / Double(liveCount * finished.count))
+        // If the protocol also repairs losses, a node that was missed may get the rumour later.
         let verb = cluster.broadcastProtocol.repairsLosses ? "still lack" : "never heard"
 
         if finished.count > 1 {
@@ -79,7 +91,7 @@ struct RumorMonitor: ProtocolMonitor {
     /// Returns the map's caption for a rumour, which is still spreading, has reached all nodes, or
     /// has died out early.
     private func caption(
-        about spread: ValueSpread, _ infectiveCount: Int, of liveCount: Int,
+        about spread: ValueSpread, infectiveCount: Int, liveCount: Int,
         in cluster: MonitoredCluster
     ) -> Marking.Caption {
         guard liveCount > 0 else { return .noNode }
@@ -109,7 +121,8 @@ struct RumorMonitor: ProtocolMonitor {
             tone: .warning)
     }
 
-    /// Returns a report with the mean number of pushes per live node and value.
+    /// Returns a report with the mean number of pushes per live node and value. The replies to
+    /// the pushes, called feedback, are not counted.
     func report(on cluster: MonitoredCluster) -> ProtocolReport {
         let nodeValuePairs = cluster.broadcastCount * cluster.liveCount
         guard nodeValuePairs > 0 else { return ProtocolReport() }

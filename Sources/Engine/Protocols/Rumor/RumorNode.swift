@@ -1,8 +1,8 @@
 /// A node that spreads values by rumour mongering, with feedback and a counter.
 ///
 /// A node that learns a value is infective: once a round, it pushes the value to one random peer,
-/// which replies whether it knew the value when the round began. After k such replies in a row the
-/// node is removed, and stops. The nodes that never hear the rumour are its residue.
+/// which replies whether it knew the value when the round began. Once k peers in a row have known
+/// it, the node stops spreading the value. Some nodes may therefore never hear the rumour.
 ///
 /// Demers et al., "Epidemic algorithms for replicated database maintenance", 1987, table 1.
 struct RumorNode: DisseminationStrategy {
@@ -20,13 +20,15 @@ struct RumorNode: DisseminationStrategy {
         static let feedback = MessageVerb("feedback", .control)
     }
 
+    /// The times of the rounds, and the random choice of a peer for each.
     private var rounds: RoundSchedule
     /// The limit k of a rumour's counter.
     private var counterLimit: Int
     private var hot: [HotRumor] = []
-    /// The values learned in the current round. They are new to every peer that pushes them in it.
-    private var fresh: [ValueID] = []
-    /// False while the node has nothing to do in the next round.
+    /// The values learned in the current round. The feedback describes the start of the round, so
+    /// every peer that pushes one of them in this round is told that it was not known.
+    private var learnedThisRound: [ValueID] = []
+    /// True if the timer for the next round is set. A node without hot rumours lets it lapse.
     private var isTimerSet = false
 
     init(
@@ -37,14 +39,16 @@ struct RumorNode: DisseminationStrategy {
         counterLimit = broadcastProtocol.rule.rumorCounter ?? 1
     }
 
+    /// The values that the node still spreads.
     var unsent: [ValueID] { hot.map(\.value) }
 
-    var estimatedBytes: Int { hot.bufferBytes + fresh.bufferBytes }
+    var estimatedBytes: Int { hot.bufferBytes + learnedThisRound.bufferBytes }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         NodeReport(fields: [ProtocolField("infective for", .values(unsent))])
     }
 
+    /// Adopts new settings. Returns false if the new protocol is not rumour mongering.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
@@ -55,9 +59,10 @@ struct RumorNode: DisseminationStrategy {
         return true
     }
 
+    /// Starts spreading a value that the node has just learned.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         hot.append(HotRumor(value: value))
-        fresh.append(value)
+        learnedThisRound.append(value)
         if !isTimerSet { rounds.setTimer(on: &host) }
         isTimerSet = true
     }
@@ -65,7 +70,7 @@ struct RumorNode: DisseminationStrategy {
     /// Begins a round, and pushes all hot rumours to one peer. A node without a peer drops them.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
         guard timer == firstStrategyTimer else { return }
-        fresh.removeAll()
+        learnedThisRound.removeAll()
         if !hot.isEmpty, let peer = rounds.nextPeer(among: host.neighbors) {
             host.send(Message.Content(Verb.rumor, payload: .batch(unsent)), to: peer)
             rounds.setTimer(on: &host)
@@ -80,22 +85,26 @@ struct RumorNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         // Compute the feedback first, because afterwards the node holds all the values.
-        let known = values.map { host.holds($0) && !fresh.contains($0) ? 1 : 0 }
+        let feedback = values.map { value -> Int in
+            let wasKnown = host.holds(value) && !learnedThisRound.contains(value)
+            return wasKnown ? 1 : 0
+        }
         learnAndTake(values, from: source, on: &host)
 
         if controlMessage.verb == Verb.rumor.name {
-            host.send(Message.Content(Verb.feedback, naming: values, numbers: known), to: source)
+            host.send(Message.Content(Verb.feedback, naming: values, numbers: feedback), to: source)
         } else if controlMessage.verb == Verb.feedback.name {
-            count(feedback: controlMessage)
+            updateCounters(with: controlMessage)
         }
     }
 
     /// Raises the counter of each rumour that the peer knew, and resets the others. A rumour whose
     /// counter reaches the limit is no longer spread.
-    private mutating func count(feedback: ControlMessage) {
-        for (value, wasKnown) in zip(feedback.named, feedback.numbers) {
+    private mutating func updateCounters(with feedback: ControlMessage) {
+        for (value, flag) in zip(feedback.named, feedback.numbers) {
             guard let index = hot.firstIndex(where: { $0.value == value }) else { continue }
-            hot[index].counter = wasKnown == 0 ? 0 : hot[index].counter + 1
+            let wasKnown = flag != 0
+            hot[index].counter = wasKnown ? hot[index].counter + 1 : 0
             if hot[index].counter >= counterLimit { hot.remove(at: index) }
         }
     }
@@ -104,7 +113,7 @@ struct RumorNode: DisseminationStrategy {
 extension DisseminationRule {
     private static let rumorCounterKey = SettingKey("rumor-counter", default: 2)
 
-    /// Returns the rule of `RumorNode`.
+    /// Returns the description of the protocol, by which a scenario selects `RumorNode`.
     package static func rumor(
         counter: Int = 2, roundInterval: TimeSpan = standardRoundInterval
     ) -> DisseminationRule {
@@ -121,7 +130,8 @@ extension DisseminationRule {
             traits: traits)
     }
 
-    /// The number of consecutive peers that knew a rumour, after which a node stops spreading it.
+    /// The number of consecutive peers that knew a rumour, after which a node stops spreading it;
+    /// nil if this is the rule of another protocol.
     package var rumorCounter: Int? {
         get { self[Self.rumorCounterKey] }
         set { self[Self.rumorCounterKey] = newValue }
