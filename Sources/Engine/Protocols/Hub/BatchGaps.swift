@@ -1,16 +1,18 @@
 /// The batches of the hub that a `HubNode` has missed.
 ///
 /// The hub numbers its batches from 0, so a node that receives 0, 1 and 4 has missed 2 and 3. While
-/// a gap is open, the node asks for the missing values by sending its version vector to the hub.
+/// a gap is open, the node asks for the missing values by sending the hub its version vector, a
+/// summary of the values that it has.
 struct BatchGaps: Hashable, Sendable {
-    /// The largest gap that is tracked batch by batch.
+    /// The largest gap that is listed batch by batch. A larger gap only sets `isUncertain`.
     private static let largestGap = 4_096
 
     /// The number of the batch that should arrive next.
     private var expected = 0
     /// The numbers below `expected` whose batches have not arrived.
     private var missed: [Int] = []
-    /// True if the node may have missed values beyond the listed batches.
+    /// True if the node may have missed values that `missed` does not account for, for example
+    /// after a change of hub.
     var isUncertain = false
 
     init(isUncertain: Bool = false) { self.isUncertain = isUncertain }
@@ -19,7 +21,7 @@ struct BatchGaps: Hashable, Sendable {
     var areClosed: Bool { !isUncertain && missed.isEmpty }
 
     /// Records the arrival of a batch. A duplicate of the latest batch changes nothing.
-    mutating func note(_ number: Int) {
+    mutating func recordArrival(ofBatch number: Int) {
         if number >= expected {
             if number - expected <= Self.largestGap {
                 missed += expected..<number
@@ -31,7 +33,8 @@ struct BatchGaps: Hashable, Sendable {
             // The batch was only late.
             missed.remove(at: index)
         } else if number + 1 < expected {
-            // An earlier number has come again, which is taken to mean that the hub has restarted.
+            // The number is older than the latest, and was not missing. This is taken to mean that
+            // the hub has restarted, and numbers its batches from 0 again.
             isUncertain = true
             expected = number + 1
             missed = []

@@ -3,7 +3,7 @@
 ///
 /// A version vector summarizes the broadcasts that a node has seen. Its fingerprint is a hash.
 struct HubMessage: Hashable, Sendable {
-    /// The hub that the sender follows.
+    /// The hub that the sender follows, and its term: a number that grows with each takeover.
     let leadership: Leadership
     /// The values that the message carries, each with its origin and sequence number.
     let entries: [SequencedValue]
@@ -15,7 +15,8 @@ struct HubMessage: Hashable, Sendable {
         case report(Report)
         /// Carries new values to all nodes. A batch without values is a heartbeat.
         case batch(Batch)
-        /// Carries the values that a report has requested.
+        /// Carries the values that a report has requested. It repeats the number of that report,
+        /// and can request values in return.
         case answer(Report)
         /// Says that the sender has restarted.
         case hello
@@ -32,9 +33,10 @@ struct HubMessage: Hashable, Sendable {
     }
 
     struct Batch: Hashable, Sendable {
-        /// The number of earlier batches of this hub.
+        /// The position in the hub's series of batches, from 0, by which a node notices a gap.
         let number: Int
-        /// The fingerprint of the hub's vector in a heartbeat; otherwise 0.
+        /// In a heartbeat, the fingerprint of the hub's vector, by which a node checks that it has
+        /// the same values as the hub. In any other batch, 0.
         let fingerprint: Int
         /// A receipt for each report that has arrived since the previous batch.
         var receipts: [Receipt] = []
@@ -51,8 +53,11 @@ struct HubMessage: Hashable, Sendable {
     var isReport: Bool { if case .report = body { true } else { false } }
 }
 
-/// The encoding as a control message. Its numbers are the term, the hub, the entries, and then the
-/// fields of the body in the order of their declarations.
+/// The encoding as a `ControlMessage`, which consists of a verb and a list of integers:
+///
+///     term, hub, the origins and sequence numbers of the entries, the fields of the body
+///
+/// The values themselves travel beside the control message, in the order of the entries.
 extension HubMessage {
     private enum Verb: String {
         case report, batch, answer, hello, welcome
@@ -60,6 +65,7 @@ extension HubMessage {
 
     /// Decodes a message; nil if it belongs to another protocol.
     init?(_ controlMessage: ControlMessage, carrying values: [ValueID], nodeCount: Int) {
+        // Each step removes its integers from the front of `numbers`, which leaves the body.
         var numbers = controlMessage.numbers[...]
         guard let term = numbers.popFirst(), let hub = numbers.popFirst(),
             (0..<nodeCount).contains(hub),
@@ -93,6 +99,8 @@ extension HubMessage {
             }
 
         let header: [Int] = [leadership.term, leadership.hub.index] + entries.numbers
+
+        // For the statistics, only reports and batches with values count as dissemination.
         let hasNewValues = !entries.isEmpty && verb != .answer
         return Message.Content(
             hasNewValues ? .dissemination : .repair, carrying: entries.map(\.value),

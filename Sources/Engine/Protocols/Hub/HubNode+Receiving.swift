@@ -3,6 +3,10 @@
 /// The hub receives reports of new entries (values with their origin and sequence number). The
 /// other nodes receive its batches, which also acknowledge their reports. A report may include a
 /// version vector, a summary of the sender's entries, and then gets an answer with what it lacks.
+///
+/// The nodes other than the hub are spokes. A spoke's entry is `pending` until it is reported, and
+/// then `unacknowledged`. Optionally, the nodes also run anti-entropy, a `VectorExchange`: periodic
+/// comparisons of vectors with random peers.
 extension HubNode {
     /// The cap on a sample of the round-trip time.
     private static let maxRoundTrip = TimeSpan.seconds(2)
@@ -14,20 +18,21 @@ extension HubNode {
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
     ) {
-        let isInRange = controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains)
-        let isExchange =
+        let hasValidNumbers = controlMessage.numbers.allSatisfy((0..<Self.numberLimit).contains)
+        let isAntiEntropy =
             exchangesVectors && VectorMessage.Verb(rawValue: controlMessage.verb) != nil
 
-        if isInRange, isExchange,
+        if hasValidNumbers, isAntiEntropy,
             let message = VectorMessage(controlMessage, carrying: values, nodeCount: nodeCount)
         {
             receive(message, from: source, on: &host)
-        } else if isInRange,
+        } else if hasValidNumbers,
             let message = HubMessage(controlMessage, carrying: values, nodeCount: nodeCount)
         {
             receive(message, from: source, on: &host)
         } else {
-            // The message is from another program, so this node becomes the origin of its values.
+            // The message is of another protocol or malformed, so its origins are unknown. This
+            // node therefore treats the new values as its own, and becomes their origin.
             learnAndTake(values, from: source, on: &host)
         }
     }
@@ -46,9 +51,10 @@ extension HubNode {
     private mutating func receive(
         _ message: HubMessage, from source: NodeID, on host: inout some NodeHost
     ) {
-        follow(message.leadership, on: &host)
+        followIfHigher(message.leadership, on: &host)
 
-        // A spoke that gets a report is a detour to the hub, so it passes the entries on as well.
+        // The hub relays all new entries. A spoke relays the entries of a report, because a node
+        // that cannot reach the hub sends its report on a detour through another spoke.
         learn(message.entries, from: source, relays: isHub || message.isReport, on: &host)
 
         switch message.body {
@@ -75,20 +81,21 @@ extension HubNode {
         }
     }
 
-    /// Follows another hub if it outranks the current hub.
-    mutating func follow(_ other: Leadership, on host: inout some NodeHost) {
+    /// Follows another hub if it outranks the current hub: by a higher term, or else a lower ID.
+    mutating func followIfHigher(_ other: Leadership, on host: inout some NodeHost) {
         guard other > leadership else { return }
         leadership = other
         followingSince = host.now
 
-        // Forget the previous hub. It is unknown which nodes received its batches.
+        // Forget the previous hub. This node and the new hub may have received different batches
+        // from it, so the gaps start out uncertain, which makes a spoke compare vectors.
         gaps = BatchGaps(isUncertain: true)
         roundTrip = Self.initialRoundTrip
-        lastHeartbeat = nil
+        latestBatchArrival = nil
         batchCount = 0
-        latestBatch = nil
-        reports = []
-        isQuiet = false
+        latestBatchTime = nil
+        reportsAwaitingReceipt = []
+        isHubIdle = false
 
         // The entries that the previous hub has not acknowledged go to the new hub.
         requeueUnacknowledged()
@@ -109,10 +116,11 @@ extension HubNode {
     private mutating func receiveReport(
         _ report: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        if isHub { reports.append((source, report.number, host.now)) }
+        if isHub { reportsAwaitingReceipt.append((source, report.number, host.now)) }
         guard let vector = report.request else { return }
 
-        // With a `VectorExchange`, the answer is limited by the sender's `RepairBudget`.
+        // Answer with the entries that the sender lacks; a `VectorExchange` may withhold them (see
+        // `RepairBudget`). If this node lacks entries itself, the answer also requests those.
         let missing =
             vectorExchange?.entries(missingFrom: vector, of: source, log: log, on: &host)
             ?? log.entries(missingFrom: vector)
@@ -124,17 +132,22 @@ extension HubNode {
     private mutating func receiveAnswer(
         _ answer: HubMessage.Report, from source: NodeID, on host: inout some NodeHost
     ) {
-        // Ignore replies to reports from before a change of hub or a restart: they are stale.
+        // An answer has the number of its report, which is the time of that report. Ignore the
+        // answers to reports from before a change of hub or a restart.
         guard answer.number >= Self.number(ofReportAt: followingSince) else { return }
 
         unacknowledged = []
         isComparing = false
 
-        // Anti-entropy brings what a detour could not, or what a `RepairBudget` has held back.
-        if source == leadership.hub || exchangesVectors { gaps.close() }
-        if source == leadership.hub { stopWaiting(on: &host) }
+        // An answer may be incomplete if it comes from a spoke on a detour, or if a
+        // `VectorExchange` has withheld entries. With anti-entropy, the gaps count as closed all
+        // the same, because later exchanges bring the rest.
+        let isFromHub = source == leadership.hub
+        if isFromHub || exchangesVectors { gaps.close() }
+        if isFromHub { stopWaiting(on: &host) }
 
-        // This needs no budget, because the answer proves that its sender receives reports.
+        // Report all entries that the sender lacks. No `RepairBudget` limits them: the budget is
+        // for peers that may not be receiving, and this peer has just received a report.
         if let vector = answer.request { pending = log.entries(missingFrom: vector) }
     }
 
@@ -144,35 +157,38 @@ extension HubNode {
     private mutating func receiveBatch(
         _ batch: HubMessage.Batch, of entries: [SequencedValue], on host: inout some NodeHost
     ) {
-        gaps.note(batch.number)
-        let oldestBefore = unacknowledged.first
+        gaps.recordArrival(ofBatch: batch.number)
+        let oldestUnacknowledgedBefore = unacknowledged.first
         acknowledge(entries)
 
         let hasReceipt = updateRoundTrip(from: batch.receipts, on: &host)
-        if !hasReceipt, let latestReport, host.now > latestReport + roundTrip + Self.margin * 2 {
-            // The latest report had time to get into this batch. It was therefore lost, unless an
-            // earlier batch acknowledged it.
-            requeueUnacknowledged()
+        if !hasReceipt, let latestReportTime {
+            // If the latest report had time to get into this batch, then it was either acknowledged
+            // by an earlier batch, or lost. Whatever is still unacknowledged is sent again.
+            let hadTimeToArrive = host.now > latestReportTime + roundTrip + Self.margin * 2
+            if hadTimeToArrive { requeueUnacknowledged() }
         }
 
         let isHeartbeat = entries.isEmpty
         if isHeartbeat {
             // A heartbeat means that the hub has relayed every report that it received. Equal
-            // fingerprints show that the hub and this node have the same entries.
+            // fingerprints (hashes of the vectors) show that the hub and this node have the same
+            // entries.
             let agreesWithHub = batch.fingerprint == log.vector.fingerprint
             if agreesWithHub { unacknowledged = [] }
             gaps.isUncertain = !agreesWithHub
         }
 
         // The hub is alive, so this node does not take over.
-        lastHeartbeat = host.now
-        isQuiet = isHeartbeat
-        isSuccessor = false
+        latestBatchArrival = host.now
+        isHubIdle = isHeartbeat
+        isAwaitingTurn = false
 
-        // Stop the time-out if nothing is outstanding. Restart it if the oldest entry has changed.
+        // Stop the time-out if nothing is outstanding. Restart it if the entry that has waited
+        // longest is no longer waiting.
         if unacknowledged.isEmpty && !isComparing {
             stopWaiting(on: &host)
-        } else if unacknowledged.first != oldestBefore {
+        } else if unacknowledged.first != oldestUnacknowledgedBefore {
             startTimeout(on: &host)
         }
 
@@ -186,7 +202,9 @@ extension HubNode {
         let relayed = VersionVector(of: entries)
 
         unacknowledged.removeAll(where: relayed.contains)
-        // An exchange can overtake a report, and the hub would not relay its entries again.
+
+        // Anti-entropy can take an entry to the hub before this node has reported it. The hub
+        // relays an entry only once, so no batch would acknowledge a later report of that entry.
         if exchangesVectors { pending.removeAll(where: relayed.contains) }
     }
 
@@ -198,14 +216,17 @@ extension HubNode {
     ) -> Bool {
         var hasReceipt = false
         for receipt in receipts where receipt.source == id {
-            guard let latestReport, receipt.reportNumber == Self.number(ofReportAt: latestReport)
+            guard let latestReportTime,
+                receipt.reportNumber == Self.number(ofReportAt: latestReportTime)
             else { continue }
             hasReceipt = true
 
             // Cap the sample: the batch may have waited while this node was paused.
-            let elapsed: TimeSpan = host.now - latestReport
+            let elapsed: TimeSpan = host.now - latestReportTime
             let sample = min(elapsed - receipt.wait, Self.maxRoundTrip)
-            // A late report waits a whole interval, so raise the estimate fast and lower it slowly.
+
+            // With too low an estimate, a report misses its batch and waits a whole interval. So
+            // adopt a higher sample at once, but move only a quarter of the way to a lower sample.
             roundTrip = sample > roundTrip ? sample : (roundTrip * 3 + sample) / 4
         }
         return hasReceipt

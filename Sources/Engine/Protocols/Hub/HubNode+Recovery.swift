@@ -4,45 +4,52 @@
 /// report times out although batches still arrive, the node reports again. If the batches have
 /// stopped too, it takes over as the hub. The candidates take turns in the order of their IDs: if
 /// the hub n3 is silent, n4 takes over at once, n5 waits one turn, and n6 waits two.
+///
+/// An entry (a value with its origin) is `pending` until it is reported, and then `unacknowledged`.
+/// A report can also ask to compare version vectors, so that the node gets the entries it lacks.
 extension HubNode {
     // MARK: Failover
 
-    /// The time within which a report should be acknowledged.
-    var timeout: TimeSpan {
-        interval + interval / 4 + roundTrip + .milliseconds(100)
+    /// The time within which a report should be acknowledged: the longest wait for a batch, a round
+    /// trip, and some slack. More slack means fewer needless retries, but a slower failover.
+    var reportTimeout: TimeSpan {
+        let slack: TimeSpan = interval / 4 + .milliseconds(100)
+        return interval + roundTrip + slack
     }
 
     /// Cancels the time-out and any planned takeover, and forgets the failed reports.
     mutating func stopWaiting(on host: inout some NodeHost) {
-        failureCount = 0
-        isSuccessor = false
-        waitingSince = nil
+        failedReportCount = 0
+        isAwaitingTurn = false
+        isTimeoutRunning = false
         host.set(Timer.timeout, at: nil)
     }
 
     /// Starts the time-out for the outstanding reports.
     mutating func startTimeout(on host: inout some NodeHost) {
-        waitingSince = host.now
-        host.set(Timer.timeout, at: host.now + timeout)
+        isTimeoutRunning = true
+        host.set(Timer.timeout, at: host.now + reportTimeout)
     }
 
-    /// True if a batch or heartbeat from the hub is overdue.
-    private func isSilent(at now: Instant) -> Bool {
-        guard let lastHeartbeat else { return true }
-        return now > lastHeartbeat + timeout + (isQuiet ? quietInterval : .zero)
+    /// Returns true if the hub's next batch is overdue, or if it has sent none. An idle hub gets
+    /// more time, because it sends only an occasional empty batch, a heartbeat.
+    private func isHubSilent(at now: Instant) -> Bool {
+        guard let latestBatchArrival else { return true }
+        return now > latestBatchArrival + reportTimeout + (isHubIdle ? heartbeatInterval : .zero)
     }
 
     /// Retries the unacknowledged entries or, if the hub is silent, begins the failover.
     mutating func handleTimeout(on host: inout some NodeHost) {
-        waitingSince = nil
+        isTimeoutRunning = false
         let awaitsHub = !unacknowledged.isEmpty || isComparing
         guard !isHub, awaitsHub else { return }
 
-        guard isSilent(at: host.now) else { return retryReport(on: &host) }
+        guard isHubSilent(at: host.now) else { return retryReport(on: &host) }
 
-        // The node after the hub has rank 1. A node that `isSuccessor` has waited for its turn.
+        // The node after the hub has rank 1, and need not wait. If this node was already awaiting
+        // its turn, this time-out means that the turn has come.
         let rank = (id.index - leadership.hub.index + nodeCount) % nodeCount
-        if isSuccessor || rank == 1 {
+        if isAwaitingTurn || rank == 1 {
             takeOver(on: &host)
         } else {
             awaitTurn(atRank: rank, on: &host)
@@ -52,11 +59,12 @@ extension HubNode {
     /// Counts a failed report, and queues its entries for the next report.
     private mutating func retryReport(on host: inout some NodeHost) {
         isComparing = false
-        failureCount += 1
+        failedReportCount += 1
 
-        // Repeated failures send the reports on a detour through one node after another. Once every
-        // detour has failed, the entries are left to anti-entropy.
-        let givesUp = exchangesVectors && failureCount > nodeCount
+        // After repeated failures, `sendReport` sends each report on a detour through another node.
+        // Once all nodes have been tried, a node with anti-entropy (`exchangesVectors`) gives up
+        // reporting these entries, and leaves them to its exchanges with random peers.
+        let givesUp = exchangesVectors && failedReportCount > nodeCount
         if !givesUp { pending = unacknowledged + pending }
         unacknowledged = []
         schedule(on: &host)
@@ -64,9 +72,11 @@ extension HubNode {
 
     /// Makes this node the hub of the next term. Its first batch tells the other nodes.
     private mutating func takeOver(on host: inout some NodeHost) {
-        follow(Leadership(term: leadership.term + 1, hub: id), on: &host)
+        followIfHigher(Leadership(term: leadership.term + 1, hub: id), on: &host)
+        // Following a new hub normally asks for a comparison with it, but here the hub is this
+        // node.
         gaps.isUncertain = false
-        isSuccessor = false
+        isAwaitingTurn = false
 
         sendBatch(on: &host)
         schedule(on: &host)
@@ -74,9 +84,9 @@ extension HubNode {
 
     /// Sets the time-out to this node's turn, so that the candidates before it can take over first.
     private mutating func awaitTurn(atRank rank: Int, on host: inout some NodeHost) {
-        isSuccessor = true
-        // While `waitingSince` is set, a report does not restart the timer and postpone the turn.
-        waitingSince = host.now
+        isAwaitingTurn = true
+        // Without this flag, the next report would restart the timer, and so move the turn.
+        isTimeoutRunning = true
 
         // A turn is long enough for the first batch of the preceding candidate to arrive.
         let turn = roundTrip / 2 + Self.margin * 2
@@ -91,20 +101,26 @@ extension HubNode {
         announcement.begin(at: id, nodeCount: nodeCount)
         sendHellos(on: &host)
 
-        if lastHeartbeat == nil { gaps.isUncertain = true }
+        // Uncertain gaps make the next report ask for a comparison.
+        let hasHeardFromHub = latestBatchArrival != nil
+        if !hasHeardFromHub { gaps.isUncertain = true }
         schedule(on: &host)
     }
 
-    /// Tells some of the nodes that have not replied `welcome` yet, and sets the timer to repeat.
+    /// Announces the restart (`hello`) to some of the nodes that have not replied `welcome` yet,
+    /// and sets the timer to repeat that.
     mutating func sendHellos(on host: inout some NodeHost) {
         let receivers = announcement.nextReceivers()
         for node in receivers { host.send(message(.hello), to: node) }
-        if !receivers.isEmpty { host.set(Timer.announcement, at: host.now + timeout * 2) }
+        if !receivers.isEmpty { host.set(Timer.announcement, at: host.now + reportTimeout * 2) }
     }
 
+    /// Acknowledges the news that `source` has restarted.
     mutating func receiveHello(from source: NodeID, on host: inout some NodeHost) {
         host.send(message(.welcome), to: source)
-        // The hub gets its values back when this node compares vectors with it.
+
+        // A restarted hub has lost its entries. Ask for a comparison, which shows the hub what it
+        // lacks, so that it requests those entries from this node.
         if source == leadership.hub { gaps.isUncertain = true }
     }
 }

@@ -4,22 +4,25 @@
 ///     spoke ── report: its clients' new values ───────────────────▶ hub
 ///     spoke ◀─ batch: all new values, and a receipt per report ──── hub, to every spoke
 ///
-/// A receipt says how long the report waited at the hub, so that the spoke's next report can arrive
-/// just before a batch. A value thus waits for at most one interval in total. Per interval, the hub
-/// sends n-1 messages and receives at most as many. An idle hub sends heartbeats: empty batches.
+/// A receipt says how long the report waited at the hub. From that, the spoke works out the round
+/// trip, and times its next report to arrive just before a batch. A value thus waits for about one
+/// `interval` rather than two. An idle hub sends heartbeats, which are batches without values.
 ///
 /// An entry is a value with its origin and sequence number. At a spoke, a client's entry is first
 /// `pending`, and then `unacknowledged` from its report until it comes back in a batch. If the
 /// report seems lost, the entry is `pending` again.
 ///
-/// Failover: if the hub is silent, the next responsive node takes over, and the highest term wins.
-/// A node that has missed values "compares": its next report includes its version vector, a summary
-/// of the entries that it has, and the answer brings the rest. A restarted node announces itself,
-/// because it may have been the hub. A value is lost if its origin crashes before reporting it,
-/// unless nodes are durable.
+/// There are three kinds of recovery:
+///
+/// - A spoke that has missed values "compares": its next report includes its version vector, a
+///   summary of the entries that it has, and the hub answers with the rest.
+/// - If the hub falls silent, a spoke takes over. Each takeover raises a number, the term, and all
+///   nodes follow the hub with the highest term.
+/// - A restarted node announces itself to all nodes, because it may have been the hub.
 ///
 /// Only an outstanding report times out, so a node without new values never notices that it has
-/// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`.
+/// lost the hub. Lasting faults therefore need anti-entropy, such as a `VectorExchange`. A value is
+/// lost if its origin crashes before passing it on, unless nodes store their values durably.
 ///
 /// This file has the state and the sending; see also `HubNode+Receiving` and `HubNode+Recovery`.
 struct HubNode: DisseminationStrategy {
@@ -35,8 +38,10 @@ struct HubNode: DisseminationStrategy {
     var followingSince = Instant.zero
     /// The entries for the next batch or report.
     var pending: [SequencedValue] = []
-    /// The time of the next batch or report; nil if `schedule` is free to choose any time.
+    /// The planned time of the next batch or report; nil if there is no plan. `schedule` only moves
+    /// a plan to an earlier time, so code that may need a later time sets this to nil first.
     var sendingTime: Instant?
+    /// The nodes that have yet to acknowledge this node's restart.
     var announcement = RestartAnnouncement()
     /// Nil unless anti-entropy compares version vectors.
     var vectorExchange: VectorExchange?
@@ -46,42 +51,44 @@ struct HubNode: DisseminationStrategy {
     /// The number of batches that the node has sent as the hub of this term.
     var batchCount = 0
     /// The time of the latest of those batches; nil before the first.
-    var latestBatch: Instant?
-    /// The reports since the latest batch.
-    var reports: [(source: NodeID, number: Int, arrival: Instant)] = []
+    var latestBatchTime: Instant?
+    /// The reports since the latest batch. The next batch has a receipt for each.
+    var reportsAwaitingReceipt: [(source: NodeID, number: Int, arrival: Instant)] = []
 
     // MARK: State of a spoke
 
-    /// The reported entries that no batch or reply has acknowledged.
+    /// The reported entries that no batch or answer has acknowledged.
     var unacknowledged: [SequencedValue] = []
     /// The time at which the node sent its latest report.
-    var latestReport: Instant?
+    var latestReportTime: Instant?
     /// The number of consecutive reports that timed out.
-    var failureCount = 0
+    var failedReportCount = 0
     /// The round-trip time to the hub; a guess until the hub has said how long a report waited.
     var roundTrip = initialRoundTrip
     /// The arrival of the hub's latest batch, with or without values; nil before the first.
-    var lastHeartbeat: Instant?
+    var latestBatchArrival: Instant?
     /// True if the latest batch, sent or received, was an empty heartbeat.
-    var isQuiet = false
+    var isHubIdle = false
+    /// The batches of the hub that the node has missed.
     var gaps = BatchGaps()
     /// True if the node has asked the hub to compare vectors, and awaits the reply.
     var isComparing = false
-    /// The time since which reports have been unacknowledged; nil if none is outstanding.
-    var waitingSince: Instant?
+    /// True while `Timer.timeout` is set.
+    var isTimeoutRunning = false
     /// True if the hub is silent, and this node will take over unless another node does first.
-    var isSuccessor = false
+    var isAwaitingTurn = false
 
     // MARK: Constants
 
     /// The time for which a hub waits for other reports after the first one. Spokes also use it as
     /// a safety margin in their timing.
     static let margin = TimeSpan.milliseconds(20)
+    /// The guess for `roundTrip` at the start, and after a change of hub.
     static let initialRoundTrip = TimeSpan.milliseconds(250)
     /// The number of pending entries that triggers an early send.
     private static let largestBatch = 4_096
     /// The time between two heartbeats: batches without values.
-    var quietInterval: TimeSpan { max(.seconds(3), interval * 2) }
+    var heartbeatInterval: TimeSpan { max(.seconds(3), interval * 2) }
 
     enum Timer {
         /// The next batch or report is due.
@@ -106,6 +113,7 @@ struct HubNode: DisseminationStrategy {
     private mutating func adoptSettings(of broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.batching.interval ?? .zero
 
+        // An existing `vectorExchange` is kept, together with what it knows about the peers.
         let usesVectors = broadcastProtocol.antiEntropy?.usesVectors ?? false
         if !usesVectors {
             vectorExchange = nil
@@ -137,6 +145,8 @@ struct HubNode: DisseminationStrategy {
     ) -> Bool {
         guard broadcastProtocol.rule == .hub else { return false }
         adoptSettings(of: broadcastProtocol)
+
+        // The interval may have changed, so plan the next message afresh.
         sendingTime = nil
         schedule(on: &host)
         return true
@@ -151,6 +161,7 @@ struct HubNode: DisseminationStrategy {
 
     /// Makes this node the origin of `value`, and queues it for the next batch or report.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        // A value that the node stored before a restart has a fixed sequence number.
         let storedNumber = host.sequenceNumber(ofStored: value)
         let entry = log.write(value, at: id, now: host.now, storedNumber: storedNumber)
         vectorExchange?.record(entry)
@@ -172,40 +183,46 @@ struct HubNode: DisseminationStrategy {
 
     /// Returns when the hub should send its next batch or, if nothing is pending, a heartbeat.
     private func batchTime(_ now: Instant) -> Instant {
-        let previous = latestBatch ?? now
-        if pending.isEmpty { return previous + quietInterval }
+        let previous = latestBatchTime ?? now
+        if pending.isEmpty { return previous + heartbeatInterval }
         if pending.count >= Self.largestBatch { return now }
 
-        // Only a batch with values holds the next batch back for a whole interval.
+        // Wait a moment for further reports. If the previous batch had values, also wait until a
+        // whole interval has passed since that batch.
         let earliest = now + min(Self.margin, interval)
-        let wasIdle = latestBatch == nil || isQuiet
+        let wasIdle = latestBatchTime == nil || isHubIdle
         return wasIdle ? earliest : max(earliest, previous + interval)
     }
 
     /// Returns when to send a report so that it arrives just before a batch; nil if none is needed.
     ///
-    /// A busy hub's batches arrive here at `lastHeartbeat` plus whole intervals. To be in a batch,
-    /// a report must leave a round trip and a margin before that batch arrives:
+    /// The batches of a busy hub arrive here at `latestBatchArrival` plus whole intervals. The
+    /// report must travel to the hub, and the batch must travel back. To be in a batch, a report
+    /// must therefore leave a `lead` of a round trip and a margin before that batch arrives here:
     ///
-    ///     ────┬─────────────┬────────────┬───────────────┬────▶ time at this node
-    ///     lastHeartbeat  earliest     result ── lead ──▶ a batch arrives
+    ///     ────┬────────────────────┬───────────┬─────── lead ───────┬────▶ time at this node
+    ///     latestBatchArrival    earliest     result          a batch arrives
+    ///
+    /// `headStart` is the host's additional margin for real nodes that run late.
     private func reportTime(_ now: Instant, headStart: TimeSpan) -> Instant? {
         guard !pending.isEmpty || wantsToCompare else { return nil }
         if pending.count >= Self.largestBatch { return now }
 
-        let minSpacing = isQuiet ? Self.margin : max(interval / 2, Self.margin)
-        let earliest = latestReport.map { max(now, $0 + minSpacing) } ?? now
+        // Keep a distance from the previous report.
+        let minSpacing = isHubIdle ? Self.margin : max(interval / 2, Self.margin)
+        let earliest = latestReportTime.map { max(now, $0 + minSpacing) } ?? now
 
-        // Report as early as possible if the times of the batches are unknown or the hub is silent.
-        guard let lastHeartbeat, !isQuiet, interval > .zero,
-            now < lastHeartbeat + interval + roundTrip
-        else {
-            return earliest
-        }
+        // The next batch cannot be predicted before the first batch, at an idle hub, or without an
+        // interval. In those cases, and if the next batch is overdue, report as early as possible.
+        guard let latestBatchArrival, !isHubIdle, interval > .zero else { return earliest }
+        let isBatchOverdue = now >= latestBatchArrival + interval + roundTrip
+        if isBatchOverdue { return earliest }
 
-        // If a report at `earliest` would miss a batch, delay it until just before the next batch.
+        // A report at `earliest` would be too late for a batch by `missedBy` microseconds. Delay
+        // the report by the rest of that interval, so that it is just in time for the following
+        // batch.
         let lead = roundTrip + Self.margin + headStart
-        let missedBy = (earliest + lead - lastHeartbeat).microseconds % interval.microseconds
+        let missedBy = (earliest + lead - latestBatchArrival).microseconds % interval.microseconds
         return earliest + (missedBy > 0 ? interval - .microseconds(missedBy) : .zero)
     }
 
@@ -214,8 +231,9 @@ struct HubNode: DisseminationStrategy {
     private var wantsToCompare: Bool {
         if isComparing { return false }
 
+        // After a time-out, a node with a `VectorExchange` retries only if it has entries to send.
         let leavesRetryToAntiEntropy = exchangesVectors && pending.isEmpty
-        let isRetrying = failureCount > 0 && !leavesRetryToAntiEntropy
+        let isRetrying = failedReportCount > 0 && !leavesRetryToAntiEntropy
         return !gaps.areClosed || isRetrying
     }
 
@@ -223,7 +241,8 @@ struct HubNode: DisseminationStrategy {
         if timer == Timer.timeout { return handleTimeout(on: &host) }
         if timer == Timer.announcement, announcement.hasBegun { return sendHellos(on: &host) }
 
-        // Any other timer counts as `Timer.sending`.
+        // This is `Timer.sending`, or a timer that is left over from before a switch of protocols.
+        // Both are handled alike.
         sendingTime = nil
         if isHub { sendBatch(on: &host) } else { sendReport(on: &host) }
         schedule(on: &host)
@@ -232,10 +251,10 @@ struct HubNode: DisseminationStrategy {
     /// Sends the pending entries and the receipts to all other nodes.
     mutating func sendBatch(on host: inout some NodeHost) {
         let now = host.now
-        isQuiet = pending.isEmpty
+        isHubIdle = pending.isEmpty
         let batch = HubMessage.Batch(
-            number: batchCount, fingerprint: isQuiet ? log.vector.fingerprint : 0,
-            receipts: reports.map { source, number, arrival in
+            number: batchCount, fingerprint: isHubIdle ? log.vector.fingerprint : 0,
+            receipts: reportsAwaitingReceipt.map { source, number, arrival in
                 HubMessage.Receipt(source: source, reportNumber: number, wait: now - arrival)
             })
 
@@ -245,9 +264,9 @@ struct HubNode: DisseminationStrategy {
         }
 
         pending = []
-        reports = []
+        reportsAwaitingReceipt = []
         batchCount += 1
-        latestBatch = now
+        latestBatchTime = now
     }
 
     /// Sends the pending entries towards the hub, and starts the time-out unless it is running.
@@ -255,10 +274,11 @@ struct HubNode: DisseminationStrategy {
         let compares = wantsToCompare
         guard !pending.isEmpty || compares else { return }
 
-        // If batches arrive but reports do not reach the hub, route them through another node.
-        // Each further failure tries the next node.
-        let detour = NodeID((id.index + failureCount) % nodeCount)
-        let takesDetour = failureCount > 1 && detour != id
+        // The hub's batches may arrive although reports do not reach the hub. From the second
+        // failed report on, take a detour: send the report to another spoke, which passes its
+        // entries on. Each further failure tries the node with the next ID.
+        let detour = NodeID((id.index + failedReportCount) % nodeCount)
+        let takesDetour = failedReportCount > 1 && detour != id
         let receiver = takesDetour ? detour : leadership.hub
         let report = HubMessage.Report(
             number: Self.number(ofReportAt: host.now), request: compares ? log.vector : nil)
@@ -266,14 +286,16 @@ struct HubNode: DisseminationStrategy {
 
         unacknowledged += pending
         pending = []
-        latestReport = host.now
+        latestReportTime = host.now
         isComparing = isComparing || compares
-        if waitingSince == nil { startTimeout(on: &host) }
+        if !isTimeoutRunning { startTimeout(on: &host) }
     }
 
-    /// Returns the number of a report. It is unique for the node, even across restarts.
+    /// Returns the number of a report: the time of its sending. Unlike a counter, the time does not
+    /// start again when the node restarts.
     static func number(ofReportAt time: Instant) -> Int { Int(time.microseconds) }
 
+    /// Returns an encoded message, which also names the hub that this node follows.
     func message(_ body: HubMessage.Body, carrying entries: [SequencedValue] = [])
         -> Message.Content
     {

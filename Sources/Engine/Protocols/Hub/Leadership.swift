@@ -7,8 +7,9 @@ struct Leadership: Hashable, Comparable, Sendable {
     var hub: NodeID
 
     static func < (left: Leadership, right: Leadership) -> Bool {
-        // The hubs change sides, because the lower ID is the greater leadership.
-        (left.term, right.hub) < (right.term, left.hub)
+        if left.term != right.term { return left.term < right.term }
+        // Of two hubs with the same term, the hub with the higher ID loses.
+        return left.hub > right.hub
     }
 
     /// Returns the nodes that `node` sends to: the hub or, for the hub itself, all others.

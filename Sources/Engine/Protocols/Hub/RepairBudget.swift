@@ -2,7 +2,7 @@
 ///
 /// `VectorExchange` keeps a budget for each peer. A comparison is a message with the node's version
 /// vector, to which the peer should reply. Values go to the peer in an answer to its own vector, or
-/// unasked in a push. `arrivals` are the node's values in the order in which it learned them.
+/// unasked in a push. An entry is a value with its origin and sequence number.
 ///
 /// Behind a one-way cut, a peer can ask for the same values for ever without receiving them. A
 /// request is therefore no proof that its answer will arrive. QUIC's anti-amplification limit
@@ -13,10 +13,14 @@
 /// it gets no further answer until it has confirmed them, with a reply or with a vector that
 /// contains them. Under loss, that can cost a round trip.
 ///
-/// A peer that misses a comparison gets a push. Pushes need no confirmation, so they carry each
-/// value once, and then only a small slice at a time: a push contains up to about 16 kB of values
-/// that the peer was never offered, and repeats about 1 kB of earlier values. That is a mean: after
-/// a larger value, the next pushes repeat nothing.
+/// A peer that misses a comparison gets a push. Nothing confirms a push, so pushes are kept small.
+/// They work through the `arrivals`, the node's entries in the order in which it learned them:
+///
+///     arrivals:  [ offered before                 | never offered            ]
+///                  a push repeats about 1 kB      ▲ a push takes about 16 kB
+///                  of these, in rotation     offeredCount
+///
+/// The 1 kB is a mean: after repeating a larger value, the next pushes repeat nothing.
 ///
 /// A value that is larger than a whole push cannot be sliced. A single lost message should not cost
 /// a megabyte, so such a value goes only to a peer that has missed eight comparisons in a row,
@@ -36,15 +40,15 @@ struct RepairBudget: Sendable {
     private static let missesBeforeLargeValue = 8
 
     private(set) var timeout = ReplyTimeout()
-    /// The number of the node's entries, in order of arrival, that a push need not treat as new.
+    /// The number of `arrivals` that count as offered to the peer, by a push or in an exchange.
     var offeredCount = 0
     /// The bytes of the values in answers that the peer has not confirmed.
     private var unconfirmedBytes = 0
     /// The entries of the answer that has exhausted the budget; nil while it is not exhausted.
-    private var finalAnswer: VersionVector?
+    private var exhaustingAnswer: VersionVector?
     /// The number of comparisons that the peer has missed since it last replied or asked.
     private var missedCount = 0
-    /// The index of the entry to repeat next; nil before the first.
+    /// The index in `arrivals` of the entry to repeat next; nil before the first repetition.
     private var nextRepeatIndex: Int?
     /// The bytes that pushes may still repeat; negative after a large value.
     private var repeatCredit = 0
@@ -58,23 +62,24 @@ struct RepairBudget: Sendable {
     ) -> [SequencedValue]? {
         missedCount = 0
 
-        if let finalAnswer {
-            // Mere progress is not enough, because a third node may be pushing to the peer.
-            guard finalAnswer.subtracting(vector).isEmpty else { return nil }
+        if let exhaustingAnswer {
+            // The peer must have every entry of that answer. A vector that has merely grown proves
+            // nothing about our link to the peer, because a third node may be pushing to it.
+            guard exhaustingAnswer.subtracting(vector).isEmpty else { return nil }
             renew()
         }
 
         let missing = log.entries(missingFrom: vector)
         for entry in missing { unconfirmedBytes += host.size(of: entry.value) }
         if unconfirmedBytes >= Self.unconfirmedBytesLimit {
-            finalAnswer = VersionVector(of: missing)
+            exhaustingAnswer = VersionVector(of: missing)
         }
         return missing
     }
 
     private mutating func renew() {
         unconfirmedBytes = 0
-        finalAnswer = nil
+        exhaustingAnswer = nil
     }
 
     // MARK: Replies
@@ -88,8 +93,8 @@ struct RepairBudget: Sendable {
         if isLatest { timeout.expire() }
     }
 
-    /// Renews the budget. A peer that resumes after a pause sends many replies at once, and only
-    /// the first counts.
+    /// Records a reply, and renews the budget if a comparison was unanswered. A peer that resumes
+    /// after a pause sends many replies at once, and only the first of them renews the budget.
     mutating func recordReply(in round: Int) {
         if timeout.isUnanswered { renew() }
         timeout.recordReply(in: round)
@@ -98,7 +103,8 @@ struct RepairBudget: Sendable {
 
     // MARK: Pushes
 
-    /// Returns true if the next new value of `arrivals` waits for more missed comparisons.
+    /// Returns true if the next value that was never offered is too large to be pushed until the
+    /// peer has missed more comparisons.
     func withholdsValue(of arrivals: [SequencedValue], on host: inout some NodeHost) -> Bool {
         offeredCount < arrivals.count && !mayPush(host.size(of: arrivals[offeredCount].value))
     }
@@ -114,11 +120,15 @@ struct RepairBudget: Sendable {
     ) -> [SequencedValue] {
         var entries: [SequencedValue] = []
 
-        // 1. Repeat values that were offered before.
-        // The peer may have missed earlier pushes, or lost its values in a crash. But a peer with
-        // jitter misses a shortened time-out again and again, which must not cause idle traffic.
+        // 1. Repeat values that were offered before. The peer may have missed earlier pushes, or
+        // lost its values in a crash.
+        //
+        // A healthy peer whose latency varies can miss a shortened time-out now and then. Such a
+        // single miss earns no credit, or an idle cluster would keep repeating values.
         let mayBeJitter = timeout.wasShortened && missedCount == 1
-        repeatCredit = min(0, repeatCredit) + (mayBeJitter ? 0 : Self.repeatedBytesPerPush)
+        let newCredit = mayBeJitter ? 0 : Self.repeatedBytesPerPush
+        // A debt from earlier pushes carries over, but unused credit does not.
+        repeatCredit = min(0, repeatCredit) + newCredit
         while repeatCredit > 0, entries.count < offeredCount {
             let index = (nextRepeatIndex ?? firstIndex) % offeredCount
             let bytes = host.size(of: arrivals[index].value)
@@ -140,7 +150,8 @@ struct RepairBudget: Sendable {
             offeredCount += 1
         }
 
-        // In this order, the sequence numbers have the shortest encoding.
+        // Consecutive numbers of one origin are encoded as one run, so sorting shortens the
+        // message.
         return entries.sorted { ($0.origin, $0.number) < ($1.origin, $1.number) }
     }
 }

@@ -5,10 +5,10 @@
 /// the slow spell is over, a series of prompt replies shortens it again, so that a peer which then
 /// falls silent gets its pushes in time.
 ///
-/// A reply does not say which comparison it answers, so a slow reply can look like a prompt reply
-/// to a later comparison. But sooner or later, two replies of a slow peer have no comparison
-/// between them, which ends the series. A series must therefore last for many rounds, and for twice
-/// the time-out.
+/// Shortening needs care. A reply does not say which comparison it answers, so a slow reply to an
+/// old comparison can look like a prompt reply to the latest. A slow peer gives itself away sooner
+/// or later: two of its replies arrive without a new comparison between them, and that ends the
+/// series. To leave time for this, a series must last for many rounds, and for twice the time-out.
 struct ReplyTimeout: Sendable {
     /// The state of the reply to the latest comparison.
     private enum ReplyState: Equatable {
@@ -21,13 +21,15 @@ struct ReplyTimeout: Sendable {
     private struct PromptSeries {
         let firstRound: Int
         var replyCount = 0
-        /// The most rounds that have begun while one of the replies was awaited.
+        /// The longest wait for one of the replies, in rounds; 0 if each came in its own round.
         var longestWait = 0
     }
 
-    /// The fewest replies in a series. In a large cluster, a peer is seldom drawn.
+    /// The fewest replies in a series. This limit matters in a large cluster, where one peer is
+    /// seldom chosen for a comparison, so that many rounds can pass with only a reply or two.
     private static let minPromptReplies = 3
-    /// The fewest rounds of a series. In a small cluster, many slow replies look prompt.
+    /// The fewest rounds of a series. This limit matters in a small cluster, where one peer gets a
+    /// comparison in most rounds, so that many slow replies in a row can look prompt.
     private static let minPromptRounds = 60
 
     /// The number of rounds after which a comparison without a reply counts as missed.
@@ -53,19 +55,23 @@ struct ReplyTimeout: Sendable {
 
         switch replyState {
         case .overdue:
-            // The time-out was spurious: the peer is slow, not silent. Doubling soon exceeds any
-            // round trip, whereas a measured time would make one long pause delay all later pushes.
+            // The peer is slow, not silent. A few doublings exceed any round trip. We do not adopt
+            // the measured delay, because one long pause of the peer would then delay later pushes.
             rounds *= 2
             series = nil
-        case .awaited(let start) where 4 * (round - start) < rounds:
-            recordPromptReply(after: round - start, in: round)
-        case .awaited, .received:
+        case .awaited(let start):
+            let wait = round - start
+            let isPrompt = 4 * wait < rounds
+            if isPrompt { recordPromptReply(after: wait, in: round) } else { series = nil }
+        case .received:
+            // No reply was awaited, so this may be a slow reply to an earlier comparison.
             series = nil
         }
     }
 
     /// Extends the series. Once it is long enough, the time-out shrinks to fit its slowest reply.
     private mutating func recordPromptReply(after wait: Int, in round: Int) {
+        // A time-out of one round cannot be shortened.
         guard rounds > 1 else { return }
 
         var extended = series ?? PromptSeries(firstRound: round)

@@ -1,16 +1,19 @@
 /// The nodes that a restarted `HubNode` has yet to tell of its restart.
 ///
-/// A crash erases the knowledge that a node was the hub, and its followers write to it only when
-/// they have new values. Any node may be such a follower, so each must acknowledge the news.
+/// The node may have been the hub, the leader of the other nodes, and cannot know that after a
+/// crash. Its followers would not notice the restart, because they write to their hub only when
+/// they have new values. The node therefore tells every other node, until each has acknowledged.
 struct RestartAnnouncement: Sendable {
     /// The number of nodes that are told at a time, which limits the burst in a large cluster.
     private static let roundSize = 32
 
+    /// True once `begin` has been called.
     private(set) var hasBegun = false
     /// The nodes that have not acknowledged the restart, in the order in which they are told next.
     private var unaware: [NodeID] = []
 
-    /// Queues all nodes but the restarted node `id`, beginning with the next higher ID.
+    /// Queues all nodes but the restarted node `id`, beginning with the next higher ID. For n2 of
+    /// five nodes, the queue is n3, n4, n0, n1.
     mutating func begin(at id: NodeID, nodeCount: Int) {
         hasBegun = true
         unaware = (1..<max(1, nodeCount)).map { NodeID((id.index + $0) % nodeCount) }
@@ -23,6 +26,7 @@ struct RestartAnnouncement: Sendable {
         return receivers
     }
 
+    /// Records that `node` knows of the restart, so that it is not told again.
     mutating func acknowledge(by node: NodeID) {
         if let index = unaware.lastIndex(of: node) { unaware.remove(at: index) }
     }

@@ -2,9 +2,13 @@
 /// random peers. A vector summarizes a node's entries, which are values with their origin and
 /// sequence number.
 ///
-/// An exchange has up to three messages. The node sends its vector, the peer replies with what the
-/// node lacks, and the node sends what the peer lacks. None of them names a hub, so values get
-/// around a cut or a dead hub without an election.
+/// An exchange has up to three messages:
+///
+///     node ── compare: its vector ──────────────────────────────────────────▶ peer
+///     node ◀─ tell: what the node lacks, and a request if the peer lacks any ─ peer
+///     node ── tell: what the peer lacks ────────────────────────────────────▶ peer
+///
+/// None of them names a hub, so values get around a cut or a dead hub without an election.
 ///
 /// A peer that does not reply may still be listening, behind a one-way cut. It gets a push: values
 /// that are sent unasked, and need no reply. But it may also be dead for ever, so pushes and
@@ -28,12 +32,14 @@ struct VectorExchange: Sendable {
     private var round = 0
     /// The comparisons that have neither got a reply nor timed out, oldest first.
     private var outstanding: [Comparison] = []
-    /// The peers with an exhausted budget that were asked for a reply in this round.
-    private var probedPeers = NodeSet()
+    /// The peers whose requests were refused in this round, because their budgets are exhausted.
+    /// Each has got one comparison instead.
+    private var refusedPeers = NodeSet()
 
     init(id: NodeID, nodeCount: Int, log: OriginLog) {
         self.id = id
         self.nodeCount = nodeCount
+        // An empty vector lacks all entries.
         arrivals = log.entries(missingFrom: VersionVector())
     }
 
@@ -48,20 +54,23 @@ struct VectorExchange: Sendable {
     /// `partners`.
     mutating func begin(with partners: [NodeID], log: OriginLog, on host: inout some NodeHost) {
         round += 1
-        probedPeers = NodeSet()
+        refusedPeers = NodeSet()
 
         var partners = partners
         for peer in timeOutComparisons() {
             push(to: peer, on: &host)
-            // A large value is pushed only after several misses in a row. Ask again now, because it
-            // may be long until this peer is drawn again.
-            if self[peer].withholdsValue(of: arrivals, on: &host), !partners.contains(peer) {
+
+            // A large value is pushed only after the peer has missed several comparisons in a row.
+            // Compare again now, because it may be long until this peer is a random partner again.
+            if self[budgetOf: peer].withholdsValue(of: arrivals, on: &host),
+                !partners.contains(peer)
+            {
                 partners.append(peer)
             }
         }
 
         for peer in partners {
-            let deadline = round + self[peer].timeout.rounds
+            let deadline = round + self[budgetOf: peer].timeout.rounds
             outstanding.append(
                 Comparison(peer: peer, entryCount: arrivals.count, deadline: deadline))
             compare(log, with: peer, on: &host)
@@ -75,7 +84,7 @@ struct VectorExchange: Sendable {
 
         for peer in silentPeers {
             let isLatest = !outstanding.contains { $0.peer == peer }
-            self[peer].recordMiss(isLatest: isLatest)
+            self[budgetOf: peer].recordMiss(isLatest: isLatest)
         }
         return silentPeers
     }
@@ -86,22 +95,25 @@ struct VectorExchange: Sendable {
     ) {
         switch message {
         case .compare(let vector):
-            // Either the peer gets these entries by asking, or a push would not reach it either.
-            self[peer].offeredCount = arrivals.count
+            // All entries now count as offered, so pushes need not carry them as new. The peer is
+            // asking for what it lacks, and if answers cannot reach it, then pushes cannot either.
+            self[budgetOf: peer].offeredCount = arrivals.count
             let missing = entries(missingFrom: vector, of: peer, log: log, on: &host)
             host.send(repair: .tell(missing, request: log.request(for: vector)), to: peer)
 
         case .tell(let received, let request):
-            // A reply does not say which comparison it answers. Assume the oldest, whose vector
-            // offered the peer the fewest entries.
+            // A reply does not say which comparison it answers. Assume the oldest, whose vector had
+            // the fewest entries. The peer can request those entries, so they count as offered.
             if let oldest = outstanding.first(where: { $0.peer == peer }) {
-                self[peer].offeredCount = oldest.entryCount
+                self[budgetOf: peer].offeredCount = oldest.entryCount
                 outstanding.removeAll { $0.peer == peer }
             }
 
-            // Only a reply proves that the peer can receive. A push of the peer's own does not.
+            // A reply proves that the peer can receive, but a push from the peer does not. A
+            // message with values and without a request could be either, so it does not count as a
+            // reply.
             let mayBePush = request == nil && !received.isEmpty
-            if !mayBePush { self[peer].recordReply(in: round) }
+            if !mayBePush { self[budgetOf: peer].recordReply(in: round) }
 
             guard let request else { return }
             let missing = entries(missingFrom: request, of: peer, log: log, on: &host)
@@ -112,35 +124,39 @@ struct VectorExchange: Sendable {
     /// Returns the entries with which to answer a request of `peer`: all that its vector lacks, or
     /// none if its budget is exhausted.
     ///
-    /// In that case the peer gets a comparison, at most once per round. If it can receive, as
-    /// after a restart, its reply renews the budget and repeats the request.
+    /// If the budget is exhausted, this also sends the peer a comparison, at most once per round. A
+    /// peer that can receive replies to it, which renews the budget and repeats the request.
     mutating func entries(
         missingFrom vector: VersionVector, of peer: NodeID, log: OriginLog,
         on host: inout some NodeHost
     ) -> [SequencedValue] {
-        if let missing = self[peer].nextAnswer(to: vector, from: log, on: &host) { return missing }
+        if let missing = self[budgetOf: peer].nextAnswer(to: vector, from: log, on: &host) {
+            return missing
+        }
 
-        if !probedPeers.contains(peer) { compare(log, with: peer, on: &host) }
-        probedPeers.insert(peer)
+        if !refusedPeers.contains(peer) { compare(log, with: peer, on: &host) }
+        refusedPeers.insert(peer)
         return []
     }
 
+    /// Sends the vector of `log` to `peer`, and notes in its budget that a reply is due.
     private mutating func compare(
         _ log: OriginLog, with peer: NodeID, on host: inout some NodeHost
     ) {
-        self[peer].expectReply(in: round)
+        self[budgetOf: peer].expectReply(in: round)
         host.send(repair: .compare(log.vector), to: peer)
     }
 
     private mutating func push(to peer: NodeID, on host: inout some NodeHost) {
-        // Each node begins elsewhere, so that together they cover the values sooner.
-        let firstIndex = self[peer].offeredCount * id.index / nodeCount
-        let entries = self[peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
+        // Pushes repeat earlier entries in rotation. Each node begins its rotation at a place that
+        // depends on its ID, so that several nodes together bring the peer all entries sooner.
+        let firstIndex = self[budgetOf: peer].offeredCount * id.index / nodeCount
+        let entries = self[budgetOf: peer].nextPush(of: arrivals, firstIndex: firstIndex, on: &host)
         if !entries.isEmpty { host.send(repair: .tell(entries), to: peer) }
     }
 
-    /// The budget of `peer`.
-    private subscript(peer: NodeID) -> RepairBudget {
+    /// The budget of `peer`; a fresh budget if it has none yet.
+    private subscript(budgetOf peer: NodeID) -> RepairBudget {
         get { budgets[peer] ?? RepairBudget() }
         set { budgets[peer] = newValue }
     }
