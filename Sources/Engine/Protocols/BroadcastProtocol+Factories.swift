@@ -1,4 +1,8 @@
 /// One factory for each value of `--protocol`, with the defaults of the command line.
+///
+/// Two parameters recur. `batching` says whether a node sends each value at once (`.eager`) or
+/// collects values for an interval. `antiEntropy` adds periodic exchanges with random peers, which
+/// repair losses.
 extension BroadcastProtocol {
     /// Returns flooding: a node forwards a new value to all its neighbours except the sender.
     public static func flood(
@@ -33,7 +37,7 @@ extension BroadcastProtocol {
     }
 
     /// Returns push-sum: the nodes estimate the mean of their inputs, where node i has the input
-    /// i + 1. Their messages also push all values.
+    /// i + 1. Each message also carries all broadcast values that its sender holds.
     ///
     /// `roundInterval` must be above zero.
     public static func pushSum(roundInterval: TimeSpan = .milliseconds(250)) -> BroadcastProtocol {
@@ -117,6 +121,9 @@ extension BroadcastProtocol {
         precondition(
             retransmitMultiplier > 0,
             "the multiplier must be 1 or more, not \(retransmitMultiplier)")
+
+        // Unlike the initializer, `adopt` applies the rule's defaults for batching and
+        // anti-entropy. The flood is only a starting point that has neither.
         var memberlist = BroadcastProtocol(.flood)
         memberlist.adopt(
             .memberlist(fanout: fanout, multiplier: retransmitMultiplier, probes: probes))

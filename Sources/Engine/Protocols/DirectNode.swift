@@ -6,23 +6,26 @@
 /// vector if it lacks values itself.
 ///
 /// Without batching, a value costs n-1 messages and one hop, which is the minimum. A comparison
-/// costs one message per node and interval if nothing is missing. Each node's traffic is
-/// proportional to the load from its own clients.
+/// that finds no difference is a single message.
 ///
 /// This is "direct mail" with anti-entropy in Demers et al., "Epidemic algorithms for replicated
 /// database maintenance", 1987.
 struct DirectNode: DisseminationStrategy {
     private let id: NodeID
     private let nodeCount: Int
+    /// The node's entries: values with their origin and sequence number.
     private var log = OriginLog()
     /// The values of clients that the next `flush` sends.
     private var pending: [SequencedValue] = []
-    /// The version vectors at the last two exchanges, the older first. Values that were known then
-    /// are no longer in flight, so comparisons use these vectors rather than the current one.
-    private var previousVectors = [VersionVector(), VersionVector()]
 
-    private var vectorTwoExchangesAgo: VersionVector { previousVectors[0] }
-    private var vectorAtLastExchange: VersionVector { previousVectors[1] }
+    // Comparisons use old vectors. The current vector would show values as missing that are merely
+    // still in flight to the other node, and those values would be sent twice.
+
+    /// The vector that the node sends in `compare`.
+    private var vectorAtLastExchange = VersionVector()
+    /// The vector against which the node checks a peer's `compare`. The peer's vector is one
+    /// interval old, so this vector must be at least that old.
+    private var vectorTwoExchangesAgo = VersionVector()
 
     init(
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
@@ -37,10 +40,13 @@ struct DirectNode: DisseminationStrategy {
     }
 
     var estimatedBytes: Int {
-        previousVectors.reduce(log.estimatedBytes) { $0 + $1.estimatedBytes }
+        log.estimatedBytes + vectorTwoExchangesAgo.estimatedBytes
+            + vectorAtLastExchange.estimatedBytes
     }
 
+    /// Makes this node the origin of `value`, and queues it for all other nodes.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
+        // A value that the node stored before a restart has a fixed sequence number.
         let storedNumber = host.sequenceNumber(ofStored: value)
         pending.append(log.write(value, at: id, now: host.now, storedNumber: storedNumber))
     }
@@ -54,9 +60,12 @@ struct DirectNode: DisseminationStrategy {
         pending = []
     }
 
+    /// Starts a comparison with each of `peers`. Returns true, so that the standard exchange of
+    /// anti-entropy does not run as well.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool {
         for peer in peers { host.send(repair: .compare(vectorAtLastExchange), to: peer) }
-        previousVectors = [vectorAtLastExchange, log.vector]
+        vectorTwoExchangesAgo = vectorAtLastExchange
+        vectorAtLastExchange = log.vector
         return true
     }
 
@@ -78,7 +87,8 @@ struct DirectNode: DisseminationStrategy {
             }
 
         case nil:
-            // The message is from another program, so this node becomes the origin of its values.
+            // The message is of another protocol or malformed, so its origins are unknown. This
+            // node therefore treats the new values as its own, and becomes their origin.
             learnAndTake(values, from: source, on: &host)
         }
     }
@@ -94,7 +104,9 @@ struct DirectNode: DisseminationStrategy {
 }
 
 extension DisseminationRule {
-    /// The origin sends its values to all other nodes. Only version vectors need a strategy.
+    /// The rule by which a node sends its clients' values to all other nodes. It uses `DirectNode`
+    /// only if anti-entropy compares version vectors; otherwise the nodes need no state of their
+    /// own.
     package static let direct = DisseminationRule(
         receivers: .all,
         traits: ProtocolTraits(

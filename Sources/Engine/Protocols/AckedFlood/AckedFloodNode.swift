@@ -1,8 +1,8 @@
 /// A flood in which every message is acknowledged, and unacknowledged values are sent again.
 ///
-/// It is the usual solution of the broadcast challenge. It survives partitions and loss without
-/// anti-entropy, for twice the messages of a flood. A node that crashes does not get back the
-/// values that it had acknowledged.
+/// It is the usual solution of Maelstrom's broadcast challenge. It survives partitions and loss
+/// without anti-entropy, for twice the messages of a flood. A node that crashes does not get back
+/// the values that it had acknowledged.
 ///
 /// Each neighbour has an `Outbox`. With batches, overdue values ride along in the next batch.
 /// Without batches (`.eager`), each value is a message of its own, and a timer sends the retries.
@@ -12,7 +12,7 @@ struct AckedFloodNode: DisseminationStrategy {
         static let forward = MessageVerb("forward", .dissemination)
         /// Carries only values that were sent before.
         static let retry = MessageVerb("retry", .repair)
-        /// Names the values of one message.
+        /// Acknowledges one message, by naming its values.
         static let ack = MessageVerb("ack", .control)
     }
 
@@ -54,6 +54,8 @@ struct AckedFloodNode: DisseminationStrategy {
         NodeReport(fields: [ProtocolField("unacknowledged", .values(unsent))])
     }
 
+    /// Adopts new settings. Returns false if they are for another rule, which has no retry
+    /// interval.
     mutating func change(to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost)
         -> Bool
     {
@@ -62,7 +64,9 @@ struct AckedFloodNode: DisseminationStrategy {
         }
         retryInterval = interval
         batching = broadcastProtocol.batching
-        fire(Self.retryTimer, on: &host)
+
+        // The timer was set for the old settings, or not at all if the node had batches.
+        retryAndRestartTimer(on: &host)
         return true
     }
 
@@ -86,22 +90,32 @@ struct AckedFloodNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         learnAndTake(values, from: source, on: &host)
-        if controlMessage.verb != Verb.ack.name {
+
+        let isAcknowledgement = controlMessage.verb == Verb.ack.name
+        if !isAcknowledgement {
             host.send(Message.Content(Verb.ack, naming: values), to: source)
         } else if let index = outboxIndices[source] {
             outboxes[index].acknowledge(controlMessage.named)
         }
     }
 
+    /// Sends the queued values. The host calls this for each batch or, without batches, after each
+    /// input.
     mutating func flush(on host: inout some NodeHost) {
-        // Without batches, this runs for each new value. Retrying here would let a long backlog
-        // starve the input, whereas the host backs off its timers.
+        // Without batches, retries are left to the timer. A node that resent many overdue values
+        // after each input would have no time left to read its acknowledgements. The timer is safe,
+        // because a real node's host pauses its timers for as long as they have taken.
         let isBatch = batching != .eager
         if hasFreshValues || isBatch { sendValues(withRetries: isBatch, on: &host) }
     }
 
-    /// Sends the overdue values again, unless the node has batches, and so retries in its next one.
     mutating func fire(_ timer: Int, on host: inout some NodeHost) {
+        retryAndRestartTimer(on: &host)
+    }
+
+    /// Sends the overdue values again, and sets the timer for the next retry. A node with batches
+    /// does neither, because its retries ride along in the next batch.
+    private mutating func retryAndRestartTimer(on host: inout some NodeHost) {
         isTimerSet = false
         if batching == .eager { sendValues(withRetries: true, on: &host) }
     }
@@ -109,11 +123,14 @@ struct AckedFloodNode: DisseminationStrategy {
     /// Sends each outbox's fresh values and, if `withRetries` is true, its overdue values.
     private mutating func sendValues(withRetries: Bool, on host: inout some NodeHost) {
         let now = host.now
-        // The indices of the outboxes whose peers get a batch even if it is empty.
-        let alwaysServed = batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
+        // With `sendsEmpty`, each present neighbour gets a batch even if its outbox has nothing.
+        let indicesSentEvenIfEmpty =
+            batching.sendsEmpty ? host.neighbors.map { outboxIndex(of: $0) } : []
 
-        // A value is overdue if it was sent at `retryLimit` or before. The timers of a real node
-        // fire a little late, by varying amounts, so a value that is nearly overdue counts too.
+        // A value is overdue if it was sent at `retryLimit` or before. The batch timer of a real
+        // node fires a little late, by varying amounts, so a value can be just short of overdue,
+        // and would wait a whole batch longer. `slack` includes such values; in a simulation it is
+        // zero.
         let slack = batching.interval.map { min($0 / 10, host.headStart) } ?? .zero
         let retryLimit = now + slack - retryInterval
 
@@ -121,12 +138,15 @@ struct AckedFloodNode: DisseminationStrategy {
             let fresh = outboxes[index].fresh
             let overdue = withRetries ? outboxes[index].takeValues(sentUpTo: retryLimit) : []
             let values = overdue + fresh
-            guard !values.isEmpty || alwaysServed.contains(index) else { continue }
+            guard !values.isEmpty || indicesSentEvenIfEmpty.contains(index) else { continue }
 
             outboxes[index].recordSending(of: values, at: now)
+
+            // Without batches, each value is a message of its own.
             let batches = batching == .eager ? values.map { [$0] } : [values]
             for batch in batches {
                 // Fresh values come last, so the last value shows whether the batch has any.
+                // An empty batch counts as `forward`.
                 let hasOnlyRetries = batch.last.map { !fresh.contains($0) } ?? false
                 let verb = hasOnlyRetries ? Verb.retry : Verb.forward
                 host.send(Message.Content(verb, payload: .batch(batch)), to: outboxes[index].peer)

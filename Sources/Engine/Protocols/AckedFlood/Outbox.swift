@@ -20,14 +20,20 @@ struct Outbox: Sendable {
     /// The time at which the oldest unacknowledged value was sent; nil if there is none.
     var oldestSending: Instant? { queue.first?.sentAt }
 
-    var estimatedBytes: Int { 64 + 16 * queue.capacity + acknowledged.bufferBytes }
+    var estimatedBytes: Int {
+        let fixedBytes = 64
+        let bytesPerQueuedValue = 16
+        return fixedBytes + bytesPerQueuedValue * queue.capacity + acknowledged.bufferBytes
+    }
 
-    /// Records that `values`, among them all fresh values, are sent now.
+    /// Records that `values` are sent now. They must include all `fresh` values.
     mutating func recordSending(of values: [ValueID], at now: Instant) {
         fresh = []
         for value in values {
             queue.append((value, now))
-            // An earlier acknowledgement was for a message from before a restart.
+
+            // Only an acknowledgement that arrives from now on counts. If this node has restarted,
+            // it may already have got one for a message that it sent before the crash.
             acknowledged.remove(value)
         }
     }
@@ -38,7 +44,8 @@ struct Outbox: Sendable {
         dropAcknowledged()
     }
 
-    /// Removes and returns the values that were sent at `limit` or before, to send them again.
+    /// Removes and returns the unacknowledged values that were sent at `limit` or before, so that
+    /// the caller can send them again.
     mutating func takeValues(sentUpTo limit: Instant) -> [ValueID] {
         var values: [ValueID] = []
         while let first = queue.first, first.sentAt <= limit {

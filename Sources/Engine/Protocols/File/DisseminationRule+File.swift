@@ -1,13 +1,17 @@
 /// The rule for a protocol that the user has written in a Python file, which `FileNode` runs.
 extension DisseminationRule {
-    /// Creates the rule that `file` defines. It starts without anti-entropy.
+    /// Creates the rule that `file` defines. A switch to this rule turns anti-entropy off.
     package init(_ file: ProtocolFile) {
-        // A setting called `validation` is the time for which a node checks a value, in seconds.
-        let validationSeconds = min(max(0, file.number("validation") ?? 0), 1e9)
+        // By convention, a setting called `validation` is the time in seconds for which a node
+        // checks a value before forwarding it. The cap keeps the microseconds within an `Int64`.
+        let maxSeconds = 1e9
+        let validationSeconds = min(max(0, file.number("validation") ?? 0), maxSeconds)
         let validationTime = TimeSpan.microseconds(Int64((validationSeconds * 1e6).rounded()))
 
-        let hasRepairs = file.declarations?.repairVerbs.isEmpty == false
-        let repair = hasRepairs ? Repair(name: "requests", scope: .recentValues) : nil
+        // A file can declare that some of its messages repair losses. `declarations` is nil if a
+        // stored run only names the file, so that its code was not loaded.
+        let repairVerbs = file.declarations?.repairVerbs ?? []
+        let repair = repairVerbs.isEmpty ? nil : Repair(name: "requests", scope: .recentValues)
 
         let wording = ProtocolTraits.Wording(
             summary: file.declarations?.summary ?? "",

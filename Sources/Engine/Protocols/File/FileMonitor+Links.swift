@@ -16,23 +16,24 @@ extension SimulatedCluster {
     /// The largest cluster in which chosen links are compared with the built-in topologies.
     private static let maxRecognizedNodes = 1_000
 
-    /// Returns the topology that the nodes of a protocol file form: by the links that they have
-    /// `chosen`, or else by their messages. Returns nil if it is not recognized.
+    /// Returns the topology in which the map should draw the nodes of a protocol file, in place of
+    /// the topology that the scenario gives them; nil if there is no such topology.
     ///
-    /// The map draws the file in that topology. Chosen links are recognized if they form a built-in
-    /// topology or a tree, but keep the layout of the given topology if they stay within it. A file
-    /// that neither sets `links` nor reads `neighbors` has no links on the map until its messages
-    /// have formed a built-in topology, in a cluster of up to `UsedLinks.maxNodes` nodes.
+    /// - If the nodes have `chosen` no links, it is the built-in topology that their messages have
+    ///   formed, if any. `UsedLinks` records those messages.
+    /// - If all chosen links are among the given links, as with a mesh, there is none.
+    /// - Otherwise it is the built-in topology or the tree that the chosen links form, if any.
     func overlayOfFile(chosen: [[NodeID]]?) -> Overlay? {
         guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }
 
-        // A mesh or a tree within the given topology is best seen in its layout.
-        let isWithinTopology =
-            !current.broadcastProtocol.fileIgnoresTopology
-            && zip(chosen, neighbors).allSatisfy { links, given in links.allSatisfy(given.contains)
+        // The given links do not matter if the file never reads its neighbours.
+        if !current.broadcastProtocol.fileIgnoresTopology {
+            let usesOnlyGivenLinks = zip(chosen, neighbors).allSatisfy { links, given in
+                links.allSatisfy(given.contains)
             }
-        guard !isWithinTopology else { return nil }
+            if usesOnlyGivenLinks { return nil }
+        }
 
         let linked = chosen.undirected
         return Overlay.formed(by: linked) ?? Overlay.spanningTree(linked)

@@ -5,14 +5,22 @@ import Text
 /// In the user's Python code, a node can record named numbers, and choose a mark: its character on
 /// the map. If clients broadcast values, the dashboard is about those, and the file adds only its
 /// marks, its links and one chart. In a run without values, the numbers and marks take their place.
+///
+/// A census (`NodeCensus`) sums up the numbers and marks at one instant, and `history` holds the
+/// earlier censuses. A symbol is the character of a mark, and a shade is its colour.
 extension FileMonitor {
-    /// The shades of the marks, in the order in which they first appear.
+    /// The shades that marks get, in the order in which the marks first appear. The first three are
+    /// blue, orange and green; see `NodeMark.shade`.
     private static let shades = [-3, 3, 0, -1, 1, -4, 4, -2, 2]
+    /// The mostFrequent recorded numbers that get a chart of their mean and range.
+    private static let maxRangeCharts = 3
+    /// The share of the peak variance at which its chart has a reference line.
+    private static let varianceReferenceShare = 0.001
 
     func state(of cluster: MonitoredCluster) -> ProtocolState {
         let census = NodeCensus(cluster)
-        let symbols = symbols(with: census)
-        // The number that the map and the headline show.
+        let symbols = symbolsSoFar(including: census)
+        // In a run without values, the map and the headline show the first number that a node has.
         let featured = cluster.hasValues ? nil : census.summaries.first { $0.count > 0 }
 
         var state = ProtocolState(metrics: census.metrics, hasValues: cluster.hasValues)
@@ -35,6 +43,7 @@ extension FileMonitor {
             }
         }
 
+        // With values, the file adds only its marks, its links and a chart of its first number.
         if cluster.hasValues {
             state.charts = census.summaries.prefix(1).map { rangeChart(of: $0, in: census) }
             state.markings = marking.groups.isEmpty ? [] : [marking]
@@ -65,8 +74,8 @@ extension FileMonitor {
         return Marking(groups: groups, hasColors: hasColors)
     }
 
-    /// Returns all marks so far, in the order in which they first appeared.
-    private func symbols(with census: NodeCensus) -> [Unicode.Scalar] {
+    /// Returns the symbols of all marks so far, in the order in which they first appeared.
+    private func symbolsSoFar(including census: NodeCensus) -> [Unicode.Scalar] {
         var symbols: [Unicode.Scalar] = []
         for part in (history + [census]).flatMap(\.marks) where !symbols.contains(part.symbol) {
             symbols.append(part.symbol)
@@ -79,7 +88,9 @@ extension FileMonitor {
         -> [ProtocolChart.Part]
     {
         parts.map { part in
-            let shade = Self.shades[(symbols.firstIndex(of: part.symbol) ?? 0) % Self.shades.count]
+            // `symbols` has every mark. With more marks than shades, the shades repeat.
+            let place = symbols.firstIndex(of: part.symbol) ?? 0
+            let shade = Self.shades[place % Self.shades.count]
             return ProtocolChart.Part(symbol: part.symbol, count: part.count, shade: shade)
         }
     }
@@ -93,6 +104,8 @@ extension FileMonitor {
         marking.groups = Marking.scaleGroups
         for (index, number) in marking.numbers.enumerated() {
             guard let number else { continue }
+
+            // 0 is the low end of the scale, and 1 the high end. Without a range, use the middle.
             let position = high > low ? (number - low) / (high - low) : 0.5
             let step = Int((position * Double(marking.groups.count - 1)).rounded())
             marking.groups[step].nodes.insert(NodeID(index))
@@ -103,8 +116,8 @@ extension FileMonitor {
             high: high.significant())
     }
 
-    /// Returns the mean of the featured number, or else the count of the most frequent mark, or
-    /// else the number of messages in flight.
+    /// Returns a headline with the mean of `summary`, the featured number, or else the count of the
+    /// mostFrequent frequent mark, or else the number of messages in flight.
     private func headline(about census: NodeCensus, _ summary: NodeCensus.Summary?)
         -> ProtocolState.Headline
     {
@@ -115,9 +128,9 @@ extension FileMonitor {
             headline = .init(
                 "mean \(summary.name) of \(summary.count.grouped("node"))", mean, notes: [variance])
             headline.captions = ["\(summary.name): mean \(mean), \(variance)", "mean \(mean)"]
-        } else if let most = census.marks.max(by: { $0.count < $1.count }) {
+        } else if let mostFrequent = census.marks.max(by: { $0.count < $1.count }) {
             headline = .init(
-                "nodes marked \(most.symbol)", most.count.grouped,
+                "nodes marked \(mostFrequent.symbol)", mostFrequent.count.grouped,
                 notes: census.marks.count > 1 ? [census.marksText] : [])
             headline.captions = [census.marksText, census.marks.count.grouped("mark")]
         } else {
@@ -129,18 +142,22 @@ extension FileMonitor {
 
     // MARK: Charts
 
-    /// Returns at least three charts, the most important first. If the file has no numbers or no
-    /// marks, an empty chart at the end says how to fill it.
+    /// Returns at least three charts, the mostFrequent important first. If the file has no numbers
+    /// or no marks, an empty chart at the end says how to fill it.
+    ///
+    /// Each chart has a horizontal line at its `target`. Charts of counts leave it at 0.
     private func charts(of census: NodeCensus, _ symbols: [Unicode.Scalar], nodeCount: Int)
         -> [ProtocolChart]
     {
-        let ranges = census.summaries.prefix(3).map { rangeChart(of: $0, in: census) }
+        let ranges = census.summaries.prefix(Self.maxRangeCharts).map {
+            rangeChart(of: $0, in: census)
+        }
         let marks = marksChart(of: census, symbols, nodeCount: nodeCount)
         let traffic = ProtocolChart(
             name: "in flight", subtitle: "messages over time", axis: .linear, target: 0,
             samples: samples { 0...Double($0.inFlightCount) },
             notes: [.init(label: "now", value: census.inFlightCount.grouped)])
-        let hint = ProtocolChart(
+        let emptyNumbersChart = ProtocolChart(
             name: "numbers", subtitle: "over time", axis: .linear, target: 0, samples: [],
             notes: [.init(label: "self.record(name, x) fills this chart")])
 
@@ -149,7 +166,7 @@ extension FileMonitor {
         charts += ranges.dropFirst()
         if let first = census.summaries.first { charts.append(varianceChart(of: first)) }
         charts.append(traffic)
-        if ranges.isEmpty { charts.append(hint) }
+        if ranges.isEmpty { charts.append(emptyNumbersChart) }
         if symbols.isEmpty { charts.append(marks) }
         return charts
     }
@@ -157,7 +174,10 @@ extension FileMonitor {
     /// Returns a chart of the mean and the range of a recorded number over time.
     private func rangeChart(of summary: NodeCensus.Summary, in census: NodeCensus) -> ProtocolChart
     {
-        let absence = census.missesStop ? "on_stop needs --time-limit" : "no node has recorded it"
+        // The file may record the number in `on_stop`, which runs only when the run ends.
+        let reasonIfEmpty =
+            census.stopHandlerLacksTimeLimit
+            ? "on_stop needs --time-limit" : "no node has recorded it"
         let range =
             "\(summary.range.lowerBound.significant()) to \(summary.range.upperBound.significant())"
         let notes: [ProtocolChart.Note] = [
@@ -171,7 +191,7 @@ extension FileMonitor {
         return ProtocolChart(
             name: summary.name, subtitle: "mean and range", axis: .linear, target: summary.mean,
             samples: samples,
-            notes: summary.count == 0 ? [.init(label: absence)] : notes)
+            notes: summary.count == 0 ? [.init(label: reasonIfEmpty)] : notes)
     }
 
     /// Returns a chart of the variance of a recorded number, as a share of its peak so far.
@@ -187,7 +207,7 @@ extension FileMonitor {
         ]
         return ProtocolChart(
             name: "variance", subtitle: "of \(summary.name), against its peak",
-            axis: .logarithmicShare, target: 0.001, samples: shares,
+            axis: .logarithmicShare, target: Self.varianceReferenceShare, samples: shares,
             notes: summary.count == 0 ? [] : notes)
     }
 
@@ -209,7 +229,7 @@ extension FileMonitor {
             notes: symbols.isEmpty ? [.init(label: "self.mark fills this chart")] : notes)
     }
 
-    /// Returns a chart's sample for each census of the history.
+    /// Returns a chart's sample for each census of the history: a bar that covers `range`.
     private func samples(_ range: (NodeCensus) -> ClosedRange<Double>?) -> [ProtocolChart.Sample] {
         history.map { ProtocolChart.Sample(instant: $0.instant, range: range($0)) }
     }

@@ -5,7 +5,7 @@ import Text
 /// A protocol file is the user's Python code, in which a node can record named numbers, and choose
 /// a mark (its character on the map) and its links. Each sample of the monitor is a `NodeCensus`.
 struct FileMonitor: ProtocolMonitor {
-    /// The number of samples at which every second one is dropped.
+    /// The most samples in `history`. When it is full, every second sample is dropped.
     private static let historyLength = 240
 
     /// Samples of the whole run, at equal distances. Only the dashboard and traces keep them.
@@ -14,6 +14,7 @@ struct FileMonitor: ProtocolMonitor {
     private var interval = TimeSpan.milliseconds(100)
     private(set) var nextSample = Instant.zero
 
+    /// Begins sampling at `now`. Once there are samples, later calls leave their schedule alone.
     mutating func restart(at now: Instant) { if history.isEmpty { nextSample = now } }
 
     mutating func sample(_ cluster: MonitoredCluster) {
@@ -25,6 +26,8 @@ struct FileMonitor: ProtocolMonitor {
         nextSample = nextSample + interval
     }
 
+    /// Returns the metrics of each earlier sample, and then the present metrics; empty if the run
+    /// keeps no samples.
     func metricSamples(of cluster: MonitoredCluster) -> [MetricSample] {
         if history.isEmpty { return [] }
         let censuses = history.filter { $0.instant < cluster.now } + [NodeCensus(cluster)]
@@ -53,6 +56,9 @@ struct FileMonitor: ProtocolMonitor {
             "min \(summary.range.lowerBound.significant(6))",
             "max \(summary.range.upperBound.significant(6))",
         ]
+
+        // `grouped` writes a count, optionally with its noun: `1,000 live nodes`. The second line
+        // continues the first, and so has no name.
         let liveNodes = cluster.liveCount.grouped(cluster.nodeNoun)
         return [
             ProtocolField(summary.name, .text(statistics.joined(separator: "  "))),

@@ -24,7 +24,8 @@ struct FileNode: DisseminationStrategy {
     /// True from `start` until `stop`.
     private var isRunning = false
     private var limits = RunawayLimits()
-    /// The host's `connectionVersion` for which `context.disconnected` holds; nil for none.
+    /// The host's count of changed connections at the time when `context.disconnected` was last
+    /// computed; nil if the next event must compute it.
     private var connectionVersion: Int?
     /// The character that the file has chosen for this node on the map (`self.mark`).
     private(set) var mark: Unicode.Scalar?
@@ -46,7 +47,8 @@ struct FileNode: DisseminationStrategy {
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
         context.hasLegacyCopying = file.hasLegacyCopying
 
-        // Drawing from a copy leaves the node's anti-entropy as it is under a built-in rule.
+        // The node's anti-entropy also draws from `random`. Take the seed from a copy, so that
+        // anti-entropy gets the same random numbers as it would beside the built-in flood.
         var copy = random
         self.random = RandomStream(state: copy.next())
     }
@@ -63,14 +65,17 @@ struct FileNode: DisseminationStrategy {
     var estimatedBytes: Int {
         let stateBytes = context.state.checkpoint.count + context.state.history.count
         let peerBytes = (links?.bufferBytes ?? 0) + context.disconnected.bufferBytes
-        return 300 + stateBytes + 100 * (timers.count + records.count) + peerBytes
+        let fixedBytes = 300
+        let bytesPerItem = 100
+        return fixedBytes + stateBytes + bytesPerItem * (timers.count + records.count) + peerBytes
     }
 
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         var fields = runner.fields(of: context)
 
-        // Show the field `links` as nodes rather than text. A Python dictionary, whose text has a
-        // colon, stays as it is, or its values would be lost.
+        // The runner gives each field as Python text. Show `links` as a list of nodes instead,
+        // unless it is a dictionary (its text has a colon): a list would show only the dictionary's
+        // keys.
         if let links, let place = fields.firstIndex(where: { $0.name == "links" }),
             case .text(let text) = fields[place].value, !text.contains(":")
         {
@@ -95,13 +100,15 @@ struct FileNode: DisseminationStrategy {
     }
 
     mutating func stop(on host: inout some NodeHost) {
-        // One node always stops, so that the runner can make its last checks.
-        if isRunning, declarations.stops || context.id == NodeID(0) { handle(.stop, on: &host) }
+        // n0 gets the event even if the file has no handler for it, because the runner makes its
+        // last checks of the file at this event.
+        let getsStopEvent = declarations.stops || context.id == NodeID(0)
+        if isRunning, getsStopEvent { handle(.stop, on: &host) }
         isRunning = false
     }
 
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
-        context.hear(of: value)
+        context.raiseValueLimit(for: value)
         handle(.values(new: [value], source: source), on: &host)
     }
 
@@ -110,7 +117,7 @@ struct FileNode: DisseminationStrategy {
         on host: inout some NodeHost
     ) {
         let new = values.filter { host.learn($0, from: source) }
-        context.hear(of: values, controlMessage)
+        context.raiseValueLimit(for: values, controlMessage)
         if let event = event(controlMessage, carrying: values, new: new, from: source) {
             handle(event, on: &host)
         }
@@ -140,8 +147,9 @@ struct FileNode: DisseminationStrategy {
         declarations.handlers.contains(verb)
     }
 
-    /// Updates the closed connections, which the node reads when it needs them. It gets no event
-    /// for them, because a fault would then cost an event at every node.
+    /// Updates the list of peers to which the node has no connection. The file's code reads that
+    /// list when it needs it. A closed connection is no event, because a single fault would then
+    /// run a handler at every node.
     private mutating func updateConnections(on host: inout some NodeHost) {
         connectionVersion = host.connectionVersion
         var disconnected = NodeSet()
@@ -161,7 +169,8 @@ struct FileNode: DisseminationStrategy {
     private mutating func handle(_ event: NodeEvent, on host: inout some NodeHost) {
         if host.hasFailed { return }
 
-        // 1. Bring the context up to date. It refers to the host's arrays only during the event.
+        // 1. Bring the context up to date. It borrows two arrays of the host for this event: the
+        // neighbours, and the set of values that the node holds, as words of bits.
         context.now = host.now
         context.seed = random.next()
         context.neighbors = host.neighbors
@@ -173,7 +182,9 @@ struct FileNode: DisseminationStrategy {
             context.heldWords = []
         }
 
-        // 2. A host that looks ahead only collects events, for the runner to compute in advance.
+        // 2. A host that looks ahead is a copy of the run, which only collects the coming events,
+        // so that the runner can compute them in advance. No handler runs there. The node only
+        // notes which values it held at this event, as the runner would do.
         if host.isLookingAhead {
             host.expect(ExpectedEvent(event: event, node: context))
             context.state.heldWords = context.heldWords
@@ -184,8 +195,8 @@ struct FileNode: DisseminationStrategy {
         do throws(ProtocolFailure) {
             let effects = try runner.handle(event, at: &context)
             storeAppearanceAndRecords(of: effects)
-            if let problem = limits.problem(
-                after: event, with: effects, at: context, pendingTimerCount: timers.count,
+            if let problem = limits.countAndCheck(
+                event, with: effects, at: context, pendingTimerCount: timers.count,
                 linkCount: links?.count ?? 0, recordCount: records.count)
             {
                 var failure = ProtocolFailure(problem, in: path)
@@ -195,6 +206,7 @@ struct FileNode: DisseminationStrategy {
             }
             perform(effects, of: event, on: &host)
         } catch {
+            // Say where and when it failed, and keep what the handler had printed until then.
             var failure = error
             failure.occasion = .init(node: context.id, instant: host.now, event: event)
             log(failure.printed, on: &host)
@@ -209,6 +221,7 @@ struct FileNode: DisseminationStrategy {
     /// This builds the event and the context that `handle` would, but from copies, so the node does
     /// not change. A wrong forecast only costs time.
     func expect(_ forecast: NodeForecast) {
+        // If connections have changed, the stored context is out of date, so make no forecast.
         guard forecast.connectionVersion == connectionVersion else { return }
 
         var held = forecast.held
@@ -218,7 +231,7 @@ struct FileNode: DisseminationStrategy {
             let values = message.content.values
             let control = message.content.controlMessage
             let new = values.filter { held.insert($0) }
-            next.hear(of: values, control)
+            next.raiseValueLimit(for: values, control)
             expected = event(control, carrying: values, new: new, from: message.source)
         } else {
             expected = timers.min.map { .timer($0.entry) }
@@ -259,8 +272,8 @@ struct FileNode: DisseminationStrategy {
         log(effects.printed, on: &host)
         if case .stop = event { return }
 
-        // The host's relay is faster than single sends, and gives the run the same digest (the hash
-        // of its events) as the built-in flood.
+        // If the handler merely floods a value, let the host relay it. That is faster than single
+        // sends, and gives the run the same digest (the hash of its events) as the built-in flood.
         if case .values(let new, let source) = event,
             isFlood(effects.sends, of: new, from: source, on: &host)
         {
@@ -275,6 +288,7 @@ struct FileNode: DisseminationStrategy {
             }
         }
 
+        // Queue the timers. The host's timer needs to move only if the earliest deadline changes.
         let earliestBefore = timers.min?.time
         for timer in effects.timers {
             let deadline = (host.now + timer.delay).microseconds
@@ -321,6 +335,7 @@ struct FileNode: DisseminationStrategy {
             )
         }
 
+        // Only a message that carries values, and is not declared as a repair, is dissemination.
         control.isFromFile = true
         let kind: Message.Kind = isRepair || send.values.isEmpty ? .repair : .dissemination
         return Message.Content(kind, carrying: send.values, control)
@@ -331,14 +346,15 @@ struct FileNode: DisseminationStrategy {
     }
 }
 
-/// The upkeep of `valueLimit`, which exceeds the number of each value that the node has heard of.
+/// The upkeep of `valueLimit`. Values are numbered from 0, and the limit is one more than the
+/// highest number that the node has heard of, even if a message only named that value.
 extension NodeContext {
-    fileprivate mutating func hear(of value: ValueID) {
+    fileprivate mutating func raiseValueLimit(for value: ValueID) {
         valueLimit = max(valueLimit, value.index + 1)
     }
 
-    fileprivate mutating func hear(of values: [ValueID], _ control: ControlMessage?) {
-        for value in values { hear(of: value) }
-        for value in control?.named ?? [] { hear(of: value) }
+    fileprivate mutating func raiseValueLimit(for values: [ValueID], _ control: ControlMessage?) {
+        for value in values { raiseValueLimit(for: value) }
+        for value in control?.named ?? [] { raiseValueLimit(for: value) }
     }
 }

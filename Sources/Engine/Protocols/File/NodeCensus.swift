@@ -16,15 +16,20 @@ struct NodeCensus: Sendable {
 
         init(_ name: String) { self.name = name }
 
-        /// The variance of the nodes as a whole population.
+        /// The population variance, which divides by the count; 0 if no node has the number.
         var variance: Double { max(0, squares) / Double(max(1, count)) }
 
-        /// Adds a node's number. Welford's method stays exact when the nodes nearly agree.
+        /// Adds a node's number.
         mutating func add(_ number: Double) {
-            range =
-                count == 0
-                ? number...number : min(number, range.lowerBound)...max(number, range.upperBound)
+            if count == 0 {
+                range = number...number
+            } else {
+                range = min(number, range.lowerBound)...max(number, range.upperBound)
+            }
             count += 1
+
+            // This is Welford's method. Unlike a plain sum of squares, it does not lose the
+            // variance to rounding when the nodes' numbers are nearly equal.
             let distance = number - mean
             mean += distance / Double(count)
             squares += distance * (number - mean)
@@ -39,24 +44,28 @@ struct NodeCensus: Sendable {
     }
 
     let instant: Instant
-    /// The recorded numbers by name, including those in the file's code that no node has.
+    /// A summary for each name of a number, in order. A name that the file's code mentions has
+    /// a summary even if no node has recorded it.
     private(set) var summaries: [Summary]
-    /// The number of nodes with each mark, by character.
+    /// The number of nodes with each mark, sorted by the mark's character.
     private(set) var marks: [ProtocolChart.Part] = []
     /// The number of messages in flight.
     let inFlightCount: Int
-    /// True if the nodes have an `on_stop`, and the run has no end.
-    let missesStop: Bool
+    /// True if the file has `on_stop`, a handler for the end of the run, but there is no time
+    /// limit.
+    let stopHandlerLacksTimeLimit: Bool
 
     init(_ cluster: MonitoredCluster) {
         instant = cluster.now
         inFlightCount = cluster.inFlightCount
         let declarations = cluster.broadcastProtocol.traits.file?.declarations
-        missesStop = declarations?.stops == true && !cluster.hasTimeLimit
+        let hasStopHandler = declarations?.stops ?? false
+        stopHandlerLacksTimeLimit = hasStopHandler && !cluster.hasTimeLimit
         summaries = (declarations?.records ?? []).map(Summary.init)
 
         for (id, node) in cluster.liveNodes(running: FileNode.self) {
-            // Leave out a node that was down until the final reads of the run.
+            // Leave out a node that was down until the end of the run, and was restarted only so
+            // that clients could read its values.
             if cluster.lateRestarts.contains(id) { continue }
 
             for (name, number) in node.records { add(number, named: name) }

@@ -4,12 +4,20 @@ import Text
 /// timers, sends messages or grows its state without end.
 ///
 /// `FileNode` checks them after each event, and stops the run if one is exceeded. The limits on
-/// fired timers, messages and state grow with the number of values or nodes, so that no useful
-/// protocol reaches them.
+/// fired timers, messages and state grow with the number of values or nodes, because a healthy
+/// protocol also does more work then. docs/reference/python-kit.md lists the limits.
 struct RunawayLimits: Sendable {
     private static let maxPendingTimers = 100_000
+    /// The most names under which a node may record numbers.
     private static let maxRecords = 100
+    /// The size of a node's stored fields, and the allowance on top for each node of the cluster.
     private static let maxStateBytes = 32_000_000
+    private static let extraStateBytesPerNode = 100
+    /// The timers that may fire in a second, and the allowance on top for each value.
+    private static let maxFiredTimers = 2_500
+    private static let extraFiredTimersPerValue = 10
+    /// The messages that a node may send in a second, before the allowances in `sendLimit`.
+    private static let maxSends = 5_000
 
     /// The end of the simulated second in which the node's effects are counted.
     private var windowEnd = Instant.zero
@@ -17,9 +25,9 @@ struct RunawayLimits: Sendable {
     private var firedCount = 0
     private var sendCount = 0
 
-    /// Counts an event with its effects. Returns the limit that they exceed, as a sentence.
-    mutating func problem(
-        after event: NodeEvent, with effects: NodeEffects, at node: NodeContext,
+    /// Counts an event with its effects. If a limit is exceeded, returns the error for the user.
+    mutating func countAndCheck(
+        _ event: NodeEvent, with effects: NodeEffects, at node: NodeContext,
         pendingTimerCount: Int, linkCount: Int, recordCount: Int
     ) -> String? {
         if node.now >= windowEnd {
@@ -29,10 +37,11 @@ struct RunawayLimits: Sendable {
         }
         sendCount += effects.sends.count
 
-        // `valueLimit` is one more than the highest value that the node has heard of.
+        // Values are numbered from 0, and `valueLimit` is one more than the highest number that the
+        // node has heard of. It therefore stands for the number of values so far.
         if case .timer(let timer) = event {
             firedCount += 1
-            let limit = 2_500 + 10 * node.valueLimit
+            let limit = Self.maxFiredTimers + Self.extraFiredTimersPerValue * node.valueLimit
             if firedCount > limit {
                 return "timers without end: more than \(limit.grouped) fired within a second; "
                     + "give '\(timer.name)' a longer delay, and set it only once in its handler"
@@ -44,9 +53,9 @@ struct RunawayLimits: Sendable {
                 + "let one timer serve many values"
         }
 
-        let peerCount = max(4, node.neighbors.count, linkCount)
-        let sendsPerValue = 10 * peerCount + node.nodeCount
-        let sendLimit = 5_000 + node.valueLimit * sendsPerValue + node.nodeCount
+        let sendLimit = Self.sendLimit(
+            valueCount: node.valueLimit, peerCount: max(node.neighbors.count, linkCount),
+            nodeCount: node.nodeCount)
         if sendCount > sendLimit {
             return
                 "messages without end: more than \(sendLimit.grouped) were sent within a second; "
@@ -58,10 +67,21 @@ struct RunawayLimits: Sendable {
                 "record(): a node has at most \(Self.maxRecords) names: record a sum or a maximum under one name"
         }
 
-        if node.state.checkpoint.count > Self.maxStateBytes + 100 * node.nodeCount {
+        let stateLimit = Self.maxStateBytes + Self.extraStateBytesPerNode * node.nodeCount
+        if node.state.checkpoint.count > stateLimit {
             return
                 "the node's fields have grown beyond \(Self.maxStateBytes / 1_000_000) MB: remove old entries"
         }
         return nil
+    }
+
+    /// Returns the most messages that a node may send in a second. On top of `maxSends`, it may
+    /// write once to every node and, for each value, once to every node and several times to each
+    /// of its peers (its neighbours, or the links that it has chosen).
+    private static func sendLimit(valueCount: Int, peerCount: Int, nodeCount: Int) -> Int {
+        let minPeerCount = 4
+        let sendsPerPeer = 10
+        let sendsPerValue = sendsPerPeer * max(minPeerCount, peerCount) + nodeCount
+        return maxSends + valueCount * sendsPerValue + nodeCount
     }
 }

@@ -8,7 +8,8 @@ extension SimulatedCluster {
         let runsFile = simulation.current.broadcastProtocol.traits.file != nil
         guard phase == .finished, runsFile else { return nil }
 
-        // The limit is at least 1 s. Without a recovery period, every timer would be late.
+        // The limit is at least 1 s. Otherwise, in a run without a recovery period, even the
+        // shortest delay would count as late.
         let limit = max(simulation.scenario.recovery, .seconds(1))
         let liveNodes = zip(nodes.all, simulation.outages.states).compactMap { node, state in
             state == .down ? nil : node.strategy(as: FileNode.self)

@@ -30,24 +30,34 @@ extension DisseminationRule {
         return DisseminationRule(settings: GossipSubKeys.defaults, traits: traits)
     }
 
-    /// GossipSub's D. A new D also sets D_low and D_high, by a rule that gives both the library's
-    /// bounds for 6 and Ethereum's for 8.
+    /// GossipSub's D, the desired size of a mesh; nil for any other rule.
+    ///
+    /// A different D also sets the bounds D_low and D_high. For D = 6 they are the library's 5 and
+    /// 12, and for D = 8 Ethereum's 6 and 12. Assigning the present D leaves the bounds as they
+    /// are.
     package var meshDegree: Int? {
         get { self[GossipSubKeys.d] }
         set {
             guard let degree = newValue, degree != meshDegree else { return }
             self[GossipSubKeys.d] = degree
-            self[GossipSubKeys.dLow] = (3 * degree + 3) / 4
-            self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(12, (3 * degree + 1) / 2)
+
+            // Both fractions of D are rounded up.
+            let threeQuarters = (3 * degree + 3) / 4
+            let threeHalves = (3 * degree + 1) / 2
+            let libraryHighDegree = 12
+            self[GossipSubKeys.dLow] = threeQuarters
+            self[GossipSubKeys.dHigh] = degree == 0 ? 0 : max(libraryHighDegree, threeHalves)
         }
     }
 
-    /// Returns a note if nodes run with a lower `--d-out` than the user has chosen.
+    /// Returns a note if nodes run with a lower `--d-out` than the user has chosen. That is the
+    /// number of mesh peers that a node should have dialled itself.
     @Sendable private static func adjustment(in rule: DisseminationRule) -> String? {
         let used = GossipSubParameters(rule).outboundDegree
-        guard let given = rule[GossipSubKeys.dOut], given != used,
-            given != GossipSubKeys.dOut.standard
-        else { return nil }
+        guard let given = rule[GossipSubKeys.dOut], given != used else { return nil }
+
+        let isDefault = given == GossipSubKeys.dOut.standard
+        if isDefault { return nil }
         return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
     }
 
@@ -59,7 +69,8 @@ extension DisseminationRule {
             + "up to six times as long. See docs/reference/gossipsub.md"
     }
 
-    /// Returns an error message for the first setting that exceeds its upper bound.
+    /// Returns an error message unless D_low ≤ D ≤ D_high, and a value is announced
+    /// (`mcacheGossip`) no longer than it stays in the message cache (`mcacheLen`).
     @Sendable private static func contradiction(in rule: DisseminationRule) -> String? {
         typealias Keys = GossipSubKeys
         let orderedPairs = [

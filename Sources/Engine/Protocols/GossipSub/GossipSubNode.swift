@@ -6,7 +6,9 @@
 ///
 ///     take ──▶ `validations` ──▶ forward ──▶ `cache`, which feeds IHAVE and answers IWANT
 ///
-/// A client's value skips the validation. The cache and the refusals age in heartbeats.
+/// Validation is the time for which the node checks a value from a peer; a client's value skips it.
+/// A refusal is an IDONTWANT that the node has received. Refusals and cached values are stamped
+/// with `heartbeatCount`, and expire a few heartbeats later.
 ///
 /// Vyzovitis et al., "GossipSub: Attack-Resilient Message Propagation in the Filecoin and ETH2.0
 /// Networks", 2020. Where the specification leaves a choice, it follows go-libp2p-pubsub 0.13.1.
@@ -34,7 +36,7 @@ struct GossipSubNode: DisseminationStrategy {
         let end: Instant
     }
 
-    /// A peer's IDONTWANT, with the heartbeat before its arrival.
+    /// A peer's IDONTWANT, with the `heartbeatCount` at its arrival.
     private struct Refusal: Sendable {
         let value: ValueID
         let peer: NodeID
@@ -50,7 +52,7 @@ struct GossipSubNode: DisseminationStrategy {
     /// The schedule of the heartbeats; nil before the start.
     private var ticker: Ticker?
     private var heartbeatCount = 0
-    /// The message cache: the latest forwarded values with their heartbeats, oldest first.
+    /// The latest forwarded values, each with the `heartbeatCount` at that time, oldest first.
     private var cache: [(value: ValueID, heartbeat: Int)] = []
     /// The values under validation, and the refusals, oldest first.
     private var validations: [Validation] = []
@@ -77,14 +79,18 @@ struct GossipSubNode: DisseminationStrategy {
 
     var maySendLater: Bool { !validations.isEmpty || hasGossip }
 
+    /// Returns the values that await the end of their validation, and the next heartbeat's gossip.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend] {
         var gossip = PlannedSend(gossipedValues, awaiting: AwaitedEvent(noun: "the next heartbeat"))
+
+        // Gossip always skips the mesh. If the settings give it no receivers, it skips all peers.
         let hasReceivers =
             parameters.lazyDegree > 0 || gossipDegree(among: mesh.outsiders().count) > 0
         gossip.skippedPeers = hasReceivers ? mesh.peers : mesh.peers + mesh.outsiders()
         return [PlannedSend(unsent, awaiting: .validation), gossip]
     }
 
+    /// The length of the lists that the node searches, by which a run estimates its work.
     var backlog: Int { cache.count + refusals.count + validations.count + mesh.listedCount }
 
     var estimatedBytes: Int {
@@ -102,25 +108,30 @@ struct GossipSubNode: DisseminationStrategy {
         return NodeReport(fields: fields, links: peers)
     }
 
-    mutating func start(on host: inout some NodeHost) {
+    mutating func start(on host: inout some NodeHost) { scheduleHeartbeats(on: &host) }
+
+    /// Starts the series of heartbeats, in place of any earlier series.
+    private mutating func scheduleHeartbeats(on host: inout some NodeHost) {
         ticker = Ticker(
             every: parameters.heartbeatInterval, clock: .periodic, start: host.now, random: &random)
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
     }
 
-    /// Keeps the mesh, which the next heartbeat brings within the new bounds.
+    /// Adopts new settings of GossipSub; returns false for any other protocol. The node keeps its
+    /// mesh, which the next heartbeat brings within the new bounds.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
         guard broadcastProtocol.strategyType is Self.Type else { return false }
         parameters = GossipSubParameters(broadcastProtocol.rule)
         mesh.isSettled = false
-        if ticker?.interval != parameters.heartbeatInterval { start(on: &host) }
+        if ticker?.interval != parameters.heartbeatInterval { scheduleHeartbeats(on: &host) }
         return true
     }
 
     // MARK: Values
 
+    /// Handles a new value from the peer `source` or, if that is nil, from a client.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost) {
         guard let source else { return forward(value, from: nil, on: &host) }
 
@@ -138,21 +149,25 @@ struct GossipSubNode: DisseminationStrategy {
         validations.append(Validation(value: value, source: source, end: end))
     }
 
-    /// Pushes a valid value to the mesh, in random order. Queued copies are never withdrawn.
+    /// Pushes a valid value to the mesh, in random order. An IDONTWANT that arrives later does not
+    /// stop a copy, even if the copy is still queued for upload.
     private mutating func forward(
         _ value: ValueID, from source: NodeID?, on host: inout some NodeHost
     ) {
-        if source != nil && isSilent { return }
+        let isFromClient = source == nil
+        if !isFromClient && isSilent { return }
         cache.append((value, heartbeatCount))
 
-        // A value may come before the first heartbeat, or just after a change of the topology.
+        // Heartbeats keep the mesh up to date, but a value may come before the first heartbeat, or
+        // just after connections have changed.
         if mesh.isOutdated(on: &host) { maintainMesh(on: &host) }
         var receivers = mesh.peers
         receivers.removeAll { $0 == source || hasRefused(value, $0) }
         random.shuffle(&receivers)
 
-        // Flood publishing: the origin also sends to other neighbours, up to its budget of bytes.
-        if source == nil, parameters.floodPublishBytes > 0 {
+        // Flood publishing: a client's value also goes to neighbours outside the mesh, as long as
+        // all copies together fit into the budget of bytes.
+        if isFromClient, parameters.floodPublishBytes > 0 {
             var others = mesh.outsiders()
             random.shuffle(&others)
             let copyCount = parameters.floodPublishBytes / max(1, host.valueSize)
@@ -178,7 +193,8 @@ struct GossipSubNode: DisseminationStrategy {
         switch controlMessage.verb {
         case Verb.idontwant.name:
             for value in named {
-                // For a value that the node has forwarded, the refusal comes too late.
+                // A refusal is in time if the node has yet to receive the value, or is still
+                // validating it. Otherwise the moment to push the value has passed.
                 let isInTime = !host.holds(value) || validations.contains { $0.value == value }
                 guard isInTime else { continue }
                 refusals.append(Refusal(value: value, peer: source, heartbeat: heartbeatCount))
@@ -198,7 +214,8 @@ struct GossipSubNode: DisseminationStrategy {
             }
 
         case Verb.graft.name:
-            // The mesh ignores a GRAFT of a peer that it lists as lost, so update that list first.
+            // The mesh lists a peer as lost once its connection has closed, and ignores a GRAFT
+            // from such a peer. The connection may be open again, so update that list first.
             if mesh.lostPeers.contains(source) { maintainMesh(on: &host) }
             mesh.handleGraft(from: source, parameters, on: &host)
 
@@ -251,8 +268,8 @@ struct GossipSubNode: DisseminationStrategy {
         host.set(Self.heartbeatTimer, at: ticker?.deadline)
     }
 
-    /// Removes the entries of `heartbeat` and before. An emptied list frees its storage, so that
-    /// idle heartbeats do not load it.
+    /// Removes the entries of `heartbeat` and before. The remaining entries go into a new array, so
+    /// an emptied list has no storage that each idle heartbeat would have to fetch from memory.
     @inline(__always)
     private static func expire<Entry>(
         _ entries: inout [Entry], upTo heartbeat: Int, by time: (Entry) -> Int
@@ -264,8 +281,9 @@ struct GossipSubNode: DisseminationStrategy {
     /// Adapts the mesh to changed connections, and brings its size within the bounds.
     private mutating func maintainMesh(on host: inout some NodeHost) {
         if mesh.isOutdated(on: &host) {
-            // Peers that return to the mesh have missed the pushes, and would miss the gossip. They
-            // may also have forgotten the values that they refused.
+            // A peer that returns to the mesh has missed the pushes while it was disconnected. The
+            // regular gossip skips the mesh, so announce the recent values to that peer now. Its
+            // refusals no longer count, because it may have lost those values in a crash.
             let returned = mesh.updateConnections(on: &host)
             refusals.removeAll { returned.contains($0.peer) }
             gossip(to: returned, on: &host)

@@ -3,19 +3,23 @@
 /// A node pushes values to its mesh, a few of its neighbours. At each heartbeat, it repairs the
 /// mesh, and gossips: it tells some other neighbours which values it has (IHAVE).
 struct GossipSubParameters: Sendable {
-    /// The desired number of peers in the mesh, D, and the bounds at which a heartbeat restores it.
+    /// The desired number of peers in the mesh, called D.
     let degree: Int
+    /// With fewer peers than this, a heartbeat adds peers up to `degree`.
     let lowDegree: Int
+    /// With this many peers or more, a heartbeat removes peers down to `degree`.
     let highDegree: Int
-    /// The number of outbound peers, which this node has dialled, that the mesh keeps.
+    /// The number of mesh peers that should be outbound: this node has opened the connection. The
+    /// user's setting is lowered to at most D/2, and to below `lowDegree` unless that is 0.
     let outboundDegree: Int
     /// The least number of peers that get gossip at a heartbeat.
     let lazyDegree: Int
-    /// The share of the peers outside the mesh that get gossip, if that is more.
+    /// The share of the peers outside the mesh that get gossip, if they are more than `lazyDegree`.
     let gossipFactor: Double
     let heartbeatInterval: TimeSpan
-    /// The heartbeats for which a value is cached, and for which it is gossiped.
+    /// The number of heartbeats for which a node keeps a value, to answer requests for it.
     let cacheLength: Int
+    /// The number of heartbeats at which a node gossips about a value.
     let gossipLength: Int
     /// The time for which a peer that was removed from the mesh may not join it again.
     let pruneBackoff: TimeSpan
@@ -24,7 +28,8 @@ struct GossipSubParameters: Sendable {
     let idontwantThreshold: Int?
     /// The time for which a node checks a received value before it forwards the value.
     let validationTime: TimeSpan
-    /// The bytes that an origin sends to peers in and beyond its mesh; 0 without flood publishing.
+    /// The budget for flood publishing, with which a node sends a client's value to neighbours
+    /// outside its mesh too, as long as all copies fit into this many bytes. 0 turns that off.
     let floodPublishBytes: Int
     /// The share of the nodes that pass no values on.
     let silentShare: Double
@@ -45,7 +50,7 @@ struct GossipSubParameters: Sendable {
         validationTime = rule.value(GossipSubKeys.validation)
         silentShare = rule.value(GossipSubKeys.silentNodes)
 
-        // A limit of 0 means that flood publishing is unlimited.
+        // In the user's setting, unlike in `floodPublishBytes`, 0 means that there is no limit.
         let limit = rule.value(GossipSubKeys.floodPublishLimit)
         if rule[GossipSubKeys.floodPublish] == true {
             floodPublishBytes = limit == 0 ? .max : limit
@@ -60,6 +65,8 @@ struct GossipSubParameters: Sendable {
     /// Returns true if `node` passes no values on. Silent nodes are evenly spaced by their numbers:
     /// with a share of 25 %, they are n3, n7, n11 and so on.
     func isSilent(_ node: NodeID) -> Bool {
+        // The number of silent nodes among the first k is k × share, rounded down. A node is silent
+        // if counting it raises that number. The share is in millionths, so that this is exact.
         let millionths = Int((silentShare * 1e6).rounded())
         let silentIncludingNode = (node.index + 1) * millionths / 1_000_000
         let silentBeforeNode = node.index * millionths / 1_000_000

@@ -1,18 +1,20 @@
 /// The peers to which a GossipSub node pushes values, and the rules by which they come and go.
 ///
 /// To graft a peer is to add it, and to prune it is to remove it. A pruned peer gets a back-off: a
-/// time for which it may not be grafted again. Both ends of a link must agree on it, so the
-/// messages GRAFT and PRUNE travel on a reliable stream.
+/// time for which it may not be grafted again. Both ends of a link must agree on whether it is in
+/// the mesh, so the messages GRAFT and PRUNE travel on a reliable stream.
 ///
 /// At each heartbeat, `GossipSubNode` calls `updateConnections` if the mesh `isOutdated`, and then
-/// `maintain`, which aims for D peers (`GossipSubParameters.degree`).
+/// `maintain`, which aims for D peers (`GossipSubParameters.degree`). Some of them should be
+/// outbound: this node, and not the peer, has opened the connection.
 struct Mesh: Sendable {
     private(set) var peers: [NodeID] = []
-    /// True if the mesh is known to be within its bounds, as it is at nearly every heartbeat.
+    /// True if the mesh is known to be within its bounds, so that `maintain` need not check its
+    /// size. Adding or removing a peer resets this.
     var isSettled = false
     /// The host's `connectionVersion` at the latest check; nil before the first.
     private var connectionVersion: Int?
-    /// A time before which no back-off ends.
+    /// A time before which no back-off ends, so that `backoffs` need not be searched until then.
     private var nextExpiry = Instant.distantFuture
     /// The host's neighbours at the latest check.
     private var neighbors: ArraySlice<NodeID> = []
@@ -32,7 +34,7 @@ struct Mesh: Sendable {
         peers.bufferBytes + backoffs.bufferBytes + disconnected.bufferBytes + lostPeers.bufferBytes
     }
 
-    /// The length of the lists in which a heartbeat looks up each neighbour.
+    /// The length of the lists in which a heartbeat looks up each neighbour, as a measure of work.
     var listedCount: Int { peers.count + backoffs.count + disconnected.count }
 
     /// The peers that were pruned lately.
@@ -45,28 +47,29 @@ struct Mesh: Sendable {
         return found
     }
 
-    /// Returns true if this node counts as having dialled `peer`. The two IDs decide that, so that
-    /// both ends agree: the lower ID dials if their sum is even, and the higher ID if it is odd.
+    /// Returns true if this node counts as having opened the connection to `peer`. The two IDs
+    /// decide that, so that both ends agree.
     private func isOutbound(_ peer: NodeID) -> Bool {
-        (id < peer) == ((id.index + peer.index).isMultiple(of: 2))
+        let lowerIDOpens = (id.index + peer.index).isMultiple(of: 2)
+        return lowerIDOpens ? id < peer : id > peer
     }
 
     // MARK: Connections
 
-    /// Returns true if connections may have opened or closed since `updateConnections`. Nearly all
-    /// heartbeats have nothing to do, so the mesh checks its connections only in that case, and its
-    /// size only when its peers have changed.
+    /// Returns true if connections may have opened or closed since `updateConnections`.
     func isOutdated(on host: inout some NodeHost) -> Bool {
         connectionVersion != host.connectionVersion
     }
 
     /// Drops the peers whose connections have closed, and grafts them again once they are back.
-    /// Returns the latter.
+    /// Returns the peers that are back.
     ///
-    /// libp2p forgets such a peer. The two sides of a partition would then keep their separate
-    /// meshes after it has healed, because neither is short of peers.
+    /// Here we differ from libp2p, which forgets a disconnected peer. With that rule, the two sides
+    /// of a partition would keep their separate meshes after it has healed, because neither side is
+    /// short of peers.
     mutating func updateConnections(on host: inout some NodeHost) -> [NodeID] {
-        if connectionVersion == nil { neighbors = host.neighbors }
+        let isFirstCheck = connectionVersion == nil
+        if isFirstCheck { neighbors = host.neighbors }
         let previousVersion = connectionVersion ?? 0
         connectionVersion = host.connectionVersion
 
@@ -78,14 +81,15 @@ struct Mesh: Sendable {
             for peer in peers where !current.contains(peer) { prune(peer, for: .zero, on: &host) }
         }
 
-        // 2. Count a peer as lost even if its connection is open again, because it may have missed
-        // pushes, or lost its mesh. Step 4 then grafts it anew.
+        // 2. Count a peer as lost if its connection has closed since the previous check. That holds
+        // even if the connection is open again, because the peer may have missed pushes, or lost
+        // its own mesh in a crash. Step 4 then grafts the peer anew.
         for peer in peers where host.hasLostConnection(to: peer, since: previousVersion) {
             remove(peer)
             lostPeers.append(peer)
         }
 
-        // 3. Find out which of all these nodes are disconnected now.
+        // 3. Find out which of the neighbours, mesh peers and lost peers are disconnected now.
         let known = Array(neighbors) + (peers + lostPeers).filter { !neighbors.contains($0) }
         disconnected = known.filter { !host.isConnected(to: $0) }
 
@@ -120,6 +124,7 @@ struct Mesh: Sendable {
             graft(outboundShortage, outboundOnly: true, &random, on: &host)
         }
 
+        // `outboundShortage` is from before the last grafts, so the next call checks their result.
         isSettled =
             outboundShortage <= 0 && peers.count >= parameters.lowDegree
             && peers.count < parameters.highDegree
@@ -179,7 +184,7 @@ struct Mesh: Sendable {
     // MARK: Requests of peers
 
     /// Accepts a GRAFT. It is refused with a PRUNE during the peer's back-off, and if the mesh is
-    /// full and the peer is not outbound.
+    /// full and the peer is not outbound. A GRAFT from a lost or disconnected peer is ignored.
     mutating func handleGraft(
         from peer: NodeID, _ parameters: GossipSubParameters, on host: inout some NodeHost
     ) {
@@ -205,6 +210,7 @@ struct Mesh: Sendable {
 
     private func isBackedOff(_ peer: NodeID) -> Bool { backoffs.contains { $0.peer == peer } }
 
+    /// Bars `peer` from the mesh until `end`, unless it is already barred for longer.
     private mutating func backOff(from peer: NodeID, until end: Instant) {
         nextExpiry = min(nextExpiry, end)
         if let index = backoffs.firstIndex(where: { $0.peer == peer }) {

@@ -1,5 +1,8 @@
 /// The rule `--protocol memberlist`, which simulates HashiCorp's library of that name: its traits,
 /// its settings, and the words for them.
+///
+/// The library gossips values in batches, and repairs losses by push/pull: a periodic exchange of
+/// all state with a random node. With `probes`, its nodes also detect failures, as in SWIM.
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
@@ -9,6 +12,9 @@ extension DisseminationRule {
     package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
         -> DisseminationRule
     {
+        // A value must leave room for headers in a packet, which holds 1,400 bytes over UDP, and
+        // 10 MiB over TCP.
+        let valueLimit = ProtocolTraits.ValueLimit(inDatagram: 1_300, inStream: 10_000_000)
         let traits = ProtocolTraits(
             name: "memberlist", routing: .random,
             strategyType: { $0.rule.probes == true ? SWIMNode.self : MemberlistNode.self },
@@ -16,7 +22,7 @@ extension DisseminationRule {
                 knowsAllNodes: true, missesNodes: true, alwaysBatches: true,
                 schedulesBatches: { $0.probes == true }),
             recovery: .init(exchangeScale: { MemberlistNode.exchangeScale(nodeCount: $0) }),
-            messages: .init(valueLimit: .init(inDatagram: 1_300, inStream: 10_000_000)),
+            messages: .init(valueLimit: valueLimit),
             tuning: memberlistTuning,
             reporting: .init(monitor: MemberlistMonitor()), wording: memberlistWording)
         let settings = [
@@ -26,8 +32,8 @@ extension DisseminationRule {
         return DisseminationRule(fanout: fanout, settings: settings, traits: traits)
     }
 
-    /// The values that a search for good settings tries, and the library's batches and push/pull
-    /// for a protocol that has none.
+    /// The values that a search for good settings tries, and the defaults for a switch to this
+    /// rule: if batching or anti-entropy is off, it is turned on with the library's interval.
     private static let memberlistTuning = ProtocolTraits.Tuning(
         settings: [
             .init(
@@ -39,9 +45,10 @@ extension DisseminationRule {
             if broadcastProtocol.batching == .eager {
                 broadcastProtocol.batching = .every(defaults.interval, sendsEmpty: false)
             }
-            broadcastProtocol.antiEntropy =
-                broadcastProtocol.antiEntropy
-                ?? AntiEntropy(.pushPull, every: defaults.exchangeInterval, fanout: 1)
+            if broadcastProtocol.antiEntropy == nil {
+                broadcastProtocol.antiEntropy = AntiEntropy(
+                    .pushPull, every: defaults.exchangeInterval, fanout: 1)
+            }
         })
 
     /// The words for the protocol. `settingNames` maps our options to the library's names.
@@ -56,21 +63,26 @@ extension DisseminationRule {
         message: SWIMMessage.words(for:))
 
     /// The retransmit multiplier: a node sends each value this many times per decimal digit of the
-    /// node count.
+    /// node count. Nil for any other rule.
     package var multiplier: Int? {
         get { self[Self.retransmitMultKey] }
         set { self[Self.retransmitMultKey] = newValue }
     }
 
-    /// True if nodes probe each other to detect failures; nil if they keep no member lists.
+    /// True if nodes probe each other to detect failures; nil for any other rule.
     package var probes: Bool? {
         get { self[Self.probesKey] }
         set { self[Self.probesKey] = newValue }
     }
 
-    /// True if probing nodes behave as in engine 3, so that its runs can be replayed. Values then
-    /// have a separate exchange with any node, dead nodes get gossip for one exchange interval, and
-    /// loss affects the messages of a stream but not its handshake. False without probes.
+    /// True if probing nodes follow an older model (`--legacy-memberlist`), so that stored runs can
+    /// be replayed. False without probes, and nil for any other rule.
+    ///
+    /// The differences of that model include these:
+    ///
+    /// - Values do not travel in the push/pull, but in a separate exchange with any node.
+    /// - A dead node still gets gossip for one interval of the push/pull.
+    /// - Loss affects the messages of a TCP stream, but not the opening of the stream.
     package var isLegacy: Bool? {
         get { self[Self.legacyKey] }
         set { self[Self.legacyKey] = newValue }
@@ -89,7 +101,8 @@ extension BroadcastProtocol {
 }
 
 extension Scenario {
-    /// True if the nodes keep member lists, with or without a failure detector.
+    /// True if the rule is memberlist, with or without a failure detector. No other rule has the
+    /// setting `probes`.
     package var keepsMemberLists: Bool { broadcastProtocol.rule.probes != nil }
 
     /// True if the nodes run a failure detector (SWIM).

@@ -10,10 +10,11 @@ struct GossipSettings: Hashable, Sendable {
     let exchangeInterval: TimeSpan
     /// True if the node follows an older model; see `DisseminationRule.isLegacy`.
     let isLegacy: Bool
-    /// True if values travel in memberlist's own push/pull, which then carries both members and
-    /// values. The library lacks any other `--gossip-mode`, `--gossip-fanout` or `--gossip-clock`,
-    /// so such anti-entropy uses a separate timer. With a failure detector, both kinds of exchange
-    /// skip peers that are not alive.
+    /// True if values travel in memberlist's own push/pull, together with the list of members.
+    ///
+    /// That requires the anti-entropy settings to match what the library does: push/pull with one
+    /// peer, at fixed intervals. With other settings, values travel in a separate exchange that has
+    /// its own timer.
     let exchangesValues: Bool
 
     /// Takes the settings from `broadcastProtocol`, with memberlist's defaults for the rest.
@@ -24,15 +25,16 @@ struct GossipSettings: Hashable, Sendable {
         exchangeInterval = broadcastProtocol.antiEntropy?.interval ?? .seconds(30)
         isLegacy = broadcastProtocol.rule.isLegacy == true
 
-        let repair = broadcastProtocol.antiEntropy
-        exchangesValues =
-            !isLegacy && repair?.mode == .pushPull && repair?.fanout == 1
-            && repair?.clock == .periodic
+        let antiEntropy = broadcastProtocol.antiEntropy
+        let matchesLibrary =
+            antiEntropy?.mode == .pushPull && antiEntropy?.fanout == 1
+            && antiEntropy?.clock == .periodic
+        exchangesValues = !isLegacy && matchesLibrary
     }
 
-    /// Returns the number of packets in which a value or an update is sent.
+    /// Returns the number of packets in which a node sends a value, or news about a member.
     func retransmitLimit(nodeCount: Int) -> Int {
-        // ceil(log10(n + 1)) is the number of digits of n.
+        // The library multiplies by ceil(log10(n + 1)), which is the number of digits of n.
         multiplier * Int32(nodeCount).decimalDigitCount
     }
 }

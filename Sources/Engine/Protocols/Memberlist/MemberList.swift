@@ -3,13 +3,16 @@
 ///     alive ──▶ suspect ──▶ dead ──▶ forgotten
 ///
 /// Gossiped updates change a node's status, and a dead node is forgotten after a while. Each update
-/// names an incarnation: a version number that only the node itself raises. `suspect` and `dead`
-/// apply unless their incarnation is older than the entry's, whereas `alive` needs a newer
-/// incarnation, and so refutes them.
+/// names an incarnation: a version number that only the node itself raises. An update to `suspect`
+/// or `dead` is ignored if its incarnation is older than the entry's. An update to `alive` needs a
+/// newer incarnation, so a node refutes a suspicion or its own death by raising its incarnation.
+///
+/// A suspect is declared dead after a time-out. If further nodes suspect it too, each of them is a
+/// confirmation, which shortens the time-out. These rules follow HashiCorp's memberlist.
 ///
 /// The list stores only the entries that differ from an all-alive cluster, so that large clusters
-/// fit in memory. For the same reason, the `ProbeOrder` is computed rather than stored. The memory
-/// of a cluster becomes quadratic only under mass suspicion.
+/// fit in memory. The lists of all nodes together grow with the square of the cluster's size only
+/// if many nodes are suspected.
 ///
 /// Suspicion time-outs use floating point, as memberlist's do. They stay deterministic because they
 /// need only basic IEEE 754 operations and `Int.logarithm`, and are rounded to integers.
@@ -27,7 +30,7 @@ struct MemberList: Sendable {
     /// A suspicion. Unless the node refutes it in time, the node is declared dead.
     private struct Suspicion: Sendable {
         let node: NodeID
-        /// The number of suspicions before it.
+        /// The number of suspicions that began before this one, by which `overdue` sorts.
         let number: Int
         let start: Instant
         let minTimeout: TimeSpan
@@ -87,9 +90,11 @@ struct MemberList: Sendable {
 
     /// Returns the index of `node` in `changed`, or its insertion point, by binary search.
     private func index(of node: NodeID) -> Int {
-        // The index is the node's ID minus the number of lower IDs that `changed` lacks, and the
-        // array lacks only `nodeCount - changed.count` IDs in all. That narrows the search.
-        let low = max(0, node.index - (nodeCount - changed.count))
+        // If `changed` had every node, the index would be the node's ID. Each lower ID that is
+        // absent moves the index down by one. For example, if 3 IDs are absent in all, the index of
+        // n5 is between 2 and 5. Only that range is searched.
+        let absentCount = nodeCount - changed.count
+        let low = max(0, node.index - absentCount)
         let high = min(node.index, changed.count)
         return (low..<high).partitioningIndex { changed[$0].node.index >= node.index }
     }
@@ -99,8 +104,12 @@ struct MemberList: Sendable {
         suspicions.indices.partitioningIndex { suspicions[$0].node.index >= node.index }
     }
 
-    /// The approximate size in memory; a suspicion has an array of sources.
-    var estimatedBytes: Int { changed.bufferBytes + suspicions.bufferBytes + 64 * suspicions.count }
+    /// The approximate size in memory.
+    var estimatedBytes: Int {
+        let bytesPerArrayOfSources = 64
+        return changed.bufferBytes + suspicions.bufferBytes
+            + bytesPerArrayOfSources * suspicions.count
+    }
 
     /// Returns the nodes whose suspicion has timed out without a refutation, oldest suspicion
     /// first.
@@ -149,7 +158,8 @@ struct MemberList: Sendable {
     }
 
     private mutating func applyAlive(_ update: MembershipUpdate, at now: Instant) -> Effect {
-        // A forgotten node returns with incarnation 0, so that any real incarnation is newer.
+        // Give a forgotten node a placeholder entry: dead, with incarnation 0. Any real incarnation
+        // is newer, so the code below accepts the update as a change from dead to alive.
         if !self[update.node].isKnown {
             self[update.node] = Entry(status: .dead, incarnation: 0, since: now)
             count += 1
@@ -157,7 +167,7 @@ struct MemberList: Sendable {
 
         guard update.incarnation > self[update.node].incarnation else { return .none }
         endSuspicion(of: update.node)
-        return change(to: update, at: now)
+        return accept(update, at: now)
     }
 
     private mutating func applySuspect(_ update: MembershipUpdate, at now: Instant) -> Effect {
@@ -175,16 +185,18 @@ struct MemberList: Sendable {
         suspicions.insert(suspicion, at: index)
         suspicionCount += 1
         nextDeadline = min(nextDeadline, suspicion.deadline)
-        return change(to: update, at: now)
+        return accept(update, at: now)
     }
 
     /// Returns a new suspicion. If confirmations are expected, it starts with the maximum time-out,
     /// which they then shorten.
     private func makeSuspicion(from update: MembershipUpdate, at now: Instant) -> Suspicion {
-        // As in memberlist, none is expected if too few nodes remain besides the owner of the list
-        // and the suspect.
+        // Memberlist wants two confirmations fewer than its multiplier. Any node but the owner of
+        // the list and the suspect can confirm. If there are too few such nodes, none is expected.
         let wantedConfirmations = settings.suspicionMultiplier - 2
-        let requiredConfirmations = count - 2 < wantedConfirmations ? 0 : wantedConfirmations
+        let possibleConfirmations = count - 2
+        let requiredConfirmations =
+            possibleConfirmations < wantedConfirmations ? 0 : wantedConfirmations
 
         let minTimeout = settings.minSuspicionTimeout(count: count)
         let maxTimeout = minTimeout * Int64(settings.suspicionMaxMultiplier)
@@ -195,10 +207,11 @@ struct MemberList: Sendable {
             deadline: now + (requiredConfirmations < 1 ? minTimeout : maxTimeout))
     }
 
-    /// Adds an independent confirmation, which shortens the time-out logarithmically (Lifeguard).
+    /// Adds an independent confirmation, which shortens the time-out as in the Lifeguard paper.
     /// Returns false if the confirmation is a repeat or is not needed.
     private mutating func confirmSuspicion(at index: Int, by source: NodeID, now: Instant) -> Bool {
-        // The first source is no confirmation, so this count includes the new confirmation.
+        // `sources` holds the node that raised the suspicion, and the earlier confirmations. Its
+        // count is therefore the number of confirmations including the new one.
         let confirmations = suspicions[index].sources.count
         guard confirmations <= suspicions[index].requiredConfirmations,
             !suspicions[index].sources.contains(source)
@@ -213,7 +226,9 @@ struct MemberList: Sendable {
         let timeout = max(old.minTimeout, .milliseconds(Int64(milliseconds.rounded(.down))))
         suspicions[index].deadline = max(now, old.start + timeout)
 
-        // If the cache still holds the old deadline, that deadline may have moved to a later time.
+        // Update `nextDeadline`. The deadline usually moves to an earlier time, but one that has
+        // already passed moves up to `now`. If it was the earliest, another may be the earliest
+        // now.
         nextDeadline = min(nextDeadline, suspicions[index].deadline)
         if old.deadline == nextDeadline { findNextDeadline() }
         return true
@@ -223,10 +238,11 @@ struct MemberList: Sendable {
         let entry = self[update.node]
         guard entry.isKnown, update.incarnation >= entry.incarnation else { return .none }
         endSuspicion(of: update.node)
-        return entry.status == .dead ? .none : change(to: update, at: now)
+        return entry.status == .dead ? .none : accept(update, at: now)
     }
 
-    private mutating func change(to update: MembershipUpdate, at now: Instant) -> Effect {
+    /// Stores the status and the incarnation of an update that has been accepted.
+    private mutating func accept(_ update: MembershipUpdate, at now: Instant) -> Effect {
         var entry = self[update.node]
         let isNew = entry.status != update.status
         entry.status = update.status

@@ -11,7 +11,7 @@
 struct MemberlistNode: DisseminationStrategy {
     private let id: NodeID
     private let nodeCount: Int
-    private var gossip: GossipSettings
+    private var settings: GossipSettings
     private var random: RandomStream
     private var queue: ValueQueue
 
@@ -27,12 +27,12 @@ struct MemberlistNode: DisseminationStrategy {
         self.id = id
         self.nodeCount = nodeCount
         self.random = RandomStream(state: random.next())
-        gossip = GossipSettings(broadcastProtocol)
-        queue = ValueQueue(retransmitLimit: gossip.retransmitLimit(nodeCount: nodeCount))
+        settings = GossipSettings(broadcastProtocol)
+        queue = ValueQueue(retransmitLimit: settings.retransmitLimit(nodeCount: nodeCount))
     }
 
     /// Returns the factor that stretches the push/pull interval. It grows by one each time the
-    /// cluster doubles beyond 32 nodes.
+    /// cluster doubles beyond 32 nodes: 1 up to 32 nodes, 2 up to 64, 3 up to 128.
     static func exchangeScale(nodeCount: Int) -> Int {
         var scale = 1
         var largestCluster = 32
@@ -45,7 +45,8 @@ struct MemberlistNode: DisseminationStrategy {
 
     /// Begins a push/pull with a random peer if the node joins a cluster that is already running.
     mutating func start(on host: inout some NodeHost) {
-        guard host.now > .zero else { return }
+        let joinsRunningCluster = host.now > .zero
+        guard joinsRunningCluster else { return }
         for peer in random.peers(count: 1, of: id, nodeCount: nodeCount) {
             host.send(Message.Content(kind: .request, payload: .all(host.values)), to: peer)
         }
@@ -55,7 +56,8 @@ struct MemberlistNode: DisseminationStrategy {
         queue.append(value)
     }
 
-    /// Handles a control message left over from the previous protocol.
+    /// Takes the values of a message with a verb. This node sends no such messages, but some may
+    /// still be in flight after a switch from another protocol.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost
@@ -67,12 +69,14 @@ struct MemberlistNode: DisseminationStrategy {
 
     var estimatedBytes: Int { queue.estimatedBytes }
 
+    /// Adopts new settings. Returns false if they need another kind of node.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool {
-        guard broadcastProtocol.rule.probes == false else { return false }
-        gossip = GossipSettings(broadcastProtocol)
-        queue.retransmitLimit = gossip.retransmitLimit(nodeCount: nodeCount)
+        let isMemberlistWithoutProbes = broadcastProtocol.rule.probes == false
+        guard isMemberlistWithoutProbes else { return false }
+        settings = GossipSettings(broadcastProtocol)
+        queue.retransmitLimit = settings.retransmitLimit(nodeCount: nodeCount)
         return true
     }
 
@@ -80,11 +84,13 @@ struct MemberlistNode: DisseminationStrategy {
     mutating func flush(on host: inout some NodeHost) {
         if queue.isEmpty { return }
 
-        var peers = random.peers(count: gossip.fanout, of: id, nodeCount: nodeCount)
-        // The first peer gets the most values, and the sample is not in random order.
+        var peers = random.peers(count: settings.fanout, of: id, nodeCount: nodeCount)
+        // Values can reach their limit during this round, so later peers may get fewer of them. The
+        // sample is not in random order, so shuffle it to give each peer the same chance.
         random.shuffle(&peers)
 
-        // The overhead of a packet is the size of an empty batch to the node with the longest name.
+        // The room for values is what remains of a packet after an empty batch. A message contains
+        // its receiver's name, so measure the batch to the last node, whose name is the longest.
         let emptyBatch = Message.Content(kind: .dissemination, payload: .batch([]))
         let room = host.packetSize - emptyBatch.wireSize(from: id, to: NodeID(nodeCount - 1))
         for peer in peers {
@@ -92,6 +98,8 @@ struct MemberlistNode: DisseminationStrategy {
             if values.isEmpty { break }
             host.send(Message.Content(kind: .dissemination, payload: .batch(values)), to: peer)
         }
+
+        // Drop the values that have reached the retransmit limit.
         queue.removeSent()
     }
 }
