@@ -1,23 +1,33 @@
 /// The state of a node, as metrics, reports and the dashboard see it.
+///
+/// A protocol with its own messages and state has a `strategy`, which answers these questions. A
+/// node without a strategy, such as a plain flood, keeps values only in its `batcher`, where they
+/// wait for the next batch.
 extension HostedNode {
-    /// The values that the node's strategy has yet to send, or to send again.
+    /// The values that the node's strategy has yet to send, or to send again. The values in the
+    /// `batcher` are not included.
     var unsent: [ValueID] { strategy?.base.unsent ?? [] }
 
-    /// Everything that the node's timers will do for single values, apart from anti-entropy.
+    /// The number of values that wait to be sent: those that are `unsent` or, without a strategy,
+    /// those in the `batcher`. The dashboard shows it.
+    var waitingCount: Int { strategy?.base.unsent.count ?? batcher.pending.count }
+
+    /// The values that the node's timers will send, offer or request, apart from anti-entropy.
     var plannedSends: [PlannedSend] {
-        let event: AwaitedEvent = protocolInUse.rule.roundInterval == nil ? .batch : .round
+        let sendsInRounds = protocolInUse.rule.roundInterval != nil
+        let event: AwaitedEvent = sendsInRounds ? .round : .batch
         if let strategy { return strategy.base.plannedSends(awaiting: event) }
         return [PlannedSend(batcher.pending.map(\.value), awaiting: event)]
     }
 
-    /// True if a timer may yet send values that are not `unsent`.
+    /// True if a timer may yet send values that are not `unsent`, as GossipSub's heartbeat does
+    /// when it announces values that the node has already forwarded.
     var maySendLater: Bool { strategy?.base.maySendLater ?? false }
 
-    /// The length of the lists that the node searches for each message.
+    /// The length of the lists that the node searches for each message, from which `MeteredRun`
+    /// estimates the work of a run. Unlike `waitingCount`, it can include lists of peers and
+    /// caches.
     var backlog: Int { strategy?.base.backlog ?? batcher.pending.count }
-
-    /// The number of values that wait for the next batch.
-    var waitingCount: Int { strategy?.base.unsent.count ?? batcher.pending.count }
 
     /// The approximate size of the node's protocol state in bytes.
     var estimatedBytes: Int { batcher.pending.bufferBytes + (strategy?.base.estimatedBytes ?? 0) }
@@ -27,7 +37,7 @@ extension HostedNode {
         strategy?.base as? Strategy
     }
 
-    /// Returns the node's fields and chosen links.
+    /// Returns the strategy's description of its state, and of the peers that it sends to.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport {
         strategy?.base.report(neighbors: neighbors) ?? NodeReport()
     }

@@ -29,9 +29,10 @@ package struct Marking: Hashable, Sendable {
         package var nodes = NodeSet()
     }
 
-    /// The legend for marks that are the steps of a scale. Their colours need no symbols.
+    /// The legend for marks that are the steps of a scale from low to high numbers. It labels only
+    /// the two ends and the middle, rather than each mark.
     package struct Scale: Hashable, Sendable {
-        /// The meanings of the first mark, of the shade 0, and of the last mark.
+        /// The labels of the first mark, of the middle mark (shade 0), and of the last mark.
         package let low: String
         package let middle: String
         package let high: String
@@ -53,7 +54,7 @@ package struct Marking: Hashable, Sendable {
         static let noNode = Caption(versions: ["no node is running"], tone: .warning)
     }
 
-    /// Empty groups for the steps of a `Scale`, one for each shade.
+    /// Empty groups for the steps of a `Scale`, one for each shade, with the symbols 1 to 9.
     static var scaleGroups: [Group] {
         zip("123456789".unicodeScalars, NodeMark.shades).map {
             Group(mark: NodeMark($0, shade: $1))
@@ -64,15 +65,16 @@ package struct Marking: Hashable, Sendable {
     package var value: ValueID?
     /// The groups, in the order of the legend. No node is in two of them.
     package var groups: [Group] = []
-    /// False if the marks are only symbols, so that nodes keep the colours of their arrival times.
+    /// False if the map should show only the marks' symbols, and not their shades. Each node then
+    /// keeps its usual colour, which shows when a value arrived there.
     package var hasColors = true
     /// Entry i is the number below the name of node i, or nil; empty if no node has a number.
     package var numbers: [Double?] = []
-    /// Nil if each mark has its own meaning.
+    /// The legend if the marks form a scale; nil if the legend lists the `meaning` of each mark.
     package var scale: Scale?
     /// The meaning of a node without a mark; nil to leave it out of the legend.
     package var unmarked: String?
-    /// Nil to keep the usual sentence about the value in focus.
+    /// The sentence below the map; nil to keep the dashboard's own sentence.
     package var caption: Caption?
 
     /// Returns the mark of `node`; nil if it has none. O(groups).

@@ -1,11 +1,14 @@
 /// A simulated cluster at one instant, as a `ProtocolMonitor` sees it.
 ///
 /// The simulation fills in the first group of fields for each call of the monitor. It adds the
-/// other groups only for a report, or for a snapshot that the dashboard shows.
+/// other groups only for a report, or for a snapshot that the dashboard shows. A node is live
+/// unless it is down; a paused node is live.
 struct MonitoredCluster {
     /// The times from a node's crash or pause until other nodes noticed it.
     struct Detection {
+        /// The name of the node that failed.
         let name: String
+        /// The time until the first node suspected it.
         let firstSuspicion: TimeSpan
         /// The time until the last node declared it dead.
         let lastVerdict: TimeSpan
@@ -15,7 +18,8 @@ struct MonitoredCluster {
 
     var now: Instant
     let broadcastProtocol: BroadcastProtocol
-    /// Entry i is node i. A node that was stopped during a switch still runs its former protocol.
+    /// Entry i is node i. A node that was stopped during a switch of protocols still runs the
+    /// former protocol.
     let nodes: [HostedNode]
     let nodeStates: [NodeState]
     /// The time between two tests for convergence.
@@ -26,17 +30,20 @@ struct MonitoredCluster {
     let messagesInFlight: () -> [Message]
     /// True if results are also about the nodes that are down (`--legacy-convergence`).
     let countsDownNodes: Bool
-    /// The nodes that have restarted, and stay idle until a message arrives.
+    /// The nodes that have restarted, and stay idle until a message arrives. Empty if nodes are
+    /// durable, which means that they store their clients' values.
     let dormantNodes: NodeSet
-    /// Returns the groups of live nodes that can exchange messages from now on; nil if the run has
-    /// had no fault, if a fault is due to end, or if it does not wait for convergence. O(links).
+    /// Returns the parts into which lasting faults have split the live nodes: the groups that can
+    /// exchange messages from now on. Returns nil unless the run waits for its live nodes to
+    /// converge, has had a fault, and no fault is due to end. O(links).
     let finalParts: () -> [[NodeID]]?
     /// False if no value has been broadcast, and clients will broadcast none.
     let hasValues: Bool
-    /// The number of messages in flight; 0 unless the simulation measures its trace.
+    /// The number of messages in flight, from the run's measurements; 0 if it takes none.
     let inFlightCount: Int
     let hasTimeLimit: Bool
-    /// The nodes that have restarted only for the final reads.
+    /// The nodes that were down until the end of the run, and have restarted only so that clients
+    /// can read their values.
     let lateRestarts: NodeSet
 
     // MARK: For a report
@@ -47,12 +54,14 @@ struct MonitoredCluster {
 
     // MARK: For a snapshot
 
-    /// The spread of the newest values, oldest first; empty except in a snapshot.
+    /// The spread (the nodes reached so far) of the snapshot's recent values, oldest first; empty
+    /// except in a snapshot.
     var recentValues: [ValueSpread] = []
-    /// Returns true if a useful message with a recent value is about to arrive. O(messages).
+    /// Returns true if a message is bringing one of the `recentValues` to a node that lacks it, or
+    /// is offering or requesting that value. O(messages).
     var isOnItsWay: (ValueID) -> Bool = { _ in false }
-    /// The spread of the values since the last change of settings, newest first and at most a
-    /// thousand; empty except in a snapshot.
+    /// A longer series than `recentValues`, computed on demand: the spread of the values since the
+    /// last change of settings, newest first and at most a thousand. Empty except in a snapshot.
     var values = AnySequence<ValueSpread>([])
     /// True if clients send new values while others are spreading.
     var isUnderLoad = false
@@ -69,10 +78,12 @@ struct MonitoredCluster {
     /// The word for a node in results: `live node` if any node is down. O(nodes).
     var nodeNoun: String { nodeStates.contains(.down) ? "live node" : "node" }
 
-    /// Returns the values that a headline is about, newest first: the latest finished value or,
-    /// under load, enough of them for a steady mean.
+    /// Returns the finished values that the dashboard's main result is about, newest first: only
+    /// the latest or, under load, enough of them for a steady mean.
     func latestValues(where isFinished: @escaping (ValueSpread) -> Bool) -> [ValueSpread] {
-        Array(values.lazy.filter(isFinished).prefix(isUnderLoad ? 50 : 1))
+        // A higher count makes the mean steadier, but slower to follow a change.
+        let countUnderLoad = 50
+        return Array(values.lazy.filter(isFinished).prefix(isUnderLoad ? countUnderLoad : 1))
     }
 
     /// Returns the nodes that are not down and run a strategy of this type. O(nodes).

@@ -13,7 +13,11 @@ package struct ProtocolMetric: Hashable, Sendable {
     }
 }
 
-/// The metrics of protocol files. The dot in their names tells them from all others.
+/// The metrics of protocol files, which are protocols that the user has written in Python.
+///
+/// There, a node can record named numbers, and choose a mark: its character on the map. A record
+/// called `estimate` has metrics such as `estimate.mean`, and the mark `L` has the metric `mark.L`.
+/// The dot in their names tells these metrics from all others.
 extension ProtocolMetric {
     private static let markPrefix = "mark."
 
@@ -34,13 +38,14 @@ extension ProtocolMetric {
     package init?(ofFile name: String) {
         // Build the metrics that the name could stand for, and see if one of them has that name.
         let record = String(name.prefix { $0 != "." })
-        let mark = name.unicodeScalars.suffix(1)
-        let candidates = Self.statistics(of: record) + mark.map(Self.nodes)
+        let lastCharacter = name.unicodeScalars.suffix(1)
+        let candidates = Self.statistics(of: record) + lastCharacter.map(Self.nodes(marked:))
         guard let metric = candidates.first(where: { $0.name == name }) else { return nil }
         self = metric
     }
 
-    /// Returns true if the metric called `name` is the number of nodes with a mark.
+    /// Returns true if the metric called `name` is the number of nodes with a mark: if the name is
+    /// `mark.` and one more character.
     package static func countsMarks(_ name: String) -> Bool { name.dropLast() == markPrefix }
 }
 

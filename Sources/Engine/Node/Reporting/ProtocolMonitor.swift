@@ -1,8 +1,12 @@
 /// The observer of all nodes of one protocol, which describes them as plain data.
 ///
 /// A monitor sees the whole simulated cluster, which no node can, and has no effect on the nodes.
-/// It is consulted for snapshots, reports and the routes during a fault and, if the protocol has a
-/// `ProtocolGoal`, at the end of each round. Only `state(of:)` has no default.
+/// Only `state(of:)` has no default. The simulation consults the monitor:
+///
+/// - for each snapshot that the dashboard shows, and for the report on a run;
+/// - for the `links` along which values can travel, if the nodes choose their own;
+/// - at the end of each round of gossip, if the protocol has a `ProtocolGoal`;
+/// - at the times of its samples, if it keeps any for charts.
 protocol ProtocolMonitor: Sendable {
     /// Returns the protocol's part of a snapshot.
     func state(of cluster: MonitoredCluster) -> ProtocolState
@@ -16,12 +20,13 @@ protocol ProtocolMonitor: Sendable {
     /// Tests for the protocol's goal at the end of a round. Returns nil if more rounds are needed.
     mutating func endRound(of cluster: MonitoredCluster) -> RunEnding?
 
-    /// Counts rounds from `now`, because the nodes have switched to the protocol or the user has
-    /// broadcast a value.
+    /// Tells the monitor to measure from `now`: the protocol has begun to run, or the user has
+    /// broadcast a value by hand.
     mutating func restart(at now: Instant)
 
-    /// The time at which a watched or traced simulation calls `sample` next. A sample is no event,
-    /// so stored sessions do not count it.
+    /// The time at which the simulation should next call `sample`. It does so only for the
+    /// dashboard and for some traces. A sample is not an event of the simulation, so it does not
+    /// change the count of events in a stored session.
     var nextSample: Instant { get }
 
     /// Keeps the cluster's state for a chart.

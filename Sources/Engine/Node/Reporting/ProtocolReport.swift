@@ -3,9 +3,9 @@ package struct ProtocolReport: Hashable, Sendable {
     /// The progress of a protocol towards its `ProtocolGoal`.
     package struct Progress: Hashable, Sendable {
         package let goal: ProtocolGoal
-        /// True if the goal is met now. Otherwise the run is invalid.
+        /// True if the goal is met now. Otherwise the report calls the run invalid.
         package let isMet: Bool
-        /// The reason for `isMet`, as a clause.
+        /// The words that say why the goal is met or missed.
         package let verdict: String
         /// The number of rounds until the goal was first met; nil before.
         package let rounds: Int?
@@ -13,12 +13,13 @@ package struct ProtocolReport: Hashable, Sendable {
         package let isChanging: Bool
     }
 
-    /// The name of the protocol, which is the last one of the run.
+    /// The name of the protocol. If the run has switched protocols, the report is about the last.
     package internal(set) var name = ""
     package var metrics: ProtocolMetricValues = [:]
-    /// The lines of the text report; empty to list the metrics.
+    /// The protocol's lines in the text report. If it is empty, the report lists `metrics` instead.
     package var lines: [ProtocolField] = []
-    /// The members of the JSON report; empty to list the metrics.
+    /// The protocol's keys and values in the JSON report. If it is empty, the report lists
+    /// `metrics` instead.
     package var members: [ProtocolField] = []
     /// Nil unless the protocol has a goal.
     package var progress: Progress?

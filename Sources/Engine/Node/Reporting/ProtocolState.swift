@@ -3,7 +3,8 @@ import Text
 /// A protocol's own part of a snapshot of the cluster: what its `ProtocolMonitor` wants the
 /// dashboard to show. It is plain data, so that the views need not know the protocol.
 package struct ProtocolState: Hashable, Sendable {
-    /// The most important result, which the dashboard shows in place of the time to the last node.
+    /// The protocol's most important result, which the dashboard shows in large digits. It replaces
+    /// the usual headline, the time that a value took to reach the last node.
     package struct Headline: Hashable, Sendable {
         /// The words above the number.
         package let heading: String
@@ -27,13 +28,15 @@ package struct ProtocolState: Hashable, Sendable {
             self.notes = notes
         }
 
-        /// Returns a share in percent, with three digits and without the sign: `0.25`, `14.5`.
+        /// Returns a share in percent, with about three digits and without the % sign: `0`, `0.25`,
+        /// `14.5`, `100`.
         static func percent(_ share: Double) -> String {
             let percent = share * 100
+            let roundsToHundredOrMore = percent >= 99.95
+            if percent == 0 || roundsToHundredOrMore { return percent.fixed(0) }
 
-            // From these limits on, a number is rounded up to 100 or to 10.
-            if percent == 0 || percent >= 99.95 { return percent.fixed(0) }
-            return percent.fixed(percent < 9.995 ? 2 : 1)
+            let roundsToLessThanTen = percent < 9.995
+            return percent.fixed(roundsToLessThanTen ? 2 : 1)
         }
     }
 
@@ -41,7 +44,8 @@ package struct ProtocolState: Hashable, Sendable {
     /// False if the run has no values, so that no pane should speak of them.
     package var hasValues = true
     package var headline: Headline?
-    /// One marking for the whole cluster, or one for each recent value.
+    /// The symbols and colours of the nodes on the map: one `Marking` for the whole cluster, or one
+    /// for each recent value.
     package var markings: [Marking] = []
     /// The charts that replace the panes about values, the most important first.
     package var charts: [ProtocolChart] = []
@@ -62,9 +66,9 @@ package struct ProtocolChart: Hashable, Sendable {
     /// The quantity at one instant.
     package struct Sample: Hashable, Sendable {
         package let instant: Instant
-        /// The lowest and the highest value; nil if there is none.
+        /// The lowest and the highest value, between which a bar is drawn; nil if there is none.
         package let range: ClosedRange<Double>?
-        /// True if the quantity is where it should be.
+        /// True if the quantity is where it should be, so that the bar has the colour of success.
         package var isOnTarget = false
         /// The parts of a stacked bar, from the bottom; nil for a plain bar over the `range`.
         package var parts: [Part]?
@@ -72,11 +76,11 @@ package struct ProtocolChart: Hashable, Sendable {
         package var mean: Double?
     }
 
-    /// The number of nodes with one mark.
+    /// A part of a stacked bar: the number of nodes that have one mark (a `NodeMark`) on the map.
     package struct Part: Hashable, Sendable {
         package let symbol: Unicode.Scalar
         package var count = 0
-        /// The `NodeMark.shade`.
+        /// The colour of the part, as a `NodeMark.shade`.
         package var shade = 0
     }
 

@@ -1,11 +1,17 @@
 extension ProtocolTraits {
-    /// The English in which screens and reports describe a rule. No run depends on it.
+    /// The English in which screens and reports describe a rule (a `DisseminationRule`, the choice
+    /// of `--protocol`). No run depends on it.
+    ///
+    /// A rule's own settings are those that no other rule has, such as GossipSub's D. A verb is the
+    /// name of a kind of message.
     package struct Wording: Sendable {
-        /// The receivers of a value in a few words.
+        /// The receivers of a value in a few words: `to all neighbours`.
         package let summary: String
-        /// A description of the rule's built-in loss recovery; nil if it relies on anti-entropy.
+        /// The words for the rule's built-in recovery of lost values: `compare vectors with the
+        /// hub`. Nil if the rule has no such words.
         package var ownRepair: String?
-        /// The reason why a node with a value may never send it to a neighbour, as a predicate.
+        /// The reason why nodes with a value did not send it to a neighbour, for an explanation of
+        /// a lost value. It follows the words for those nodes: `did not have it in its mesh, …`.
         package var omission: String?
         /// The names of the settings in a library that implements the rule, keyed by our names;
         /// empty if the rule models no library.
@@ -28,10 +34,12 @@ extension ProtocolTraits {
 extension DisseminationRule {
     /// Returns the name under which screens and reports show a verb: `ping-req` for SWIM's `ask`.
     ///
-    /// Counts may be older than a switch of protocols, so all built-in rules are asked. The verbs
-    /// of a protocol file are its own.
+    /// The verb may come from statistics that began before a switch of protocols, so all built-in
+    /// rules are asked for a name, and not only this rule. A protocol that the user has written in
+    /// a file chooses its own verbs, which are shown unchanged.
     package func displayName(ofVerb verb: String) -> String {
-        guard traits.file == nil else { return verb }
+        let isProtocolFile = traits.file != nil
+        if isProtocolFile { return verb }
         return Self.all.compactMap { $0.traits.wording.verbName?(verb) }.first ?? verb
     }
 }
