@@ -30,7 +30,8 @@ public enum ScenarioChange: Hashable, Sendable {
     case topology(Topology)
     /// The protocol by which all nodes spread values.
     case broadcastProtocol(BroadcastProtocol)
-    /// The latency and loss of messages sent from now on; the delivery rules do not change.
+    /// The latency and loss of messages sent from now on. The model's `delivery` must stay the
+    /// same.
     case network(NetworkModel)
     /// The number of requests that clients send per second, at random times; 0 or more.
     case rate(Double)
@@ -43,7 +44,7 @@ public enum ScenarioChange: Hashable, Sendable {
 
 extension Scenario {
     /// Returns the changes that lead from `previous` to this scenario without a restart; nil if a
-    /// restart is needed, as for a change to a topology that `Topology` lacks.
+    /// restart is needed, or if the new topology is not a case of the public `Topology`.
     public func changes(from previous: Scenario) -> [ScenarioChange]? {
         let canExpressTopology = overlay == previous.overlay || Topology(overlay) != nil
         guard canExpressTopology else { return nil }

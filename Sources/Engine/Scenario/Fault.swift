@@ -51,9 +51,10 @@ extension Fault: CustomStringConvertible {
     /// The fault as users write it: `cut n3|*`, `loss 0.3 n0>n1`, `clog 500ms *|*`, `kill one`.
     public var description: String { text(with: nil) }
 
-    /// Returns the fault as text. If its nodes were typed as a percentage, pass that `share`
-    /// to show it in their place: `kill 30%` instead of the nodes that the seed has chosen.
+    /// Returns the fault as text. If its nodes were typed as a percentage, pass that `share`: the
+    /// text is then `kill 30%`, and does not list the nodes that the seed has chosen.
     package func text(with share: FaultShare?) -> String {
+        // The nodes or links with the percentage, such as `30%` or `30%|n3`; nil without a share.
         let typedTarget = share?.place(in: links)
         return switch self {
         case .partition(let kind): "partition \(kind.rawValue)"
@@ -71,7 +72,7 @@ extension Fault: CustomStringConvertible {
 
 /// A fault of a scenario, with its start and end.
 public struct ScheduledFault: Hashable, Sendable {
-    /// The fault. Assigning it discards the percentage from which the previous fault's nodes came.
+    /// The fault. Assigning it clears `share`, which described the nodes of the previous fault.
     public var fault: Fault {
         didSet { share = nil }
     }
@@ -81,7 +82,7 @@ public struct ScheduledFault: Hashable, Sendable {
     /// The start, measured from the start of the run.
     public var start: TimeSpan
     /// The end, measured from the start of the run and later than `start`; nil if the fault lasts
-    /// until clients stop, which ends all faults.
+    /// at least until clients stop.
     public var end: TimeSpan?
 
     /// Creates a fault that lasts from `start` to `end`.

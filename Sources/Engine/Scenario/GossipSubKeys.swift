@@ -11,11 +11,11 @@ package enum GossipSubKeys {
 
     /// The desired number of peers in a node's mesh, called D.
     package static let d = SettingKey<Int>("d", default: 6)
-    /// With fewer peers in its mesh, a node grafts up to D.
+    /// With fewer peers than this in its mesh, a node grafts peers until it has D.
     package static let dLow = SettingKey<Int>("d-low", default: 5)
-    /// With this many peers in its mesh, a node prunes down to D.
+    /// With at least this many peers in its mesh, a node prunes peers until it has D.
     package static let dHigh = SettingKey<Int>("d-high", default: 12)
-    /// The number of mesh peers that a node should have dialled itself.
+    /// The number of mesh peers that a node should have over connections that it opened.
     package static let dOut = SettingKey<Int>("d-out", default: 2)
 
     // MARK: Heartbeats
@@ -29,7 +29,7 @@ package enum GossipSubKeys {
         "heartbeat-interval", default: .seconds(1))
     /// The number of heartbeats for which a node serves a value from its message cache.
     package static let mcacheLen = SettingKey<Int>("mcache-len", default: 5)
-    /// The number of heartbeats in which a node announces a value.
+    /// The number of heartbeats in which a node names a value in its IHAVE messages.
     package static let mcacheGossip = SettingKey<Int>("mcache-gossip", default: 3)
     /// The time until a pruned peer may be grafted again.
     package static let pruneBackoff = SettingKey<TimeSpan>("prune-backoff", default: .seconds(60))
@@ -42,7 +42,8 @@ package enum GossipSubKeys {
     package static let idontwantThreshold = SettingKey<Int>("idontwant-threshold", default: 1_024)
     /// The time for which a node checks a value before it forwards it.
     package static let validation = SettingKey<TimeSpan>("validation", default: .zero)
-    /// True if the origin of a value sends it to all its peers, the mesh first.
+    /// True if the origin of a value sends it to all its peers, the mesh first. This is called
+    /// *flood publishing*.
     package static let floodPublish = SettingKey<Bool>("flood-publish", default: false)
     /// The number of bytes per value after which flood publishing stops; 0 for no limit.
     package static let floodPublishLimit = SettingKey<Int>("flood-publish-limit", default: 0)

@@ -60,9 +60,11 @@ package enum LiveChange: Hashable, Sendable {
         case .broadcastProtocol(let newProtocol): scenario.broadcastProtocol = newProtocol
         case .network(let network): scenario.network = network
         case .rate(let rate):
-            // A new rate ends the schedule of active clients. Silent clients keep their schedule,
-            // so that those of a race begin with one value at a time when they get a rate.
-            if scenario.workload.rate > 0 { scenario.workload.pace = nil }
+            // Clients that are sending switch from their pace to requests at the new rate. Clients
+            // that are silent (rate 0) keep their pace, and the new rate only switches them on.
+            // The clusters of the dashboard's race begin silent in this way.
+            let areClientsSending = scenario.workload.rate > 0
+            if areClientsSending { scenario.workload.pace = nil }
             scenario.workload.rate = rate
         case .pace(let pace): scenario.workload.pace = pace
         case .nemesis(let nemesis): scenario.nemesis = nemesis
@@ -74,13 +76,15 @@ extension Scenario {
     /// Returns the changes that lead from `previous` to this scenario without a restart; nil if a
     /// restart is needed.
     ///
-    /// Another number of nodes always needs a restart. Maelstrom's `init`, the measurements,
+    /// A different number of nodes always needs a restart. Maelstrom's `init`, the measurements,
     /// version vectors and the clients' turns all assume a fixed size. A new node would also need a
     /// join protocol to get the earlier values, which a flood does not have.
     ///
-    /// Another pace needs a restart too, because the public `ScenarioChange` cannot express it.
+    /// A different `Workload.pace` needs a restart too, because the public `ScenarioChange` cannot
+    /// express it.
     package func liveChanges(from previous: Scenario) -> [LiveChange]? {
-        // Collect the differences that a running cluster can adopt.
+        // Collect the differences that a running cluster can adopt. The overlay is passed without
+        // its seed, because a scenario puts its own seed into any overlay that it gets.
         var changes: [LiveChange] = []
         if overlay != previous.overlay { changes.append(.overlay(overlay.unseeded)) }
         if broadcastProtocol != previous.broadcastProtocol {

@@ -3,6 +3,9 @@
 /// This file defines all presets. Each is written as its differences from the default `Scenario`,
 /// or from another preset. "The article" and "blog" mean "Efficient Gossip in Distributed Systems",
 /// and "the challenges" are the broadcast challenges that run under Maelstrom, such as 3d and 3e.
+///
+/// Two terms recur. *Anti-entropy* is a periodic exchange between nodes that repairs missed values.
+/// A *hub* is a central node that collects values and passes them on.
 package struct NamedScenario: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
@@ -108,7 +111,7 @@ package struct NamedScenario: Hashable, Sendable {
     // MARK: Textbooks and real systems
 
     /// The model of textbooks and courses: synchronous rounds, in which every node contacts one
-    /// random neighbour. The limit is 50,000 rounds.
+    /// random neighbour. The run ends when all nodes have the value, or after 50,000 rounds.
     package static let epidemic = NamedScenario(
         "epidemic", "one value, pushed to one random neighbour per round until all have it"
     ) {
@@ -120,6 +123,7 @@ package struct NamedScenario: Hashable, Sendable {
         $0.broadcastProtocol.gossipsWithNeighbors = true
         $0.network.delivery = .ideal
 
+        // Clients send a single value, and no other requests before their final reads.
         $0.workload.rate = 0
         $0.workload.isUntilConverged = true
         $0.workload.timeLimit = round * 50_000
@@ -145,6 +149,7 @@ package struct NamedScenario: Hashable, Sendable {
         $0.network.delivery = .ideal
         $0.network.nodeBandwidth = 50_000_000
 
+        // Five values, at 5, 11, 17, 23 and 29 s.
         $0.workload.valueSize = 128_000
         $0.workload.warmUp = .seconds(5)
         $0.workload.valueInterval = .seconds(6)
@@ -152,8 +157,8 @@ package struct NamedScenario: Hashable, Sendable {
     }
 
     /// The default settings of memberlist for a LAN, a WAN and a single machine, as of 2026
-    /// (`DefaultLANConfig` and so on), with ten small updates per second. A much higher rate would
-    /// not fit into its packets.
+    /// (`DefaultLANConfig` and so on), with ten small updates per second. Many more updates would
+    /// not fit into memberlist's packets.
     private static let memberlistPresets = [
         memberlist(
             "memberlist-lan", "Consul and others with memberlist's defaults for a LAN, 1 ms",
@@ -188,6 +193,7 @@ package struct NamedScenario: Hashable, Sendable {
         changeDetector: (inout MembershipSettings) -> Void = { _ in }
     ) -> NamedScenario {
         NamedScenario(name, summary) { scenario in
+            // Half of the operations are reads, so this is ten updates per second.
             scenario.workload.rate = 20
             scenario.workload.valueSize = 100
             scenario.network.latency.meanMilliseconds = latencyMilliseconds
@@ -204,8 +210,11 @@ package struct NamedScenario: Hashable, Sendable {
 }
 
 extension Scenario {
-    /// The recovery time before the final reads. If dissemination can miss nodes, it is extended so
-    /// that every node can complete an anti-entropy exchange and attempt a rejoin.
+    /// The `recovery` time that this scenario needs before the final reads.
+    ///
+    /// Some protocols, such as memberlist, can miss a node even without faults, and only
+    /// anti-entropy brings it the value. They get extra time: the interval between anti-entropy
+    /// exchanges, or between a node's attempts to rejoin the cluster, whichever is longer.
     package var recoveryForExchanges: TimeSpan {
         let usual = Scenario().recovery
         guard broadcastProtocol.traits.sending.missesNodes else { return usual }

@@ -4,7 +4,7 @@
 /// The name comes from Jepsen, the testing framework on which Maelstrom is built. A simulation
 /// carries the settings out with `NemesisTimeline`s.
 public struct Nemesis: Hashable, Sendable {
-    /// A family of faults, with Maelstrom's names; the last three are additions.
+    /// A family of faults. Maelstrom has the first three, under the same names.
     public enum Family: String, CaseIterable, Hashable, Sendable {
         /// The network is partitioned, and later healed.
         case partition
@@ -22,8 +22,8 @@ public struct Nemesis: Hashable, Sendable {
 
     /// The families in use, in the order of `Family.allCases`; empty for no faults.
     public var families: [Family] = []
-    /// The mean duration of a fault, and the mean gap before the next fault. Both are uniform in
-    /// 0..<2*interval.
+    /// The mean time between two steps of a schedule, each of which starts or ends a fault. That
+    /// time is uniform in 0..<2*interval.
     public var interval = TimeSpan.seconds(10)
 
     /// Creates a nemesis without faults.
@@ -85,23 +85,26 @@ extension Nemesis.Family {
             return .partition(kinds[random.integer(below: kinds.count)])
         case .kill: return .kill(Self.drawTarget(random: &random))
         case .pause: return .pause(Self.drawTarget(random: &random))
-        case .loss, .duplicate, .clog:
-            let target = Self.drawTarget(random: &random)
-            let nodes = target.draw(nodeCount: nodeCount, random: &random)
-            return impairment(of: LinkGroup(from: nodes, to: .everyone, isMutual: true))
+        case .loss:
+            return .loss(Self.drawLinks(nodeCount: nodeCount, random: &random), share: 0.5)
+        case .duplicate:
+            return .duplication(Self.drawLinks(nodeCount: nodeCount, random: &random), share: 0.5)
+        case .clog:
+            let links = Self.drawLinks(nodeCount: nodeCount, random: &random)
+            return .clog(links, by: .milliseconds(500))
         }
     }
 
-    /// Returns the fault of this family on `links`. The family is `loss`, `duplicate` or `clog`.
-    private func impairment(of links: LinkGroup) -> Fault {
-        switch self {
-        case .duplicate: .duplication(links, share: 0.5)
-        case .clog: .clog(links, by: .milliseconds(500))
-        default: .loss(links, share: 0.5)
-        }
+    /// Returns all links to and from some random nodes.
+    private static func drawLinks(nodeCount: Int, random: inout RandomStream) -> LinkGroup {
+        let target = drawTarget(random: &random)
+        let nodes = target.draw(nodeCount: nodeCount, random: &random)
+        return LinkGroup(from: nodes, to: .everyone, isMutual: true)
     }
 
+    /// Returns a random rule for choosing nodes, such as "one node" or "a majority".
     private static func drawTarget(random: inout RandomStream) -> NodeTarget {
-        NodeTarget.drawn[random.integer(below: NodeTarget.drawn.count)]
+        let choices = NodeTarget.nemesisChoices
+        return choices[random.integer(below: choices.count)]
     }
 }

@@ -13,7 +13,8 @@ package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
     package init(percent: Double, of nodeCount: Int, seed: UInt64) {
         precondition((0...100).contains(percent), "a share must be in 0...100 %, not \(percent)")
 
-        // Stream 0 of this purpose belongs to the faults of the running simulation.
+        // The running simulation draws its faults from the stream with index 0. A separate stream
+        // keeps the two sets of draws independent.
         var random = RandomStream(seed: seed, purpose: .faults, index: 1)
         var order = (0..<nodeCount).map(NodeID.init)
         random.shuffle(&order)
@@ -38,7 +39,7 @@ package struct NodeShare: Hashable, Sendable, CustomStringConvertible {
 ///     cut n3>20%    the share is their destinations: `isDestination`
 package struct FaultShare: Hashable, Sendable {
     private let share: NodeShare
-    /// True if the share is the second group of the fault's links.
+    /// True if the share is the destinations of the fault's links, as in `cut n3>20%`.
     let isDestination: Bool
 
     package init(_ share: NodeShare, isDestination: Bool) {
@@ -69,7 +70,8 @@ package struct FaultShare: Hashable, Sendable {
         return "\(share)\(separator)\(links.destinations)"
     }
 
-    /// Returns `links` with the nodes of the share at one end.
+    /// Returns `links` with the nodes of the share as its sources or, if `isDestination`, as its
+    /// destinations.
     func applied(to links: LinkGroup) -> LinkGroup {
         LinkGroup(
             from: isDestination ? links.sources : nodes,
@@ -81,8 +83,9 @@ package struct FaultShare: Hashable, Sendable {
         switch fault {
         case .partition: fault
         case .cut(let links): .cut(applied(to: links))
-        case .loss(let links, let share): .loss(applied(to: links), share: share)
-        case .duplication(let links, let share): .duplication(applied(to: links), share: share)
+        case .loss(let links, let lostShare): .loss(applied(to: links), share: lostShare)
+        case .duplication(let links, let copiedShare):
+            .duplication(applied(to: links), share: copiedShare)
         case .clog(let links, let delay): .clog(applied(to: links), by: delay)
         case .kill: .kill(.nodes(nodes))
         case .pause: .pause(.nodes(nodes))

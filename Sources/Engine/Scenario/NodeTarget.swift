@@ -16,8 +16,8 @@ public enum NodeTarget: Hashable, Sendable {
     /// floor(n/2) + 1 random nodes.
     case majority
 
-    /// The targets from which a random fault draws its own, as in Jepsen. The last is all nodes.
-    static let drawn: [NodeTarget] = [
+    /// The targets among which the `Nemesis` chooses for a random fault, as in Jepsen.
+    static let nemesisChoices: [NodeTarget] = [
         .subset, .one, .minorityThird, .minority, .majority, .nodes(.everyone),
     ]
 }
@@ -50,7 +50,7 @@ extension NodeTarget {
 
         let count =
             switch self {
-            case .nodes: nodeCount
+            case .nodes: nodeCount  // Not reached: named nodes were returned above.
             case .subset: 1 + random.integer(below: nodeCount)
             case .one: 1
             case .minorityThird: (nodeCount - 1) / 3

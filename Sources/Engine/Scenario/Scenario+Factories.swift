@@ -2,8 +2,8 @@
 extension Scenario {
     /// Creates the scenario that the command line runs with these three choices.
     ///
-    /// As on the command line, a protocol that can miss nodes, such as memberlist, gets a
-    /// ``recovery`` long enough for an anti-entropy exchange.
+    /// As on the command line, a protocol that can miss nodes, such as memberlist, gets a longer
+    /// ``recovery``, in which its periodic repair (anti-entropy) can reach them.
     ///
     /// `nodeCount` must be in the topology's ``ClusterTopology/nodeCounts``.
     public init(

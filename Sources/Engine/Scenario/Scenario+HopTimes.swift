@@ -10,11 +10,13 @@ extension Scenario {
 
     /// The time to upload a message with one value; zero without a bandwidth limit.
     package var uploadTime: TimeSpan {
+        // The size depends slightly on the numbers of the nodes and the value. Zero stands for all.
         let node = NodeID(0)
         let size = Message.Content.disseminating(ValueID(0))
             .byteCount(from: node, to: node, valueSize: workload.valueSize)
 
-        // The limiter is new, so the message does not wait behind any other.
+        // The limiter is new, so the message does not wait behind any other. It is nil without a
+        // bandwidth limit.
         var limiter = BandwidthLimiter(network)
         return limiter?.transmit(size, from: node, to: node, at: .zero).upload ?? .zero
     }

@@ -15,8 +15,9 @@ extension Scenario {
     /// both times become 600 ms. Any other time is returned as measured. Reports and verdicts do
     /// not use this rule, since Maelstrom measures the jitter too.
     ///
-    /// `hops` is the length of the value's path; nil for the nearest whole number, as for a
-    /// quantile. The jitter of a hundred hops can add up to another hop, so pass it if it is known.
+    /// `hops` is the length of the value's path. If it is nil, as for a quantile, which has no
+    /// path, the nearest whole number of hops is assumed. That guess can be wrong on a long path,
+    /// whose jitter adds up to a whole hop, so pass `hops` if it is known.
     package func nominalTime(_ measured: TimeSpan, hops: Int? = nil) -> TimeSpan {
         guard let latency = uniformHopTime else { return measured }
 
@@ -36,9 +37,11 @@ extension Scenario {
 
     /// The time that every hop takes apart from jitter; nil if times are not to be rounded.
     private var uniformHopTime: TimeSpan? {
-        guard network.delivery == .maelstrom, let latency = network.constantLatency,
-            latency >= Self.leastNominalLatency, !hasSlowSenders, broadcastProtocol.forwardsAtOnce
+        let hasJitter = network.delivery == .maelstrom
+        guard hasJitter, let latency = network.constantLatency, latency >= Self.leastNominalLatency
         else { return nil }
-        return latency
+
+        let isLatencyTheOnlyDelay = !hasSlowSenders && broadcastProtocol.forwardsAtOnce
+        return isLatencyTheOnlyDelay ? latency : nil
     }
 }

@@ -14,8 +14,9 @@ public struct Scenario: Hashable, Sendable {
     }
     /// The topology at the start: the links along which nodes disseminate values.
     ///
-    /// Random links follow `seed`. The seed is copied into the overlay, so that no caller can build
-    /// a different graph from the run's, and so that a new seed counts as a new topology.
+    /// A random topology is drawn from the scenario's `seed`, which is copied into the overlay
+    /// whenever either is set. Any code that builds the graph from this overlay thus gets the run's
+    /// own graph, and two random overlays with different seeds compare as different.
     package var overlay = Overlay.grid {
         didSet { overlay = overlay.seeded(seed) }
     }
@@ -24,7 +25,7 @@ public struct Scenario: Hashable, Sendable {
     /// True if nodes persist a client's value before they acknowledge it, and recover it after a
     /// crash.
     public var hasDurableNodes = false
-    /// True if nodes never announce a restart, as in version 0.9.0.
+    /// True if a node that restarts after a crash does not tell the others, as in version 0.9.0.
     package var hasLegacyRestarts = false
     /// The latency, loss and delivery of messages.
     public var network = NetworkModel()
@@ -54,7 +55,8 @@ public struct Scenario: Hashable, Sendable {
     /// values flooded at once.
     public init() {}
 
-    /// True if the run ends once the gossip has converged. A run without a time limit never does.
+    /// True if the run ends once the gossip has converged. Without a time limit,
+    /// `workload.isUntilConverged` does not end the run.
     package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
 
     /// The commands that the cluster gets during the run; nil if there are none.
@@ -63,14 +65,15 @@ public struct Scenario: Hashable, Sendable {
         set { scripts = newValue.map { [$0] } ?? [] }
     }
 
-    /// The longest simulated time that the whole run can take; nil if it has no end.
+    /// The planned length of the run: up to the script's end if it has one, and otherwise up to the
+    /// final reads; nil if the run has no end. A run may finish earlier.
     package var length: TimeSpan? {
         if let end = script?.end { return end.sinceStart }
         guard let timeLimit = workload.timeLimit else { return nil }
         return timeLimit + recovery
     }
 
-    /// True if the run is judged by the nodes that are live (not crashed) when it ends. In any
+    /// True if only the nodes that are live (not crashed) at the end must have the value. In any
     /// other run, all nodes restart before the final reads.
     package var judgesLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 

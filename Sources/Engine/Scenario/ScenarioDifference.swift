@@ -11,8 +11,9 @@
 package struct ScenarioDifference: Hashable, Sendable {
     /// The baseline, and the present scenario as the `changed` side.
     @Indirect package private(set) var scenarios: Pair<Scenario>
-    /// True if anti-entropy was added to the same dissemination rule. The dashboard does that at
-    /// the first fault, so it is not the subject of a comparison: both sides get it.
+    /// True if the change added anti-entropy (the periodic repair of missed values), and kept the
+    /// rule by which values spread. The dashboard adds anti-entropy by itself at the first fault.
+    /// That is not a change to compare, so the baseline gets the anti-entropy too.
     package let addsRepair: Bool
 
     /// Creates the comparison for a change from `previous` to `present`.
@@ -30,13 +31,14 @@ package struct ScenarioDifference: Hashable, Sendable {
         scenarios = Pair(baseline: baseline, changed: present)
     }
 
-    /// True if there is nothing to compare.
+    /// True if the two scenarios are equal, so that there is nothing to compare.
     package var isEmpty: Bool { !scenarios.differs { $0 } }
 
     /// True if the topologies differ, even if only by an added or removed link.
     package var changesTopology: Bool { scenarios.differs { $0.overlay } }
 
-    /// True if the topologies differ in more than their edits, such as an added link.
+    /// True if the topologies still differ when their added and removed links are ignored, as a
+    /// grid and a ring do.
     package var replacesTopology: Bool { scenarios.differs { $0.overlay.base } }
 
     /// True if the two sides batch their values differently.

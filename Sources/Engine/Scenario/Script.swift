@@ -18,9 +18,9 @@ package struct Script: Hashable, Sendable {
         }
     }
 
-    /// The commands as a file stores them. Scripts with the same text are equal.
+    /// The whole script, as a file stores it. Only this text counts for equality and hashing.
     package let text: String
-    /// The commands and the end, each with its time, as `--do` takes them.
+    /// The commands and the end as separate texts, each with its time, as `--do` takes them.
     package let lines: [String]
     /// The commands in order.
     package var steps: [Step]
@@ -29,8 +29,9 @@ package struct Script: Hashable, Sendable {
     /// The number of events after which the run stops, even if more are due at its `end`; nil to
     /// run them all. A stored session may have ended between two events of one instant.
     package var lastEventCount: Int?
-    /// The time of the last command, after which nothing can undo a fault. Nil if there are no
-    /// steps, or if the run waits for its `end`, as a session of the dashboard does.
+    /// The time after which no command can come that would end a fault: the time of the last step.
+    /// Nil if that is not certain: there are no steps, or the run goes on until its `end`, as a
+    /// session of the dashboard does, where the user may still give commands.
     package var finalCommandTime: Instant?
 
     package init(_ text: String, lines: [String] = [], steps: [Step], end: Instant?) {
@@ -81,8 +82,9 @@ extension Scenario {
     /// True if the script starts faults, and the run may treat them as permanent after the last
     /// command. A run until convergence may then end early, instead of waiting for a repair.
     package var hasFinalScriptedFaults: Bool {
-        guard judgesLiveNodes, let script, script.finalCommandTime != nil else { return false }
-        return script.steps.contains(where: \.command.isFault)
+        guard judgesLiveNodes, let script else { return false }
+        let isLastCommandKnown = script.finalCommandTime != nil
+        return isLastCommandKnown && script.steps.contains(where: \.command.isFault)
     }
 
     /// Returns the script for a variant of this run with the same seed. Each resolved command is
@@ -93,6 +95,8 @@ extension Scenario {
         variant?.steps = scriptedCommands.compactMap { instant, command in
             transform(command).map { Script.Step(.fixed($0), at: instant) }
         }
+        // The variant may have other events, so the original's count of events does not apply to
+        // it.
         variant?.lastEventCount = nil
         return variant
     }

@@ -3,14 +3,16 @@
 /// For example, `kill 30%` crashes other nodes with each seed, and `restart` stands for as many
 /// `LiveCommand`s as the cluster has nodes. `resolved(in:)` makes these choices for one run.
 ///
-/// A `share` is such a percentage. The fault, links or nodes in the same case still contain the
-/// nodes that were chosen when the command was parsed, and resolving replaces those nodes.
+/// A `share` is such a percentage. In a case such as `strike(fault, share:)`, the fault still has
+/// the nodes that the share stood for when the command was parsed. Resolving replaces them with the
+/// nodes for this run.
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
     case fixed(LiveCommand)
     /// The broadcast at the scenario's `usualOrigin`, with which a run without a time limit begins.
     case firstBroadcast
-    /// Adds or removes a link of a random topology, which has that link only with some seeds.
+    /// Adds or removes a link of a random topology. The seed decides whether the topology has that
+    /// link, so the resulting topology must be computed for each run.
     case edit(TopologyEdit)
     /// Starts a fault that names a percentage of the nodes.
     case strike(Fault, share: FaultShare)
@@ -88,7 +90,7 @@ package enum ScriptCommand: Hashable, Sendable {
 
 extension LinkGroup {
     /// True if both ends are the same single node, so that the group has no link. With some seeds,
-    /// the percentage in `4%|n3` chooses just n3.
+    /// the percentage in `4%|n3` chooses just n3, and such a command is left out.
     package var isSelfLoop: Bool {
         guard case .nodes(let nodes) = sources else { return false }
         return nodes.count == 1 && sources == destinations
@@ -98,8 +100,9 @@ extension LinkGroup {
 extension Scenario {
     /// The node at which a run without a time limit gets its first value: the middle node.
     ///
-    /// If the protocol gossips in rounds, nodes that a fault names for a crash at time zero are
-    /// skipped, and the origin is the next node by number.
+    /// If the protocol gossips in rounds, a node that crashes at time zero could never send the
+    /// value. If a scheduled fault names the middle node for such a crash, the origin is the next
+    /// node by number that no such fault names.
     package var usualOrigin: NodeID {
         var crashing = NodeSet()
         for scheduled in crashesBeforeFirstRound {

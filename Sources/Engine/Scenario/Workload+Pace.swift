@@ -11,8 +11,9 @@ extension Workload {
         case interval(TimeSpan)
     }
 
-    /// The longest interval that counts as a stream. A value takes several hops of 100 ms, so the
-    /// next value then begins while the previous value is still spreading.
+    /// The longest interval at which values count as a *stream*, in which they overlap. At the
+    /// default latency, a value takes several hops of 100 ms, so it is still spreading when the
+    /// next value begins.
     private static let longestStreamInterval = TimeSpan.milliseconds(200)
 
     /// The schedule, which is stored in `rest` and `valueInterval`; nil for requests at random
@@ -38,6 +39,6 @@ extension Workload {
     /// True if clients broadcast at a fixed interval that is long enough to watch each value.
     package var hasSeparateValues: Bool { valueInterval != nil && !isStream }
 
-    /// True if values overlap, because they come at a rate or in a stream.
+    /// True if values overlap, because they come at random times (`isConcurrent`) or in a stream.
     package var isUnderLoad: Bool { isConcurrent || isStream }
 }

@@ -9,9 +9,10 @@
 public struct Workload: Hashable, Sendable {
     /// The average number of operations per second of all clients together; 0 for none.
     ///
-    /// The gap between two operations is uniform in 0..<2/rate seconds. After a gap of a
-    /// millisecond or more, the operation is up to a millisecond late, and the next gap starts only
-    /// then; at a rate of 100 this makes 5 % fewer operations.
+    /// The gap between two operations is uniform in 0..<2/rate seconds. As under Maelstrom, a
+    /// client sleeps through a gap of a millisecond or more, and wakes up half a millisecond late
+    /// on average. The next gap starts only then, so a rate of 100 gives about 95 operations per
+    /// second.
     public var rate = 100.0
     /// The time for which clients send operations; nil for no limit.
     public var timeLimit: TimeSpan? = .seconds(20)
@@ -26,8 +27,8 @@ public struct Workload: Hashable, Sendable {
     /// random times.
     ///
     /// If set, clients broadcast one value at a time and never read. The rate is then ignored,
-    /// except that clients stay silent while it is 0. If nodes batch, values come in bursts at the
-    /// same node.
+    /// except that clients stay silent while it is 0. If the nodes send their values in batches,
+    /// clients send several values at a time to one node, so that there is something to batch.
     package var rest: TimeSpan?
     /// The time from one broadcast to the next, each at a random running node; nil for requests at
     /// random times. Clients then never read, and the rate is ignored as with `rest`.
@@ -49,10 +50,11 @@ public struct Workload: Hashable, Sendable {
     /// True if clients send requests at the rate, without waiting for earlier values to spread.
     package var isConcurrent: Bool { rate > 0 && !isPaced && !isUntilConverged }
 
-    /// True if clients broadcast single values by a schedule, and not at the rate.
+    /// True if clients broadcast by a schedule (`rest` or `valueInterval`), and not at the rate.
     package var isPaced: Bool { rest != nil || valueInterval != nil }
 
-    /// The values that clients broadcast per second. At a rate, half of the requests are reads.
+    /// The approximate number of values that clients broadcast per second. Without a
+    /// `valueInterval`, it assumes the default `requests`, half of which are reads.
     package var valueRate: Double {
         guard rate > 0 else { return 0 }
         if let valueInterval { return 1 / valueInterval.inSeconds }

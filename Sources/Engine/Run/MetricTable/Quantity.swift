@@ -1,13 +1,15 @@
-/// A metric of one cluster at one time, as a lesson or a goal names it. `max` is that metric at the
-/// end of the run, and `reached of pull at 1.5` is `reached` in the cluster named `pull` after 1.5
-/// s.
+/// A metric of one cluster at one time, as a lesson or a goal names it. Two examples:
 ///
-/// In arithmetic, such as `max of a / max of b`, each operand has its own cluster and time.
+///     max                      the metric `max` at the end of the run
+///     reached of pull at 1.5   the metric `reached` in the cluster named `pull`, after 1.5 s
+///
+/// An expression such as `max of a / max of b` has two quantities, each with its own cluster and
+/// time.
 package struct Quantity: Hashable, Sendable {
     package let metric: Metric
-    /// The index of the cluster, where a lesson runs several.
+    /// The index of the cluster among the *scenes*, the clusters that a lesson runs.
     package let scene: Int
-    /// The time; nil for the end.
+    /// The time at which the metric is read; nil for the end of the run.
     package let instant: Instant?
     /// The quantity as the user wrote it.
     package let text: String

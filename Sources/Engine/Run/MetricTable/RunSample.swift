@@ -16,8 +16,9 @@ package struct MoveCounts: Hashable, Sendable {
 /// A run at one moment, in which every metric can be measured: `sample[.messages]`. Lessons and
 /// goals need it for metrics that no report has, such as `reached` or `diameter`.
 ///
-/// Each part is computed on first use, and adds to the work that `run` counts. A caller that limits
-/// the work must therefore continue with the sample's `run`.
+/// A `MeteredRun` counts the work spent on it, and computing the report, the holders or the graph
+/// adds to that count. The sample does so on first use, in its own copy of the run. A caller that
+/// limits the work must therefore continue with `sample.run`, or that work would go uncounted.
 package final class RunSample {
     package private(set) var run: MeteredRun
     let moves: MoveCounts
@@ -25,6 +26,7 @@ package final class RunSample {
     private lazy var report: RunReport = run.report()
     /// The nodes that hold each value, oldest value first.
     lazy var holders: [NodeSet] = run.holders()
+    /// The nodes' beliefs about which nodes are alive; nil if they run no failure detector.
     lazy var membership: MembershipMatrix? = run.membership()
     lazy var graph: GraphStatistics = run.graphStatistics()
     /// The lengths of the shortest paths; nil if the graph is not connected.
@@ -40,10 +42,13 @@ package final class RunSample {
     /// The value of `metric`; nil if there is nothing to measure.
     package subscript(metric: Metric) -> Double? {
         if let known = values[metric] { return known }
-        let value =
-            if case .sample(let measure) = metric.formula { measure(self) } else {
-                metric.value(in: report)
-            }
+
+        let value: Double?
+        if case .sample(let measure) = metric.formula {
+            value = measure(self)
+        } else {
+            value = metric.value(in: report)
+        }
         values.updateValue(value, forKey: metric)
         return value
     }
@@ -56,12 +61,17 @@ extension Experiment {
         -> Readings?
     {
         var run = MeteredRun(scenario, measuring: quantities.map(\.metric))
+
+        // The run advances in slices of simulated time. Between slices, we ask `isWanted`, and
+        // sample the nodes' member lists if the run needs such samples.
+        let usualSlice = TimeSpan.milliseconds(100)
         let slice: TimeSpan =
             run.samplesMembers
-            ? MeteredRun.samplingInterval(at: scenario.workload.rate) : .milliseconds(100)
+            ? MeteredRun.samplingInterval(at: scenario.workload.rate) : usualSlice
 
         func readingTime(of quantity: Quantity) -> Instant {
-            // No command changes the graph, so it needs no run.
+            // Some metrics, such as the `diameter` of the graph, can be read before anything has
+            // run.
             guard quantity.metric.dependsOnRun else { return .zero }
             return quantity.instant ?? .distantFuture
         }

@@ -11,14 +11,15 @@ protocol RunStatistics {
     var deliveries: LatencyHistogram { get }
     /// The cost of the values that have spread; nil if there are none, or if it was not counted.
     var valueCost: ValueCost? { get }
-    /// The number of values that a live node lacks.
+    /// The number of values that some live node lacks. A node is live unless it is down.
     var missingCount: Int { get }
-    /// The number of values that any node lacks, also a node that is down.
+    /// Like `missingCount`, but also counts the values that only a node that is down lacks.
     var incompleteAtAnyNodeCount: Int { get }
 
     /// Returns a quantile of the times until all live nodes had a value, in milliseconds.
     func latency(at share: Double) -> Double?
-    /// Returns a quantile of Maelstrom's stable latencies, in milliseconds.
+    /// Returns a quantile of the *stable latencies*, in milliseconds. They are Maelstrom's
+    /// estimates of the times that values took to spread, derived from the clients' reads.
     func stableLatency(at share: Double) -> Double?
 }
 
@@ -34,6 +35,9 @@ extension RunReport: RunStatistics {
 
 extension RunFigures: RunStatistics {
     var missingCount: Int { incompleteCount }
+
+    /// A node that is down holds nothing, so all accepted values count while any node is down.
+    /// `countIfAnyNodeIsDown` is their number, and nil while all nodes are live.
     var incompleteAtAnyNodeCount: Int { countIfAnyNodeIsDown ?? incompleteCount }
 
     func latency(at share: Double) -> Double? { propagation.quantile(share)?.inMilliseconds }
@@ -41,6 +45,7 @@ extension RunFigures: RunStatistics {
     func stableLatency(at share: Double) -> Double? {
         // A stable latency is above 0 only if a read missed the value. If all are 0, nothing was
         // measured.
-        stable.maximum == .zero ? nil : stable.quantile(share)?.inMilliseconds
+        let isUnmeasured = stable.maximum == .zero
+        return isUnmeasured ? nil : stable.quantile(share)?.inMilliseconds
     }
 }

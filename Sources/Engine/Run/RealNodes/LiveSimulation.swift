@@ -7,7 +7,11 @@
 /// 2. Report the nodes' outputs: `send` for a message, and `complete` or `fail` for a reply.
 /// 3. Wait for further output, but no longer than until `nextInstant`.
 ///
-/// The simulation knows a message only by its number and its values; the owner keeps the body.
+/// The simulation knows a message only by its number and its values; the owner keeps the body. A
+/// *service* is a helper that nodes can send messages to, such as the key-value store `lin-kv`.
+///
+/// A run has three phases: clients operate; the nodes *recover* without faults; and after each
+/// client's *final read*, the run is finished.
 package struct LiveSimulation: Sendable {
     /// An event that is now due at a node.
     package enum Delivery: Hashable, Sendable {
@@ -42,7 +46,7 @@ package struct LiveSimulation: Sendable {
         simulation.start(&nodes)
     }
 
-    /// The time of the latest call.
+    /// The present time, to which `advance` has moved the clock.
     package var now: Instant { simulation.now }
 
     /// The current phase of the run.
@@ -51,7 +55,7 @@ package struct LiveSimulation: Sendable {
     /// The active faults, in the order in which they began.
     package var faults: [Fault] { simulation.faults.map(\.fault) }
 
-    /// True if `LiveCommand.heal` would end one of them.
+    /// True if `LiveCommand.heal` would end at least one of the `faults`.
     package var isHealable: Bool { simulation.faults.contains(where: \.isManuallyHealable) }
 
     /// True if clients time out after 5 s. Otherwise, they wait for `giveUp`.
@@ -60,7 +64,8 @@ package struct LiveSimulation: Sendable {
         set { simulation.areClientsTimed = newValue }
     }
 
-    /// True if every second request follows the previous one within 2 ms, at the same mean rate.
+    /// True if about half of the requests follow the previous request within about 2 ms. The mean
+    /// rate stays the same.
     package var hasBursts: Bool {
         get { simulation.clients.hasBursts }
         set { simulation.clients.hasBursts = newValue }
@@ -69,8 +74,9 @@ package struct LiveSimulation: Sendable {
     /// The time at which `advance` must be called again; nil if nothing is pending.
     package var nextInstant: Instant? {
         if phase == .finished { return nil }
-        guard let end = holds.first?.end else { return simulation.nextInstant }
-        return min(end, simulation.nextInstant ?? end)
+        guard let holdEnd = holds.first?.end else { return simulation.nextInstant }
+        guard let nextEvent = simulation.nextInstant else { return holdEnd }
+        return min(holdEnd, nextEvent)
     }
 
     /// Moves the clock to `now`, and returns everything that became due, in order.
@@ -103,7 +109,7 @@ package struct LiveSimulation: Sendable {
 
     /// Sends a message with `values` over the network, and returns its number.
     ///
-    /// A node that sends a value holds it.
+    /// A real node cannot be inspected, so sending a value counts as proof that `source` has it.
     package mutating func send(
         _ values: [ValueID], from source: NodeID, to destination: NodeID
     ) -> Int {
@@ -127,16 +133,22 @@ package struct LiveSimulation: Sendable {
     package mutating func hold(from source: NodeID, to destination: NodeID, for span: TimeSpan) {
         guard indexOfHold(from: source, to: destination) == nil else { return }
         let hold = Hold(source: source, destination: destination, end: now + span)
-        holds.insert(hold, at: holds.firstIndex { $0.end > hold.end } ?? holds.count)
+        let sortedPosition = holds.firstIndex { $0.end > hold.end } ?? holds.count
+        holds.insert(hold, at: sortedPosition)
     }
 
     private func indexOfHold(from source: NodeID, to destination: NodeID) -> Int? {
         holds.firstIndex { $0.source == source && $0.destination == destination }
     }
 
-    /// Delivers a message to a node or a service in a client's name, at once and regardless of
-    /// cuts. It becomes due as the request with this `number`, which no operation may have.
+    /// Carries a message that a node has sent under a client's name, such as a request that it
+    /// passes on to a leader. Like a client's own request, the message has no latency and crosses
+    /// partitions.
+    ///
+    /// `advance` returns it as a `Delivery.request` with this `number`. The owner must choose a
+    /// number that no client's operation has, so that it can tell the two apart.
     package mutating func forward(_ number: Int, to destination: NodeID) {
+        // The action is a placeholder: the owner keeps the real body.
         let request = ClientOperation(number: number, node: destination, action: .read)
         simulation.submit(request, &nodes)
     }
@@ -172,8 +184,8 @@ package struct LiveSimulation: Sendable {
         simulation.clients.client(of: operation)
     }
 
-    /// Retries a final read that is still open, `delay` from now. The run ends only after the
-    /// retry.
+    /// Makes the client of `operation`, a final read that is still open, read again `delay` from
+    /// now. The run does not finish before that second read has ended.
     package mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
         simulation.planFinalRead(after: operation, delay)
     }
@@ -186,7 +198,7 @@ package struct LiveSimulation: Sendable {
     }
 
     /// Ends the run during the recovery, without the final reads. Ignored while a client waits for
-    /// a reply.
+    /// a reply or has a planned read.
     package mutating func endEarly() {
         if phase == .recovering && simulation.clients.areDone { simulation.enter(.finished) }
     }

@@ -4,15 +4,19 @@
 /// `eventCount` is the position in the recording. Each `step` reads the next event and updates all
 /// other fields, and `snapshot` turns the fields into what the dashboard draws. Real nodes cannot
 /// be inspected, so a node's values are inferred from its messages and replies.
+///
+/// A *service* is a helper that nodes call, such as the key-value store `lin-kv`. The topology that
+/// real nodes are given is only a *suggestion*: they may send over any link.
 struct RecordedCluster: WatchedCluster {
     /// A message in flight between nodes, and the number of its copies.
-    private struct Copies {
+    private struct MessageCopies {
         let message: Message
         var copyCount = 1
     }
 
     /// The events to replay. The owner replaces it as the real nodes produce more events.
     var recording: Recording
+    /// The scenario with the changes of settings that have been replayed.
     private(set) var current: Scenario
     private(set) var now = Instant.zero
     private(set) var eventCount = 0
@@ -22,20 +26,22 @@ struct RecordedCluster: WatchedCluster {
 
     private var nodeStates: [NodeState]
     private var blockedLinks = BlockedLinks.none
-    /// The faults of links other than cuts.
+    /// The active faults that lose, duplicate or delay messages.
     private var impairments: [Fault] = []
     /// The messages in flight between nodes, by their numbers.
-    private var transfers: [Int: Copies] = [:]
+    private var inFlight: [Int: MessageCopies] = [:]
     private var arrivals = RecentArrivals()
     /// The topology that the nodes were given, and the links that they have used.
-    private var links: UsedLinks
+    private var usedLinks: UsedLinks
     /// True if the nodes did not follow the first topology that they were given.
-    private var hasIgnoredTopology = false
+    private var hasIgnoredFirstTopology = false
 
-    /// The nodes that have shown each value to a client.
-    private var witnesses = ValueTable<NodeSet>()
+    /// For each value, the nodes that have shown it to a client since they last crashed.
+    private var confirmedHolders = ValueTable<NodeSet>()
+    /// The latest replies of the nodes, which are shown for a workload without broadcast values.
     private var answers: NodeAnswers
-    /// True once a node has got a value that no message to it seemed to contain.
+    /// True once a value is *hidden*: a node has got it, although no message to that node seemed to
+    /// contain it.
     private var hasHiddenValues = false
     /// False once so many values are hidden that it is unknown which messages were useful.
     private var areOutcomesKnown = true
@@ -52,17 +58,17 @@ struct RecordedCluster: WatchedCluster {
         watchLog = WatchLog(nodeCount: nodeCount)
         watchLog.scenario = recording.scenario
         nodeStates = Array(repeating: .running, count: nodeCount)
-        links = UsedLinks(
+        usedLinks = UsedLinks(
             nodeCount: nodeCount, overlay: recording.hasTopology ? current.overlay : nil)
         answers = NodeAnswers(nodeCount: nodeCount, haveKeys: recording.hasKeys)
     }
 
     var scenario: Scenario { recording.scenario }
 
-    /// Empty: a snapshot gets the links that the nodes have used.
+    /// Empty, because `snapshot` takes the neighbours from `usedLinks` instead.
     var neighbors: [[NodeID]] { [] }
 
-    /// Zero: only simulated runs can be repeated.
+    /// Zero. A digest shows that a run was repeated exactly, which real nodes cannot do.
     var digest: UInt64 { 0 }
 
     /// The time of the next event; nil if all recorded events have been replayed.
@@ -86,12 +92,13 @@ struct RecordedCluster: WatchedCluster {
     mutating func run(until instant: Instant) {
         while step(until: instant) {}
         now = max(now, min(instant, recording.end))
+        let hasReplayedAll = nextInstant == nil
 
         // The recording may go on for a moment after the event that ends the run.
-        if phase == .finished && nextInstant == nil { now = max(now, recording.end) }
+        if phase == .finished && hasReplayedAll { now = max(now, recording.end) }
 
-        // The end of a closed recording finishes the run even without such an event.
-        if recording.isClosed && now == recording.end && nextInstant == nil { phase = .finished }
+        // A closed recording gets no more events, so its end finishes the run in any case.
+        if recording.isClosed && now == recording.end && hasReplayedAll { phase = .finished }
     }
 
     mutating func run(to instant: Instant, eventCount: Int) {
@@ -106,7 +113,9 @@ struct RecordedCluster: WatchedCluster {
     private mutating func replay(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { applyChange(change) }
 
-        // The log of late deliveries gets the present routes before it sees a fault or a new value.
+        // `measurements.deliveryLog` works out which deliveries a fault has delayed. It needs the
+        // present routes before it sees a fault, or a value that a node learned without a known
+        // sender, as from a client.
         switch next.event {
         case .cut, .impaired, .nodes, .learned(_, _, from: nil): updateRoutes()
         default: break
@@ -126,29 +135,29 @@ struct RecordedCluster: WatchedCluster {
         switch next.event {
         case .sent(let message):
             if isBetweenNodes(message) {
-                transfers[message.number] = Copies(message: message)
-                links.use(message, at: now)
+                inFlight[message.number] = MessageCopies(message: message)
+                usedLinks.use(message, at: now)
             } else {
-                services.begin(message)
+                services.recordSending(of: message)
             }
-        case .duplicated(let message): transfers[message.number]?.copyCount += 1
+        case .duplicated(let message): inFlight[message.number]?.copyCount += 1
         case .delivered(let message):
             if isBetweenNodes(message) {
                 removeCopy(of: message)
                 arrivals.add(message, at: now)
             } else {
-                services.end(message, at: now)
+                services.recordArrival(of: message, at: now)
             }
         case .dropped(let message, _):
             removeCopy(of: message)
-            services.end(message, at: nil)
-        case .learned(let node, _, from: .some): arrivals.noteUse(by: node)
+            services.recordLoss(of: message)
+        case .learned(let node, _, from: .some): arrivals.markLatestAsUseful(to: node)
         case .completed(let operation):
             answers.record(operation, next.answer, next.keyedAnswer, at: now)
-            if case .values(let values) = next.answer { note(values, shownBy: operation.node) }
+            if case .values(let values) = next.answer { confirm(values, at: operation.node) }
         case .cut(let links): blockedLinks = links
         case .impaired(let faults): impairments = faults
-        case .nodes(let nodes, let change): note(change, of: nodes)
+        case .nodes(let nodes, let change): applyNodeChange(change, to: nodes)
         case .entered(let phase): self.phase = phase
         default: break
         }
@@ -157,8 +166,9 @@ struct RecordedCluster: WatchedCluster {
     /// Tells the log of late deliveries which links values take. Real nodes are assumed to use all
     /// links of their topology; once they use another link, their routes are unknown.
     private mutating func updateRoutes() {
-        let isKnown = recording.hasTopology && links.followsSuggestion
-        measurements.deliveryLog?.routes = Routes(isKnown ? links.suggested : nil, in: current)
+        let areRoutesKnown = recording.hasTopology && usedLinks.followsSuggestion
+        let routeLinks = areRoutesKnown ? usedLinks.suggested : nil
+        measurements.deliveryLog?.routes = Routes(routeLinks, in: current)
     }
 
     /// Returns false for a message from or to a service, whose number follows those of the nodes.
@@ -167,8 +177,8 @@ struct RecordedCluster: WatchedCluster {
     }
 
     private mutating func removeCopy(of message: Message) {
-        transfers[message.number]?.copyCount -= 1
-        if transfers[message.number]?.copyCount == 0 { transfers[message.number] = nil }
+        inFlight[message.number]?.copyCount -= 1
+        if inFlight[message.number]?.copyCount == 0 { inFlight[message.number] = nil }
     }
 
     /// Applies a change of settings. With a new topology, the record of used links starts afresh.
@@ -176,38 +186,42 @@ struct RecordedCluster: WatchedCluster {
         change.apply(to: &current)
         guard change.overlay != nil else { return }
 
-        let isFirstTopology = measurements.periods.ended.allSatisfy { $0.change.overlay == nil }
-        if isFirstTopology { hasIgnoredTopology = !links.followsSuggestion }
-        links = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
+        let replacesFirstTopology = measurements.periods.ended.allSatisfy {
+            $0.change.overlay == nil
+        }
+        if replacesFirstTopology { hasIgnoredFirstTopology = !usedLinks.followsSuggestion }
+        usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
     }
 
     /// Records that a reply of `node` has shown `values` to a client.
-    private mutating func note(_ values: [ValueID], shownBy node: NodeID) {
+    private mutating func confirm(_ values: [ValueID], at node: NodeID) {
         for value in values {
-            while value.index >= witnesses.count { witnesses.append(NodeSet()) }
-            witnesses.update(value.index) { $0.insert(node) }
+            while value.index >= confirmedHolders.count { confirmedHolders.append(NodeSet()) }
+            confirmedHolders.update(value.index) { $0.insert(node) }
         }
     }
 
     /// Records that `nodes` were killed, restarted, paused or resumed.
-    private mutating func note(_ change: NodeChange, of nodes: NodeSet) {
+    private mutating func applyNodeChange(_ change: NodeChange, to nodes: NodeSet) {
         if change == .resumed { noteMessagesThatWaited(for: nodes) }
 
         for node in nodes {
             switch change {
             case .killed:
                 nodeStates[node.index] = .down
-                for value in witnesses.indices { witnesses.update(value) { $0.remove(node) } }
+                for value in confirmedHolders.indices {
+                    confirmedHolders.update(value) { $0.remove(node) }
+                }
             case .restarted, .resumed: nodeStates[node.index] = .running
             case .paused: nodeStates[node.index] = .paused
             }
         }
     }
 
-    /// Marks the overdue messages to these paused `nodes` as having waited at their receivers,
-    /// which the trace does not say.
+    /// Marks the messages that have waited for `nodes` during their pause. The recording has no
+    /// event for such a wait, so every message to them that should have arrived by now counts.
     private mutating func noteMessagesThatWaited(for nodes: NodeSet) {
-        for copies in transfers.values where nodes.contains(copies.message.destination) {
+        for copies in inFlight.values where nodes.contains(copies.message.destination) {
             let due = expectedTransfer(of: copies.message).due
             if due < now { watchLog.messages.noteWaiting(of: copies.message.number, since: due) }
         }
@@ -215,7 +229,8 @@ struct RecordedCluster: WatchedCluster {
 
     // MARK: Queries
 
-    /// The plans of real nodes cannot be seen, so the state of every incomplete value is unknown.
+    /// The values that some live node lacks. It is unknown whether a real node will still send a
+    /// value, so the entries name only the holders.
     var valueStates: ValueStates {
         let ledger = measurements.ledger
         return ValueStates(
@@ -226,9 +241,10 @@ struct RecordedCluster: WatchedCluster {
     /// Returns the spread of `value`. Holders that have not shown it to a client are only presumed.
     func spread(of value: ValueID) -> ValueSpread {
         var spread = measurements.ledger.spread(of: value)
-        let witnesses = value.index < witnesses.count ? witnesses[value.index] : NodeSet()
+        let confirmed =
+            value.index < confirmedHolders.count ? confirmedHolders[value.index] : NodeSet()
         spread.presumedHolders = spread.holders.intersection(
-            witnesses.complement(nodeCount: scenario.nodeCount))
+            confirmed.complement(nodeCount: scenario.nodeCount))
         return spread
     }
 
@@ -237,19 +253,22 @@ struct RecordedCluster: WatchedCluster {
             of: self, valueStates, nodeStates: nodeStates, blockedLinks: blockedLinks,
             newest: newest)
 
-        let oldestInFlight = transfers.values.sorted { $0.message.number < $1.message.number }
+        let oldestInFlight = inFlight.values.sorted { $0.message.number < $1.message.number }
             .prefix(ClusterSnapshot.mostMessages)
         snapshot.add(oldestInFlight.map { expectedTransfer(of: $0.message) }, measurements.ledger)
-        snapshot.omittedMessageCount = transfers.count - oldestInFlight.count
+        snapshot.omittedMessageCount = inFlight.count - oldestInFlight.count
 
-        // The recording has the full list of active faults only for its latest moment.
+        // The recording has the full list of active faults only for its latest moment. For an
+        // earlier moment, we list the impairments, which its events name.
         let isLatest = eventCount == recording.events.count
         snapshot.faults = isLatest ? recording.faults : impairments
         snapshot.isHealable = isLatest && recording.isHealable
 
-        (snapshot.neighbors, snapshot.observedOverlay) = links.shown(at: now)
+        let shownLinks = usedLinks.shown(at: now)
+        snapshot.neighbors = shownLinks.neighbors
+        snapshot.observedOverlay = shownLinks.observedOverlay
         snapshot.ignoresTopology =
-            recording.hasTopology && (hasIgnoredTopology || !links.followsSuggestion)
+            recording.hasTopology && (hasIgnoredFirstTopology || !usedLinks.followsSuggestion)
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.division
 
@@ -257,7 +276,8 @@ struct RecordedCluster: WatchedCluster {
         snapshot.services = services.used
         snapshot.serviceMessages = services.messages(at: now) { expectedTransfer(of: $0).due }
 
-        if !recording.hasValues { snapshot.answers = answers }
+        let showsRepliesInsteadOfValues = !recording.hasValues
+        if showsRepliesInsteadOfValues { snapshot.answers = answers }
         snapshot.hasHiddenValues = hasHiddenValues
         snapshot.areOutcomesKnown = areOutcomesKnown
         return snapshot

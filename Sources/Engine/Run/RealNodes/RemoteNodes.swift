@@ -4,7 +4,7 @@
 /// owner of the simulation to pass on. The nodes' values are known only from their messages and
 /// replies.
 struct RemoteNodes: ClusterNodes {
-    /// The number of nodes, without services.
+    /// The number of nodes. Services have the numbers from `count` on.
     let count: Int
     /// The inputs that have become due, in order. `LiveSimulation.advance` takes them.
     var deliveries: [LiveSimulation.Delivery] = []
@@ -19,8 +19,9 @@ struct RemoteNodes: ClusterNodes {
     ) {
         deliveries.append(.message(number: number, from: source, to: node))
 
-        // A node holds the values that it receives, but a service holds none.
-        guard node.index < count else { return }
+        // A node holds the values that it receives. A service, such as `lin-kv`, holds none.
+        let isService = node.index >= count
+        if isService { return }
         for value in content.values { _ = host.learn(value, from: source) }
     }
 

@@ -4,12 +4,12 @@ struct ServiceTraffic: Sendable {
     /// The services that have been called, by ascending number, each with the nodes that use it.
     private(set) var used: [UsedService] = []
     /// The messages in flight, by their numbers.
-    private var open: [Int: Message] = [:]
+    private var inFlight: [Int: Message] = [:]
     private var arrivals = RecentArrivals()
 
     /// Records that a message to or from a service was sent.
-    mutating func begin(_ message: Message) {
-        open[message.number] = message
+    mutating func recordSending(of message: Message) {
+        inFlight[message.number] = message
 
         // Services have the numbers after those of the nodes.
         let service = max(message.source, message.destination)
@@ -23,16 +23,19 @@ struct ServiceTraffic: Sendable {
         used[index].users.insert(node)
     }
 
-    /// Records that a message arrived at `instant`, or was lost if that is nil.
-    mutating func end(_ message: Message, at instant: Instant?) {
-        guard open.removeValue(forKey: message.number) != nil, let instant else { return }
+    /// Records that a message arrived at `instant`; ignored if it was not in flight.
+    mutating func recordArrival(of message: Message, at instant: Instant) {
+        guard inFlight.removeValue(forKey: message.number) != nil else { return }
         arrivals.add(message, at: instant)
     }
 
-    /// Returns the messages in flight, with the arrival times that `due` returns, and the messages
-    /// that have just arrived.
+    /// Records that a message was lost; ignored if it was not in flight to or from a service.
+    mutating func recordLoss(of message: Message) { inFlight[message.number] = nil }
+
+    /// Returns the oldest messages in flight, followed by the messages that have just arrived.
+    /// `due` estimates when a message arrives; an overdue message is shown as arriving `now`.
     func messages(at now: Instant, due: (Message) -> Instant) -> [InFlightMessage] {
-        let moving = open.values.sorted { $0.number < $1.number }
+        let moving = inFlight.values.sorted { $0.number < $1.number }
             .prefix(ClusterSnapshot.mostMessages)
             .map { InFlightMessage($0, role: .useful, arrivesAt: max(now, due($0))) }
         return moving + arrivals.messages
