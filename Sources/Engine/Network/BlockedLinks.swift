@@ -7,13 +7,17 @@
 ///     destination       n0        n1        n2        n3
 ///     blocked sources   {n2, n3}  {n2, n3}  {n0, n1}  {n0, n1}
 public struct BlockedLinks: Hashable, Sendable {
-    /// The sets of blocked sources. A destination that is in its own set still reaches itself.
+    /// The sets of blocked sources. A set may contain a destination that refers to it, but that
+    /// destination still receives its own messages.
     private(set) var sourceSets: [NodeSet] = []
-    /// `sourceSetIndex[i]` is the index of the source set that is blocked towards node i; -1 for
-    /// none. Empty if nothing is blocked.
+    /// Entry i is the index in `sourceSets` of the sources that are blocked towards node i, or
+    /// `noSourceSet`. The array is empty if nothing is blocked.
     private(set) var sourceSetIndex: [Int32] = []
     /// The side of each node, as returned by `sides(nodeCount:)`; empty if all are on one side.
     private var sideOfNode: [Int] = []
+
+    /// The entry of `sourceSetIndex` for a node that receives from all nodes.
+    private static let noSourceSet: Int32 = -1
 
     /// No blocked links.
     public static let none = BlockedLinks()
@@ -21,26 +25,29 @@ public struct BlockedLinks: Hashable, Sendable {
     /// True if no link is blocked.
     public var isEmpty: Bool { sourceSetIndex.isEmpty }
 
-    /// True if there are several `sides`.
+    /// True if the nodes fall into several sides, as defined at `sides(nodeCount:)`.
     var separatesNodes: Bool { !sideOfNode.isEmpty }
 
     /// True if messages from `source` to `destination` are dropped.
     public func contains(from source: NodeID, to destination: NodeID) -> Bool {
-        // Services come after the nodes, and are never cut off.
+        // There is no entry if nothing is blocked, or if the destination is a service, such as a
+        // key-value store. Services are numbered after the nodes, and are never cut off.
         guard destination.index < sourceSetIndex.count else { return false }
         let index = sourceSetIndex[destination.index]
-        return index >= 0 && sourceSets[Int(index)].contains(source) && source != destination
+        let hasBlockedSources = index >= 0
+        return hasBlockedSources && sourceSets[Int(index)].contains(source) && source != destination
     }
 
-    /// The blocked links as pairs of sets. Nothing passes from any of the sources to any of the
-    /// destinations, except what a node sends to itself. Each destination is in one pair.
+    /// The blocked links as pairs of sets. Nothing passes from any of a pair's sources to any of
+    /// its destinations, except what a node sends to itself. No destination is in two pairs.
     public var pairs: [(sources: NodeSet, destinations: NodeSet)] {
         var destinations = sourceSets.map { _ in NodeSet() }
-        for (node, index) in sourceSetIndex.enumerated() where index >= 0 {
+        for (node, index) in sourceSetIndex.enumerated() where index != Self.noSourceSet {
             destinations[Int(index)].insert(NodeID(node))
         }
-        return zip(sourceSets, destinations).filter { !$1.isEmpty }
+        return zip(sourceSets, destinations)
             .map { (sources: $0, destinations: $1) }
+            .filter { !$0.destinations.isEmpty }
     }
 
     /// Returns the side of the partition for each of `nodeCount` nodes. Nodes are on the same side
@@ -65,10 +72,10 @@ extension BlockedLinks {
         return BlockedLinks(group, nodeCount: nodeCount)
     }
 
-    /// Returns every link except those from `audible[i]` to node i.
+    /// Returns the links to block so that node i receives only from the nodes in `audible[i]`.
     ///
-    /// `audible[i]` contains i and a majority of the nodes, so all nodes still reach each other,
-    /// directly or through others.
+    /// The sides are not computed, so all nodes count as one side. That is right for the rings of
+    /// `PartitionKind`, in which all nodes still reach each other through other nodes.
     static func allBut(_ audible: [NodeSet]) -> BlockedLinks {
         var links = BlockedLinks()
         links.sourceSets = audible.map { $0.complement(nodeCount: audible.count) }
@@ -81,34 +88,39 @@ extension BlockedLinks {
         let sources = group.sources.nodes(nodeCount: nodeCount)
         let destinations = group.destinations.nodes(nodeCount: nodeCount)
 
-        // A destination is cut off from the sources and, if the cut is mutual, a source from the
-        // destinations. A node that is both is then cut off from both sets.
+        // A destination no longer receives from the sources. If the cut is mutual, a source no
+        // longer receives from the destinations either, and a node that is both loses both sets.
         let sets = [sources, destinations, sources.union(destinations)]
+        let indexOfSources = 0
+        let indexOfDestinations = 1
+        let indexOfBoth = 2
         let counts = sets.map(\.count)
+
+        // Choose the set of blocked senders for each node.
         let indices = (0..<nodeCount).map(NodeID.init).map { node -> Int32 in
             let blocksSources = destinations.contains(node)
             let blocksDestinations = group.isMutual && sources.contains(node)
             let index: Int
             switch (blocksSources, blocksDestinations) {
-            case (true, false): index = 0
-            case (false, true): index = 1
-            case (true, true): index = 2
-            case (false, false): return -1
+            case (true, false): index = indexOfSources
+            case (false, true): index = indexOfDestinations
+            case (true, true): index = indexOfBoth
+            case (false, false): return Self.noSourceSet
             }
 
             // A node's link to itself is never blocked, so the set must contain another node.
             let otherCount = counts[index] - (sets[index].contains(node) ? 1 : 0)
-            return otherCount > 0 ? Int32(index) : -1
+            return otherCount > 0 ? Int32(index) : Self.noSourceSet
         }
 
-        guard indices.contains(where: { $0 >= 0 }) else { return }
+        let blocksAnyLink = indices.contains { $0 != Self.noSourceSet }
+        guard blocksAnyLink else { return }
         sourceSets = sets
         sourceSetIndex = indices
         findSides()
     }
 
-    /// Returns the links that any of `cuts` blocks. O(cuts x nodes), and O(classes²) for the
-    /// classes of nodes that all cuts treat alike.
+    /// Returns the links that any of `cuts` blocks. O(cuts x nodes), plus a `PartitionSideSearch`.
     public static func union(of cuts: [BlockedLinks]) -> BlockedLinks {
         let blocking = cuts.filter { !$0.isEmpty }
         guard let first = blocking.first else { return .none }
@@ -127,14 +139,16 @@ extension BlockedLinks {
         }
 
         var merged = BlockedLinks()
-        // Each pair of source sets is united once. Where neither operand has a set, there is none.
-        var indexOfPair = [IndexPair(left: -1, right: -1): Int32(-1)]
+        // `indexOfPair` remembers the merged set for each pair of source sets, so that the pair is
+        // united only once. A destination without a set in either operand gets no set.
+        let noSet = Self.noSourceSet
+        var indexOfPair = [IndexPair(left: noSet, right: noSet): noSet]
         merged.sourceSetIndex = zip(sourceSetIndex, other.sourceSetIndex).map { left, right in
             let pair = IndexPair(left: left, right: right)
             if let index = indexOfPair[pair] { return index }
 
-            let leftSet = left < 0 ? NodeSet() : sourceSets[Int(left)]
-            let rightSet = right < 0 ? NodeSet() : other.sourceSets[Int(right)]
+            let leftSet = left == noSet ? NodeSet() : sourceSets[Int(left)]
+            let rightSet = right == noSet ? NodeSet() : other.sourceSets[Int(right)]
             let index = Int32(merged.sourceSets.count)
             merged.sourceSets.append(leftSet.union(rightSet))
             indexOfPair[pair] = index
@@ -147,6 +161,7 @@ extension BlockedLinks {
     private mutating func findSides() {
         let sides = PartitionSideSearch(sourceSets: sourceSets, sourceSetIndex: sourceSetIndex)
             .sides
-        sideOfNode = sides.contains { $0 > 0 } ? sides : []
+        let hasSeveralSides = sides.contains { $0 > 0 }
+        sideOfNode = hasSeveralSides ? sides : []
     }
 }

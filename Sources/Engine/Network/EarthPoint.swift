@@ -1,7 +1,8 @@
 /// A place on the Earth's surface, as Cartesian coordinates in whole metres from its centre.
 /// `LinkLatencies` derives latencies from the distances between the places of nodes.
 ///
-/// Distances between such points need no trigonometry, whose results differ between machines.
+/// Latitudes and longitudes would need trigonometric functions, whose results differ between
+/// machines. The distance between two Cartesian points needs only arithmetic and square roots.
 package struct EarthPoint: Hashable, Sendable {
     /// The Earth's mean radius in metres.
     package static let radius = 6_371_009.0
@@ -14,14 +15,18 @@ package struct EarthPoint: Hashable, Sendable {
 
     /// Returns the time that light takes in a fibre along the great circle to `other`.
     package func latency(to other: EarthPoint) -> TimeSpan {
-        // The straight line between the places, on a sphere of radius 1, whose diameter is 2.
+        // The chord is the straight line between the places, in Earth radii. The coordinates are
+        // rounded, so it is limited to the diameter, 2.
         let gap = (SIMD3<Double>(coordinates) - SIMD3<Double>(other.coordinates)) / Self.radius
         var chord = min(2, (gap.x * gap.x + gap.y * gap.y + gap.z * gap.z).squareRoot())
 
-        // Archimedes' method: each step finds the chord of half the arc. After ten steps, 2^10 such
-        // chords are practically as long as the whole arc.
-        for _ in 0..<10 { chord /= (2 + (4 - chord * chord).squareRoot()).squareRoot() }
-        let metres = 1_024 * chord * Self.radius
+        // Archimedes' method: each step halves the arc, and computes the chord of the half. In the
+        // end, the piece of the arc is so short that its chord has practically the same length.
+        let halvingCount = 10
+        let pieceCount = Double(1 << halvingCount)
+        for _ in 0..<halvingCount { chord /= (2 + (4 - chord * chord).squareRoot()).squareRoot() }
+
+        let metres = pieceCount * chord * Self.radius
         return .microseconds(Int64((metres / Self.metresPerMicrosecond).rounded()))
     }
 }

@@ -5,16 +5,15 @@
 public struct LatencyMap: Hashable, Sendable {
     /// The name of the map, taken from its file.
     public let name: String
-    /// The groups with their nodes.
+    /// The names of the groups, and the group of each node.
     package let division: NamedGroups
-    /// The latency from group a to group b as the map gives it, in whole milliseconds, at
-    /// a * groups.count + b.
-    private let means: [Int]
+    /// The matrix as the file gives it, row by row, in whole milliseconds. The time from group a to
+    /// group b is at index `a * groups.count + b`. It is a round-trip time if `isRoundTrip`.
+    private let givenTimes: [Int]
     /// True if the map gives round-trip times, as cloud providers publish them. The mean latency is
     /// then half the round-trip time, rounded up.
     package var isRoundTrip = false
-    /// A warning about the file from which the map was read; nil if there is none. Two maps with
-    /// the same latencies are equal, whatever their warnings.
+    /// A warning about the file from which the map was read; nil if there is none. `==` ignores it.
     package var warning: String?
 
     /// Creates a map in which node i is in `groups[groupOfNode[i]]`, and `means[a][b]` is the mean
@@ -26,21 +25,22 @@ public struct LatencyMap: Hashable, Sendable {
         precondition(means.joined().allSatisfy { $0 >= 0 }, "a mean latency must be 0 or more")
         self.name = name
         division = NamedGroups(groups, groupOfNode: groupOfNode)
-        self.means = Array(means.joined())
+        givenTimes = Array(means.joined())
     }
 
     /// Returns the map for `nodeCount` nodes, split evenly among the groups in order. If there are
     /// fewer nodes than groups, the last groups are left out.
     public func divided(among nodeCount: Int) -> LatencyMap {
-        let count = min(groups.count, nodeCount)
-        let keptMeans = (0..<count).map { row in
+        // Keep the top left corner of the matrix.
+        let keptCount = min(groups.count, nodeCount)
+        let keptTimes = (0..<keptCount).map { row in
             let rowStart = row * groups.count
-            return Array(means[rowStart..<rowStart + count])
+            return Array(givenTimes[rowStart..<rowStart + keptCount])
         }
 
         var map = LatencyMap(
-            name: name, groups: Array(groups.prefix(count)),
-            groupOfNode: NamedGroups.evenly(count, among: nodeCount), means: keptMeans)
+            name: name, groups: Array(groups.prefix(keptCount)),
+            groupOfNode: NamedGroups.evenly(keptCount, among: nodeCount), means: keptTimes)
         map.isRoundTrip = isRoundTrip
         map.warning = warning
         return map
@@ -48,7 +48,8 @@ public struct LatencyMap: Hashable, Sendable {
 
     /// Returns true if both maps have the same name, groups and latencies.
     public static func == (left: LatencyMap, right: LatencyMap) -> Bool {
-        left.name == right.name && left.division == right.division && left.means == right.means
+        left.name == right.name && left.division == right.division
+            && left.givenTimes == right.givenTimes
             && left.isRoundTrip == right.isRoundTrip
     }
 
@@ -64,18 +65,19 @@ public struct LatencyMap: Hashable, Sendable {
     /// The number of nodes in all groups.
     public var nodeCount: Int { division.nodeCount }
 
-    /// The range of the means, in milliseconds.
+    /// The range of the mean one-way latencies, in milliseconds.
     public var meanMilliseconds: ClosedRange<Int> {
-        oneWay(means.min() ?? 0)...oneWay(means.max() ?? 0)
+        oneWay(givenTimes.min() ?? 0)...oneWay(givenTimes.max() ?? 0)
     }
 
-    private func oneWay(_ mean: Int) -> Int { isRoundTrip ? (mean + 1) / 2 : mean }
+    /// Returns the one-way latency for one of the `givenTimes`.
+    private func oneWay(_ givenTime: Int) -> Int { isRoundTrip ? (givenTime + 1) / 2 : givenTime }
 
     /// The range of the means as text, such as `1 to 160`.
     public var meansText: String {
         let means = meanMilliseconds
-        return means.count == 1
-            ? "\(means.lowerBound)" : "\(means.lowerBound) to \(means.upperBound)"
+        let areAllEqual = means.count == 1
+        return areAllEqual ? "\(means.lowerBound)" : "\(means.lowerBound) to \(means.upperBound)"
     }
 
     /// Returns the mean latency of messages from `source` to `destination`, in milliseconds.
@@ -84,10 +86,11 @@ public struct LatencyMap: Hashable, Sendable {
     /// the calling node's group.
     public func meanMilliseconds(from source: NodeID, to destination: NodeID) -> Int {
         let involvesService = max(source, destination).index >= nodeCount
+        // If one end is a service, the end with the lower number is the node that calls it.
         let caller = min(source, destination)
         let row = division.group(of: involvesService ? caller : source)
         let column = division.group(of: involvesService ? caller : destination)
-        return oneWay(means[row * division.names.count + column])
+        return oneWay(givenTimes[row * division.names.count + column])
     }
 }
 
@@ -100,7 +103,7 @@ extension LatencyMap: CustomStringConvertible {
         }
         let latencies = groups.enumerated().flatMap { row, from in
             groups.enumerated().map { column, to in
-                "\(from) \(to) \(means[row * groups.count + column])"
+                "\(from) \(to) \(givenTimes[row * groups.count + column])"
             }
         }
         return (nodes + latencies).joined(separator: "\n")

@@ -1,7 +1,9 @@
 /// The distribution of the latency of a message between nodes, drawn for each message.
 ///
-/// Latencies are whole milliseconds, as in Maelstrom: `uniform` is an integer in 0..<2*mean, and
-/// `exponential` is rounded down.
+/// As in Maelstrom, the test harness whose network is simulated, latencies are whole milliseconds:
+/// `uniform` is an integer in 0..<2*mean, and `exponential` is rounded down. The exception is a
+/// mean with a fraction of a millisecond, as from `LinkLatencies`. Its latencies are whole
+/// microseconds.
 public struct LatencyModel: Hashable, Sendable {
     /// The form of the distribution, with the names of Maelstrom's `--latency-dist`.
     public enum Distribution: String, CaseIterable, Hashable, Sendable {
@@ -13,13 +15,12 @@ public struct LatencyModel: Hashable, Sendable {
         case exponential
     }
 
-    /// The mean, in milliseconds; 0 or more.
+    /// The whole milliseconds of the mean; 0 or more.
     public var meanMilliseconds: Int
     /// The form of the distribution.
     public var distribution: Distribution
-    /// The part of the mean below a millisecond. Only a latency from `LinkLatencies` has such a
-    /// part, and its messages are then timed in microseconds.
-    private var meanMicroseconds: Int64 = 0
+    /// The rest of the mean, below a millisecond.
+    private var extraMicroseconds: Int64 = 0
 
     /// Creates a distribution with this mean.
     public init(meanMilliseconds: Int, distribution: Distribution = .constant) {
@@ -29,10 +30,10 @@ public struct LatencyModel: Hashable, Sendable {
 
     /// The exact mean, including the part below a millisecond.
     package var mean: TimeSpan {
-        get { .microseconds(Int64(meanMilliseconds) * 1_000 + meanMicroseconds) }
+        get { .microseconds(Int64(meanMilliseconds) * 1_000 + extraMicroseconds) }
         set {
             meanMilliseconds = Int(newValue.microseconds / 1_000)
-            meanMicroseconds = newValue.microseconds % 1_000
+            extraMicroseconds = newValue.microseconds % 1_000
         }
     }
 
@@ -43,24 +44,26 @@ public struct LatencyModel: Hashable, Sendable {
     public var longest: TimeSpan? {
         switch distribution {
         case .constant: mean
-        case .uniform: max(.zero, mean * 2 - .microseconds(unit))
+        // The range 0..<2*mean ends one unit below twice the mean.
+        case .uniform: max(.zero, mean * 2 - .microseconds(microsecondsPerUnit))
         case .exponential: nil
         }
     }
 
-    /// The resolution of the latencies, in microseconds.
-    private var unit: Int64 { meanMicroseconds == 0 ? 1_000 : 1 }
+    /// True if latencies are drawn in units of a millisecond; otherwise the unit is a microsecond.
+    private var isInMilliseconds: Bool { extraMicroseconds == 0 }
+
+    private var microsecondsPerUnit: Int64 { isInMilliseconds ? 1_000 : 1 }
 
     /// Returns the latency of one message.
     func draw(from random: inout RandomStream) -> TimeSpan {
-        // The latency is drawn as a whole number of `unit`s.
-        let meanUnits = meanMicroseconds == 0 ? meanMilliseconds : Int(mean.microseconds)
+        let meanUnits = isInMilliseconds ? meanMilliseconds : Int(mean.microseconds)
         let unitCount =
             switch distribution {
             case .constant: meanUnits
             case .uniform: random.integer(below: max(1, 2 * meanUnits))
             case .exponential: random.exponential(mean: meanUnits)
             }
-        return .microseconds(Int64(unitCount) * unit)
+        return .microseconds(Int64(unitCount) * microsecondsPerUnit)
     }
 }

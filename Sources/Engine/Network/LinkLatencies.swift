@@ -1,8 +1,9 @@
 /// A latency for each link of a graph, as the graph's file gives them: either directly, or through
 /// the places of the nodes on the Earth. A `NetworkModel` uses them in place of its single mean.
 ///
-/// They belong to the network, so they stay when the topology changes, and they also cover pairs of
-/// nodes that the file does not link.
+/// The latencies describe the network, not the topology (the neighbours that nodes send to). So
+/// they stay when the topology changes, and they also cover pairs of nodes that the file does not
+/// link.
 package struct LinkLatencies: Hashable, Sendable {
     /// One direction of a link.
     package struct Arc: Hashable, Sendable {
@@ -17,21 +18,22 @@ package struct LinkLatencies: Hashable, Sendable {
 
     /// The data from which the latencies are computed.
     package enum Basis: Hashable, Sendable {
-        /// Entry i holds the arcs from node i, by ascending target. A message between other nodes
-        /// takes the fastest path over the arcs.
+        /// Entry i holds the arcs from node i, by ascending target. A message between two nodes
+        /// without a direct arc takes the fastest path over several arcs.
         case arcs([[Arc]])
         /// Entry i is the place of node i. A message follows the great circle.
         case places([EarthPoint])
     }
 
-    /// The value of `--link-latency`: a column, or `distance`.
+    /// The value of `--link-latency`: the name of the file's column that has the latencies, or
+    /// `distance` if they follow from places.
     package let name: String
     /// The name of the graph's file.
     package let file: String
     package let basis: Basis
     /// True if the file gives round-trip times, which are halved.
     package var isRoundTrip = false
-    /// The range of the latencies as the file gives them, over its own links.
+    /// The lowest and highest latency of the links that the file lists, before any halving.
     package let givenRange: ClosedRange<TimeSpan>
 
     package init(name: String, file: String, basis: Basis, range: ClosedRange<TimeSpan>) {
@@ -41,6 +43,7 @@ package struct LinkLatencies: Hashable, Sendable {
         givenRange = range
     }
 
+    /// Hashes only the name. Equality still compares all properties.
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 
     package var nodeCount: Int {
@@ -50,15 +53,18 @@ package struct LinkLatencies: Hashable, Sendable {
         }
     }
 
-    /// The range of the latencies of the file's links.
+    /// The `givenRange` as one-way latencies.
     package var range: ClosedRange<TimeSpan> {
         oneWay(givenRange.lowerBound)...oneWay(givenRange.upperBound)
     }
 
     private func oneWay(_ latency: TimeSpan) -> TimeSpan { isRoundTrip ? latency / 2 : latency }
 
-    /// Returns the latency from `source` to `destination`; nil if no path leads there. A service,
-    /// which is numbered after the nodes, is next to the node that calls it.
+    /// Returns the latency from `source` to `destination`; nil if no path leads there. `routes`
+    /// keeps the paths that were found, for later calls.
+    ///
+    /// A service, such as a key-value store, is numbered after the nodes. Messages to and from it
+    /// have no latency.
     func latency(from source: NodeID, to destination: NodeID, routes: inout RouteCache) -> TimeSpan?
     {
         let involvesService = max(source, destination).index >= nodeCount

@@ -3,6 +3,10 @@
 /// It holds no messages. `Simulation` asks it for the fate of each message: how long the message
 /// waits for bandwidth (`transmit`), when it is due (`dueTime`), whether a fault loses, delays or
 /// duplicates it (`impair`), and whether its link is blocked (`isCut`).
+///
+/// The `model` describes the network in normal operation. The faults come on top of it:
+/// `blockedLinks`, `impairments` and `isIntercepted`. A change of any of these four updates the
+/// values that are cached from them.
 struct Network: Sendable {
     /// The links that are blocked now.
     var blockedLinks = BlockedLinks.none {
@@ -19,28 +23,33 @@ struct Network: Sendable {
     }
     /// True if any link is blocked or impaired, or messages are intercepted.
     private(set) var hasFaults = false
-    /// The latency of all messages sent now; nil if it may differ, or if some may be lost.
+    /// The `constantLatency`, provided that nothing else affects messages now: no fault, no loss
+    /// and no bandwidth limit. Otherwise nil. The name has nothing to do with the uniform
+    /// distribution.
     private(set) var uniformLatency: TimeSpan?
-    /// The random numbers for impairments. A separate stream keeps the draws for other messages
-    /// unchanged.
+    /// The random numbers for impairments. They have their own stream, so that impairing some links
+    /// does not shift the draws from `random` for messages on other links.
     var impairmentRandom: RandomStream
 
     /// The latency and loss of messages sent from now on, without faults.
     var model: NetworkModel {
         didSet {
-            if model.nodeBandwidth != oldValue.nodeBandwidth
+            let hasNewBandwidth =
+                model.nodeBandwidth != oldValue.nodeBandwidth
                 || model.linkBandwidth != oldValue.linkBandwidth
-            {
-                limiter = BandwidthLimiter(model)
-            }
+            if hasNewBandwidth { limiter = BandwidthLimiter(model) }
             if model.linkLatencies != oldValue.linkLatencies { routes = RouteCache() }
             updateCachedValues()
         }
     }
+    /// The fastest paths found so far over the model's `linkLatencies`.
     private var routes = RouteCache()
-    /// The latency of all messages; nil if it is random or differs from link to link.
+    /// The latency that the model gives every message, whatever the faults; nil if it is random or
+    /// differs from link to link.
     private(set) var constantLatency: TimeSpan?
+    /// The model's loss, converted for fast draws.
     private var loss = Probability(0)
+    /// The random numbers for the model's loss and latency.
     private var random: RandomStream
     /// The bandwidth limiter; nil if bandwidth is unlimited.
     private var limiter: BandwidthLimiter?
@@ -64,7 +73,8 @@ struct Network: Sendable {
     /// True if bandwidth is limited, so that messages have a transmission delay.
     var hasLimits: Bool { limiter != nil }
 
-    /// Queues a message of `byteCount` bytes, and returns its time at the sender.
+    /// Queues a message of `byteCount` bytes at its sender, and returns the time until it has left.
+    /// That time is zero without a bandwidth limit.
     mutating func transmit(
         _ byteCount: Int, from source: NodeID, to destination: NodeID, at now: Instant
     ) -> Transmission {
@@ -76,10 +86,11 @@ struct Network: Sendable {
         limiter?.isBusy(from: source, to: destination, at: now) ?? false
     }
 
-    /// Returns the due time of a message sent at `now`; nil if it is lost on the way.
+    /// Returns the time at which the latency of a message sent at `now` is over; nil if the model
+    /// loses the message. Faults are not considered here.
     ///
-    /// The random draws do not depend on blocked or lost messages, so a cut does not change the
-    /// fate of other messages.
+    /// The latency is drawn even for a lost message, so a loss does not shift the random numbers of
+    /// later messages.
     @inline(__always)
     mutating func dueTime(
         ofMessageSentAt now: Instant, from source: NodeID, to destination: NodeID
@@ -95,6 +106,7 @@ struct Network: Sendable {
         loss.happens(using: &impairmentRandom) || impair(from: source, to: destination).isLost
     }
 
+    /// Draws the latency of one message on the link.
     mutating func drawLatency(from source: NodeID, to destination: NodeID) -> TimeSpan {
         latency(from: source, to: destination).draw(from: &random)
     }
@@ -116,7 +128,7 @@ struct MessageImpairment: Hashable, Sendable {
     var isLost = false
     /// The delay added to the latency of the message and of its duplicate.
     var delay = TimeSpan.zero
-    /// The latency of the duplicate without that delay; nil if there is no duplicate.
+    /// The latency of the duplicate, without `delay`; nil if there is no duplicate.
     var duplicateLatency: TimeSpan?
 }
 

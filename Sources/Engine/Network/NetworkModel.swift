@@ -3,7 +3,8 @@
 public struct NetworkModel: Hashable, Sendable {
     /// The rules for delivering messages.
     public enum Delivery: String, CaseIterable, Hashable, Sendable {
-        /// Delivery as in Maelstrom, with one queue and one delivering thread per receiver.
+        /// Delivery as in the test harness Maelstrom, with one queue and one delivering thread per
+        /// receiver. A message is due when its latency is over.
         ///
         /// The thread takes the message with the earliest due time and sleeps until that time. A
         /// later message with an earlier due time waits behind it, as do client requests
@@ -30,12 +31,14 @@ public struct NetworkModel: Hashable, Sendable {
 
     /// The rules for delivering messages.
     public var delivery = Delivery.maelstrom
-    /// The latency of messages.
+    /// The distribution of latencies. Its mean holds for all links, unless `latencyMap` or
+    /// `linkLatencies` replaces it.
     public var latency = LatencyModel(meanMilliseconds: 100)
     /// The mean latency by groups of sender and receiver, used in place of the mean in `latency`;
     /// nil if all links are alike.
     public var latencyMap: LatencyMap?
-    /// The mean latency of each link, used in place of the mean in `latency` wherever it has one.
+    /// The mean latency of each link, from a graph's file; nil if there is none. It is ignored if
+    /// there is a `latencyMap`. Nodes that it does not connect keep the mean in `latency`.
     package var linkLatencies: LinkLatencies?
     /// The share of messages lost on the way, 0...1.
     public var loss = 0.0
@@ -47,7 +50,8 @@ public struct NetworkModel: Hashable, Sendable {
     /// True if nodes or links have a bandwidth limit.
     package var hasBandwidthLimit: Bool { nodeBandwidth != nil || linkBandwidth != nil }
 
-    /// True if each message has a TCP connection of its own, as with Mimir and Loki.
+    /// True if each message has a TCP connection of its own (`--tcp`), as in the gossip of
+    /// Grafana's Mimir and Loki.
     package var opensConnections = false
 
     /// Creates a network with a latency of 100 ms, no loss and Maelstrom's delivery.
@@ -65,22 +69,24 @@ public struct NetworkModel: Hashable, Sendable {
         from source: NodeID, to destination: NodeID, routes: inout RouteCache
     ) -> LatencyModel {
         if hasEqualLinks && !opensConnections { return latency }
-        var latency = latency
+
+        // The link keeps the form of the distribution, but may have its own mean.
+        var ofLink = latency
         if let latencyMap {
-            latency.meanMilliseconds = latencyMap.meanMilliseconds(from: source, to: destination)
+            ofLink.meanMilliseconds = latencyMap.meanMilliseconds(from: source, to: destination)
         } else if let mean = linkLatencies?.latency(from: source, to: destination, routes: &routes)
         {
-            latency.mean = mean
+            ofLink.mean = mean
         }
 
-        latency.mean = latency.mean * Int64(tripCount)
-        return latency
+        ofLink.mean = ofLink.mean * Int64(tripCount)
+        return ofLink
     }
 
-    /// True if all links have the same mean latency.
+    /// True if no link has a mean latency of its own, so that all use the mean in `latency`.
     package var hasEqualLinks: Bool { latencyMap == nil && linkLatencies == nil }
 
-    /// The range of the links' mean latencies.
+    /// The range of the links' mean latencies for one trip, without a TCP handshake.
     package var meanLatencies: ClosedRange<TimeSpan> {
         if let means = latencyMap?.meanMilliseconds {
             let lowest = TimeSpan.milliseconds(Int64(means.lowerBound))

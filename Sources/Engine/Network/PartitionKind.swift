@@ -7,14 +7,19 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
     case minorityThird = "minority-third"
     /// Two random halves are cut off from each other; the smaller has floor(n/2) nodes.
     case majority
-    /// Every node still reaches a majority of the nodes, but no two nodes reach the same majority.
+    /// Every node still receives from a majority of the nodes, but the nodes have different,
+    /// overlapping majorities. No group is cut off from the rest.
     case majoritiesRing = "majorities-ring"
 
     /// The largest cluster that can be partitioned in this way.
     ///
-    /// A partition into two groups stores two sets of nodes, while a ring needs a set for every
-    /// node.
+    /// Only the ring has a limit. It stores a set of nodes for every node, so its memory grows with
+    /// the square of the cluster's size. The other kinds store a few sets in all.
     public var largestNodeCount: Int { self == .majoritiesRing ? 5_000 : .max }
+
+    /// The largest cluster that gets an `exactRing`. Larger clusters get a `stochasticRing`, as in
+    /// Jepsen, the library on which Maelstrom is built.
+    private static let largestExactRing = 5
 
     /// Returns the kinds that apply to a cluster of `nodeCount` nodes, in the order of `allCases`.
     public static func kinds(nodeCount: Int) -> [PartitionKind] {
@@ -36,7 +41,7 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
             // A ring has no two sides. `audible[i]` holds the nodes that node i still receives
             // from.
             let audible =
-                nodeCount <= 5
+                nodeCount <= Self.largestExactRing
                 ? Self.exactRing(shuffled: nodes)
                 : Self.stochasticRing(nodeCount: nodeCount, random: &random)
             return .allBut(audible)
@@ -45,15 +50,18 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
             nodes.prefix(isolatedCount), nodes.dropFirst(isolatedCount), nodeCount: nodeCount)
     }
 
-    /// Returns the nodes that each node receives from. Entry i is a majority-sized window of the
-    /// ring, centred on node i. In the ring n3 n0 n4 n1 n2, for example, n0 receives from n3, n0
-    /// and n4.
+    /// Returns the nodes that each node receives from, entry i for node i.
+    ///
+    /// The nodes form a ring in the given order, and each receives from a window of the ring around
+    /// itself, of the size of a majority. In the ring n3 n0 n4 n1 n2, for example, n0 receives from
+    /// n3, n0 and n4.
     private static func exactRing(shuffled nodes: [NodeID]) -> [NodeSet] {
         let majority = nodes.count / 2 + 1
         var audible = [NodeSet](repeating: NodeSet(), count: nodes.count)
         for start in nodes.indices {
             let window = (start..<start + majority).map { nodes[$0 % nodes.count] }
-            audible[window[majority / 2].index] = NodeSet(window)
+            let middleNode = window[majority / 2]
+            audible[middleNode.index] = NodeSet(window)
         }
         return audible
     }
@@ -70,8 +78,8 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
         var connections = ConnectionCounts(nodeCount: nodeCount)
         while connections.lowest < majority {
             let first = connections.randomLowest(using: &random)
-            let second = connections.randomLowest(using: &random) {
-                !audible[first.index].contains($0)
+            let second = connections.randomLowest(using: &random) { candidate in
+                !audible[first.index].contains(candidate)
             }
             guard let second else { return audible }
 
@@ -88,35 +96,36 @@ public enum PartitionKind: String, CaseIterable, Hashable, Sendable {
 /// This lets `stochasticRing` find a least connected node without a search.
 private struct ConnectionCounts {
     /// Entry c holds the nodes with c connections, in arbitrary order.
-    private var nodes: [[NodeID]]
+    private var buckets: [[NodeID]]
     /// Entry i is the number of connections of node i.
     private var counts: [Int]
-    /// The index of each node in its list.
+    /// Entry i is the index of node i within its bucket.
     private var positions: [Int]
     /// The lowest number of connections of any node.
     private(set) var lowest = 1
 
     init(nodeCount: Int) {
-        nodes = Array(repeating: [], count: nodeCount + 2)
-        nodes[1] = (0..<nodeCount).map(NodeID.init)
+        // At first, each node has one connection: to itself.
+        buckets = Array(repeating: [], count: nodeCount + 2)
+        buckets[1] = (0..<nodeCount).map(NodeID.init)
         counts = Array(repeating: 1, count: nodeCount)
         positions = Array(0..<nodeCount)
     }
 
     /// Returns a random node among those with the fewest connections.
     func randomLowest(using random: inout RandomStream) -> NodeID {
-        nodes[lowest][random.integer(below: nodes[lowest].count)]
+        buckets[lowest][random.integer(below: buckets[lowest].count)]
     }
 
     /// Returns a random eligible node with the fewest connections; nil if no node is eligible.
     func randomLowest(
         using random: inout RandomStream, where isEligible: (NodeID) -> Bool
     ) -> NodeID? {
-        for list in nodes[lowest...] where !list.isEmpty {
-            // Search the list once around, from a random position.
-            let start = random.integer(below: list.count)
-            if let node = list[start...].first(where: isEligible)
-                ?? list[..<start].first(where: isEligible)
+        for bucket in buckets[lowest...] where !bucket.isEmpty {
+            // Search the bucket once around, from a random position.
+            let start = random.integer(below: bucket.count)
+            if let node = bucket[start...].first(where: isEligible)
+                ?? bucket[..<start].first(where: isEligible)
             {
                 return node
             }
@@ -128,16 +137,17 @@ private struct ConnectionCounts {
     mutating func increment(_ node: NodeID) {
         let count = counts[node.index]
 
-        // Remove the node from its list, by moving the last node of the list into its place.
-        if let last = nodes[count].popLast(), last != node {
-            nodes[count][positions[node.index]] = last
+        // Remove the node from its bucket, by moving the last node of the bucket into its place.
+        if let last = buckets[count].popLast(), last != node {
+            buckets[count][positions[node.index]] = last
             positions[last.index] = positions[node.index]
         }
 
+        // Append it to the next bucket.
         counts[node.index] = count + 1
-        positions[node.index] = nodes[count + 1].count
-        nodes[count + 1].append(node)
+        positions[node.index] = buckets[count + 1].count
+        buckets[count + 1].append(node)
 
-        while nodes[lowest].isEmpty { lowest += 1 }
+        while buckets[lowest].isEmpty { lowest += 1 }
     }
 }

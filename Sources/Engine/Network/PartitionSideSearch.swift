@@ -13,6 +13,9 @@ struct PartitionSideSearch {
     private var classOfNode: [Int]
     private var classCount: Int
 
+    /// The placeholder for a class or a side that has no number yet.
+    private static let unnumbered = -1
+
     /// Creates a search with one node per entry of `sourceSetIndex`. The links from
     /// `sourceSets[sourceSetIndex[i]]` to node i are blocked; an index of -1 blocks nothing.
     init(sourceSets: [NodeSet], sourceSetIndex: [Int32]) {
@@ -21,10 +24,11 @@ struct PartitionSideSearch {
         classOfNode = Array(repeating: 0, count: sourceSetIndex.count)
         classCount = 1
 
-        // Two nodes are alike as receivers if they have the same set of blocked sources.
+        // All nodes start in one class. First separate those that differ as receivers: they have
+        // different sets of blocked sources. Adding 1 turns the index -1 into part 0.
         splitClasses(into: sourceSets.count + 1) { Int(sourceSetIndex[$0]) + 1 }
 
-        // They are alike as senders if they are in the same sets.
+        // Then separate those that differ as senders: one is in a set, and the other is not.
         for set in sourceSets {
             let isEachNodeAlone = classCount >= sourceSetIndex.count
             if isEachNodeAlone { break }
@@ -32,14 +36,15 @@ struct PartitionSideSearch {
         }
     }
 
-    /// Splits every class by the value of `part` for its nodes, 0..<`partCount`.
+    /// Splits every class, so that two nodes stay together only if `part` returns the same number
+    /// for both. `part` takes the index of a node, and returns a number in 0..<`partCount`.
     private mutating func splitClasses(into partCount: Int, by part: (Int) -> Int) {
-        // Entry `key` is the new class for one pair of old class and part; -1 until a node has it.
-        var newClasses = [Int](repeating: -1, count: classCount * partCount)
+        // A table of the new classes, with a row for each old class and a column for each part.
+        var newClasses = [Int](repeating: Self.unnumbered, count: classCount * partCount)
         classCount = 0
         for node in classOfNode.indices {
             let key = classOfNode[node] * partCount + part(node)
-            if newClasses[key] < 0 {
+            if newClasses[key] == Self.unnumbered {
                 newClasses[key] = classCount
                 classCount += 1
             }
@@ -49,9 +54,9 @@ struct PartitionSideSearch {
 
     /// The side of each node, numbered from 0 in order of the lowest node. O(nodes + classes²).
     ///
-    /// Nodes of one class reach each other through any other class of their component. If the class
-    /// is alone in its component, they reach each other only if the links within the class are
-    /// open.
+    /// A component of the graph of classes is normally one side. The exception is a divided class,
+    /// whose nodes are cut off from each other, and which has no other class in its component
+    /// through which they could talk. Each node of a divided class is a side of its own.
     var sides: [Int] {
         let representatives = representatives
         let components = StronglyConnectedComponents(vertexCount: classCount) {
@@ -59,27 +64,28 @@ struct PartitionSideSearch {
             !isBlocked(from: representatives[source], to: representatives[destination])
         }
 
-        // A class is divided if its nodes do not reach each other, so that each is a side of its
-        // own.
+        // Find the divided classes.
         var classCountOfComponent = [Int](repeating: 0, count: classCount)
         for component in components.componentOfVertex { classCountOfComponent[component] += 1 }
         let isDivided = representatives.indices.map { nodeClass in
             let isAlone = classCountOfComponent[components.componentOfVertex[nodeClass]] == 1
             let node = representatives[nodeClass]
+            // Both arguments stand for the whole class, so this tests the links within the class.
             return isAlone && isBlocked(from: node, to: node)
         }
 
         // Number the sides in the order in which their first nodes appear.
-        var sideOfComponent = [Int](repeating: -1, count: classCount)
+        var sideOfComponent = [Int](repeating: Self.unnumbered, count: classCount)
         var sideCount = 0
         return classOfNode.map { nodeClass in
             let component = components.componentOfVertex[nodeClass]
-            if !isDivided[nodeClass] && sideOfComponent[component] >= 0 {
-                return sideOfComponent[component]
+            let startsNewSide =
+                isDivided[nodeClass] || sideOfComponent[component] == Self.unnumbered
+            if startsNewSide {
+                sideOfComponent[component] = sideCount
+                sideCount += 1
             }
-            sideOfComponent[component] = sideCount
-            sideCount += 1
-            return sideCount - 1
+            return sideOfComponent[component]
         }
     }
 
@@ -97,6 +103,7 @@ struct PartitionSideSearch {
     /// True if the links from the class of `source` to the class of `destination` are blocked.
     private func isBlocked(from source: Int, to destination: Int) -> Bool {
         let index = sourceSetIndex[destination]
-        return index >= 0 && sourceSets[Int(index)].contains(NodeID(source))
+        let hasBlockedSources = index >= 0
+        return hasBlockedSources && sourceSets[Int(index)].contains(NodeID(source))
     }
 }

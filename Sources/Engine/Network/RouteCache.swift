@@ -3,11 +3,16 @@ import HeapModule
 /// The latencies of the fastest paths over the arcs (directed links) of one `LinkLatencies`, for
 /// nodes that have no direct link. Each is computed when it is needed.
 ///
-/// A search between two nodes (`RouteSearch`) visits far fewer nodes than a search for all
-/// destinations, whose result is stored as a row. A source therefore gets a row only once its
-/// single searches have cost as much.
+/// There are two ways to find a time:
+///
+/// - A single search between the two nodes (`RouteSearch`) is cheap, but its result is not kept.
+/// - A full search from the source visits the whole graph. It gives the times to all nodes, which
+///   are kept as the source's row.
+///
+/// A source starts with single searches. Once those have together reached as many nodes as the
+/// graph has, they have cost about as much as a full search, and the source gets its row.
 package struct RouteCache: Sendable {
-    /// The limit of stored times, which take 8 bytes each.
+    /// The number of stored times, of 8 bytes each, from which no further row is added.
     private static let capacity = 16_000_000
 
     /// Entry i holds the microseconds from node i to each node; empty if they are not known.
@@ -16,6 +21,7 @@ package struct RouteCache: Sendable {
     private var storedCount = 0
     /// Entry i is the number of nodes that single searches from node i have reached.
     private var reachedCounts: [Int] = []
+    /// The state of single searches; nil until the first query.
     @Indirect private var search: RouteSearch? = nil
 
     package init() {}
@@ -25,20 +31,24 @@ package struct RouteCache: Sendable {
     mutating func time(
         from source: NodeID, to destination: NodeID, _ arcs: [[LinkLatencies.Arc]]
     ) -> TimeSpan? {
-        if rows.isEmpty {
+        let isFirstQuery = rows.isEmpty
+        if isFirstQuery {
             rows = Array(repeating: [], count: arcs.count)
             reachedCounts = Array(repeating: 0, count: arcs.count)
             search = RouteSearch(arcs)
         }
 
-        if rows[source.index].isEmpty {
+        let lacksRow = rows[source.index].isEmpty
+        if lacksRow {
             let isRowWorthwhile = reachedCounts[source.index] >= arcs.count
             guard isRowWorthwhile, storedCount < Self.capacity else {
+                // Answer with a single search, and add its cost to the source's count.
                 let result = search?.time(from: source, to: destination)
                 reachedCounts[source.index] += result?.reachedCount ?? 0
                 return result?.time
             }
 
+            // Compute the row with a full search.
             rows[source.index] = Self.times(from: source, nodeCount: arcs.count) { node, relax in
                 for arc in arcs[node.index] { relax(arc.target, arc.latency.microseconds) }
             }
@@ -46,21 +56,26 @@ package struct RouteCache: Sendable {
         }
 
         let time = rows[source.index][destination.index]
-        return time == .max ? nil : .microseconds(time)
+        let isUnreachable = time == .max
+        return isUnreachable ? nil : .microseconds(time)
     }
 
     /// Returns the length of the shortest path from `source` to each node, or `Int64.max` if there
-    /// is none (Dijkstra). `arcs` calls its second argument with each arc of a node and its length.
+    /// is none (Dijkstra).
+    ///
+    /// `arcs` describes the graph. It is given a node and a callback, and must call the callback
+    /// with the target and the length of each arc from that node.
     package static func times(
         from source: NodeID, nodeCount: Int, arcs: (NodeID, (NodeID, Int64) -> Void) -> Void
     ) -> [Int64] {
         var times = [Int64](repeating: .max, count: nodeCount)
+        // The rank counts insertions, and orders the entries that have equal times.
         var queue: Heap = [Ranked(entry: source, time: 0, rank: 0)]
         var rank = 0
         times[source.index] = 0
 
         while let next = queue.popMin() {
-            // An entry is outdated if a shorter path to its node has been found since.
+            // `next.entry` is a node. Skip it if a shorter path to it has been found meanwhile.
             guard next.time == times[next.entry.index] else { continue }
             arcs(next.entry) { target, length in
                 guard next.time + length < times[target.index] else { return }

@@ -8,10 +8,15 @@ import HeapModule
 struct RouteSearch: Sendable {
     /// The search from one end.
     private struct Front {
+        /// Entry i holds the arcs from node i. The backward front has all arcs reversed.
         let arcs: [[LinkLatencies.Arc]]
-        /// The microseconds to each node; `Int64.max` unless it is among the `reached`.
+        /// The microseconds of the fastest known path from the start to each node; `Int64.max` for
+        /// a node that has not been reached.
         var times: [Int64]
+        /// The nodes whose `times` the next search must reset. A node is listed again whenever a
+        /// faster path to it is found.
         var reached: [NodeID] = []
+        /// The nodes whose arcs have yet to be followed, nearest first.
         var queue = Heap<Ranked<NodeID>>()
 
         init(_ arcs: [[LinkLatencies.Arc]]) {
@@ -23,7 +28,8 @@ struct RouteSearch: Sendable {
         mutating func start(at node: NodeID) {
             for node in reached { times[node.index] = .max }
             reached.removeAll(keepingCapacity: true)
-            queue = Heap(minimumCapacity: 128)
+            let initialQueueCapacity = 128
+            queue = Heap(minimumCapacity: initialQueueCapacity)
             reach(node, after: 0)
         }
 
@@ -33,18 +39,21 @@ struct RouteSearch: Sendable {
             queue.insert(Ranked(entry: node, time: time, rank: reached.count))
         }
 
-        /// Follows the arcs of the nearest node. Where they meet the other front, whose `times` are
-        /// `otherTimes`, it lowers `best`, the time of the fastest whole path so far.
-        mutating func advance(towards otherTimes: [Int64], best: inout Int64) {
-            // An entry is outdated if a faster path to its node has been found since.
+        /// Takes the nearest node from the queue, and follows its arcs.
+        ///
+        /// `otherTimes` are the `times` of the other front. An arc to a node that the other front
+        /// has reached completes a path from end to end, and may lower `fastestTime`.
+        mutating func advance(towards otherTimes: [Int64], fastestTime: inout Int64) {
+            // `next.entry` is a node. Skip it if a faster path to it has been found meanwhile.
             guard let next = queue.popMin(), next.time == times[next.entry.index] else { return }
             for arc in arcs[next.entry.index] {
                 let time = next.time + arc.latency.microseconds
                 guard time < times[arc.target.index] else { continue }
                 reach(arc.target, after: time)
 
-                let rest = otherTimes[arc.target.index]
-                if rest != .max { best = min(best, time + rest) }
+                let remainingTime = otherTimes[arc.target.index]
+                let meetsOtherFront = remainingTime != .max
+                if meetsOtherFront { fastestTime = min(fastestTime, time + remainingTime) }
             }
         }
     }
@@ -64,27 +73,29 @@ struct RouteSearch: Sendable {
         backward = Front(reversed)
     }
 
-    /// Returns the time between two different nodes, which is nil if there is no path, and the
-    /// number of nodes that the search has reached.
+    /// Returns the time between two different nodes, which is nil if there is no path.
+    /// `reachedCount` measures the cost of the search: the length of both `reached` lists.
     mutating func time(from source: NodeID, to destination: NodeID) -> (
         time: TimeSpan?, reachedCount: Int
     ) {
         forward.start(at: source)
         backward.start(at: destination)
 
-        var best = Int64.max
+        // The time of the fastest path from end to end so far; `.max` until the fronts meet.
+        var fastestTime = Int64.max
         while let nextForward = forward.queue.min, let nextBackward = backward.queue.min {
             // A path that has not been found yet takes at least as long as both fronts together.
-            guard nextForward.time + nextBackward.time < best else { break }
+            guard nextForward.time + nextBackward.time < fastestTime else { break }
 
+            // Advance the front that is closer to its own start.
             if nextForward.time <= nextBackward.time {
-                forward.advance(towards: backward.times, best: &best)
+                forward.advance(towards: backward.times, fastestTime: &fastestTime)
             } else {
-                backward.advance(towards: forward.times, best: &best)
+                backward.advance(towards: forward.times, fastestTime: &fastestTime)
             }
         }
 
-        let time: TimeSpan? = best == .max ? nil : .microseconds(best)
+        let time: TimeSpan? = fastestTime == .max ? nil : .microseconds(fastestTime)
         return (time, forward.reached.count + backward.reached.count)
     }
 }

@@ -1,4 +1,5 @@
-/// Anti-entropy: periodic exchanges with random peers, which repair what dissemination loses.
+/// The settings of anti-entropy: periodic exchanges with random peers. They repair what is lost in
+/// dissemination, the forwarding of each new value.
 ///
 /// Demers et al., "Epidemic algorithms for replicated database maintenance", 1987.
 public struct AntiEntropy: Hashable, Sendable {
@@ -9,7 +10,7 @@ public struct AntiEntropy: Hashable, Sendable {
         /// The node sends a request, and the peer replies with all its values.
         case pull
         /// The node sends all its values, and the peer replies with all the values that it held
-        /// before.
+        /// before that message.
         case pushPull = "push-pull"
         /// The node sends a digest of its values. The peer replies with the values missing from the
         /// digest, and requests the values that it lacks itself. If both hold the same values,
@@ -47,20 +48,21 @@ public struct AntiEntropy: Hashable, Sendable {
     /// A reply then has only the values that the node held at the start of its round, so a value
     /// travels one hop per round. A node without values does not push.
     public var hasStrictRounds = false
-    /// True if nodes compare version vectors, in place of `mode`. This needs a rule whose messages
-    /// carry the origin and sequence number of each value.
+    /// True if nodes compare version vectors (`VersionVector`), in place of the exchange that
+    /// `mode` describes. This needs a dissemination rule whose messages carry the origin and
+    /// sequence number of each value.
     package var usesVectors = false
 
-    /// Creates exchanges with `fanout` nodes every `interval`, at a random phase, whose values are
-    /// relayed.
+    /// Creates exchanges with `fanout` nodes every `interval`, with the `periodic` clock and with
+    /// `relays` on.
     public init(_ mode: Mode, every interval: TimeSpan, fanout: Int) {
         self.mode = mode
         self.interval = interval
         self.fanout = fanout
     }
 
-    /// Returns exchanges that push all values to `fanout` nodes every `interval`, at a random
-    /// phase.
+    /// Returns exchanges that push all values to `fanout` nodes every `interval`, with the
+    /// `periodic` clock.
     public static func push(every interval: TimeSpan, fanout: Int, relays: Bool) -> AntiEntropy {
         var push = AntiEntropy(.push, every: interval, fanout: fanout)
         push.relays = relays
@@ -68,9 +70,13 @@ public struct AntiEntropy: Hashable, Sendable {
     }
 }
 
-/// An anti-entropy mode that users choose by name: an `AntiEntropy.Mode`, or version vectors. That
-/// enum is public, so it cannot gain a case for the vectors.
+/// An anti-entropy mode that users choose by name: one of the cases of `AntiEntropy.Mode`, or
+/// version vectors.
+///
+/// The vectors are not a case of `AntiEntropy.Mode`, because that enum is public, and a new case
+/// would break the exhaustive switches of the library's users.
 package struct AntiEntropyMode: Hashable, Sendable {
+    /// The value for `AntiEntropy.mode`. In `all`, version vectors go with `pushPullDigest`.
     fileprivate let mode: AntiEntropy.Mode
     /// True if nodes compare version vectors.
     package let usesVectors: Bool
@@ -92,12 +98,17 @@ extension BroadcastProtocol {
     package var repairMode: AntiEntropyMode? {
         get { antiEntropy.map { AntiEntropyMode(mode: $0.mode, usesVectors: $0.usesVectors) } }
         set {
-            antiEntropy = newValue.map { new in
-                var changed = antiEntropy ?? AntiEntropy(new.mode, every: .seconds(5), fanout: 5)
-                changed.mode = new.mode
-                changed.usesVectors = new.usesVectors
-                return changed
+            guard let newValue else {
+                antiEntropy = nil
+                return
             }
+
+            // These settings apply if the protocol has had no anti-entropy so far.
+            let defaults = AntiEntropy(newValue.mode, every: .seconds(5), fanout: 5)
+            var changed = antiEntropy ?? defaults
+            changed.mode = newValue.mode
+            changed.usesVectors = newValue.usesVectors
+            antiEntropy = changed
         }
     }
 }

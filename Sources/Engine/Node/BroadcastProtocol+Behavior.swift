@@ -1,11 +1,16 @@
 /// The behaviour that follows from a protocol's rule, batching and anti-entropy together. Nodes,
 /// metrics and views ask these questions, so that they need not test for a particular rule.
+///
+/// The answers rest on the `traits` that each rule declares. A rule is either built in, or comes
+/// from a protocol file, which a user has written in Python.
 extension BroadcastProtocol {
     /// The traits of the dissemination rule.
     package var traits: ProtocolTraits { rule.traits }
 
     /// The strategy of the nodes; nil if the rule needs no messages or state of its own.
     var strategyType: (any DisseminationStrategy.Type)? { traits.strategyType?(self) }
+
+    private var hasStrategy: Bool { strategyType != nil }
 
     // MARK: The links that values take
 
@@ -14,17 +19,19 @@ extension BroadcastProtocol {
 
     /// The links that values take.
     package var routing: ProtocolTraits.Routing {
-        // Random peers that are drawn from the neighbours follow the topology.
+        // If the random peers are drawn from the neighbours, values follow the given topology.
         let drawsNeighbors = gossipsWithNeighbors && canGossipWithNeighbors
         return traits.routing == .random && drawsNeighbors ? .given : traits.routing
     }
 
-    /// True if the topology has no effect, because a protocol file never reads its neighbours.
+    /// True if the rule is a protocol file on which the topology has no effect: its code never
+    /// reads a node's neighbours, and random peers are not drawn from them either.
     package var fileIgnoresTopology: Bool {
-        traits.file?.declarations?.readsNeighbors == false && !gossipsWithNeighbors
+        guard let declarations = traits.file?.declarations else { return false }
+        return !declarations.readsNeighbors && !gossipsWithNeighbors
     }
 
-    /// True if another topology can change how values spread.
+    /// True if choosing another topology can change how values spread.
     package var usesTopology: Bool {
         let repairsAlongLinks = gossipsWithNeighbors && antiEntropy != nil
         return (routing == .given && !fileIgnoresTopology) || repairsAlongLinks
@@ -40,17 +47,24 @@ extension BroadcastProtocol {
     /// True if a node forwards each new value at once, to all neighbours but the sender.
     var floodsAtOnce: Bool { rule.floods && batching == .eager }
 
-    /// True if the node lets its strategy send after each input, and not only on the batch timer.
+    /// True if the node has its strategy send the queued values after each input, without waiting
+    /// for the batch timer.
     var flushesAtOnce: Bool { batching == .eager && !traits.sending.alwaysBatches }
 
     /// True if a node is known to forward a value as soon as it learns it, without a timer.
     package var forwardsAtOnce: Bool {
-        // A protocol file whose code was not loaded may set timers.
-        let mayWait = traits.file.map { $0.declarations?.setsTimers ?? true } ?? false
-        return batching == .eager && roundInterval == nil && !mayWait
+        batching == .eager && roundInterval == nil && !fileMaySetTimers
     }
 
-    /// The length of a round; nil unless values spread in rounds alone.
+    /// True if the rule is a protocol file that may hold values back with timers of its own.
+    private var fileMaySetTimers: Bool {
+        guard let file = traits.file else { return false }
+        // There are no declarations if the code was not loaded, so timers cannot be ruled out.
+        return file.declarations?.setsTimers ?? true
+    }
+
+    /// The length of a round; nil unless values spread in rounds alone. That is so if the rule
+    /// itself has rounds, or if it forwards nothing, and leaves all spreading to anti-entropy.
     package var roundInterval: TimeSpan? {
         rule.roundInterval ?? (rule.sendsNothing ? antiEntropy?.interval : nil)
     }
@@ -65,30 +79,37 @@ extension BroadcastProtocol {
     /// batches itself.
     package var batchTick: TimeSpan? {
         if schedulesBatches { return nil }
-        return batching.interval ?? (traits.sending.alwaysBatches ? .milliseconds(1) : nil)
+        if let interval = batching.interval { return interval }
+
+        // Batching is eager. A rule that cannot send at once approximates that with a fast timer.
+        return traits.sending.alwaysBatches ? .milliseconds(1) : nil
     }
 
-    /// True if the gaps between batches are exponential, so that the interval is the mean wait of a
-    /// value, and not its longest.
+    /// True if the gaps between batches are exponentially distributed. The batch interval is then
+    /// the mean time that a value waits for a batch, and no longer an upper limit.
     package var hasPoissonBatches: Bool { batchTick != nil && batchClock == .poisson }
 
     // MARK: Repair
 
-    /// True if nodes keep version vectors. Those do not cover values from before a switch to this
-    /// protocol.
-    package var usesVectors: Bool { traits.recovery.carriesOrigins && strategyType != nil }
+    /// True if nodes keep version vectors. That needs messages with the origin of each value, and a
+    /// strategy to store the vectors. The rule `direct`, for example, has a strategy only if its
+    /// anti-entropy asks for vectors.
+    package var usesVectors: Bool { traits.recovery.carriesOrigins && hasStrategy }
 
     /// True if a restarted node tells the others, without waiting for a message.
     package var announcesRestarts: Bool { traits.recovery.announcesRestarts }
 
-    /// True if a node disseminates the values that it learns in an anti-entropy exchange.
+    /// True if a node disseminates the values that it learns from a repair message. Only a setting
+    /// of anti-entropy turns this off.
     var relaysRepairs: Bool { antiEntropy?.relays ?? true }
 
     /// Returns the time between two exchanges of a node; nil if there are none.
     package func exchangeInterval(nodeCount: Int) -> TimeSpan? {
-        antiEntropy.map {
-            $0.interval * Int64(traits.recovery.exchangeScale?(nodeCount) ?? 1)
-        }
+        guard let antiEntropy else { return nil }
+
+        // A rule may stretch the interval in large clusters.
+        let scale = traits.recovery.exchangeScale?(nodeCount) ?? 1
+        return antiEntropy.interval * Int64(scale)
     }
 
     // MARK: Switching rules
@@ -100,7 +121,8 @@ extension BroadcastProtocol {
     package mutating func adopt(_ new: DisseminationRule) {
         let involvesFile = new.traits.file != nil || traits.file != nil
         if new.name != rule.name {
-            // The exchanges were the way in which values spread, and the new rounds replace them.
+            // The old rule forwarded nothing, so its anti-entropy served as rounds of gossip. A new
+            // rule with its own rounds replaces that anti-entropy.
             if rule.sendsNothing && new.roundInterval != nil { antiEntropy = nil }
             // A rule that repairs losses itself has anti-entropy only if the user adds it.
             if new.traits.recovery.isBuiltIn { antiEntropy = nil }
@@ -112,6 +134,7 @@ extension BroadcastProtocol {
             rule = new
         }
 
+        // Reset the settings that the new rule does not support.
         let ignoresBatching =
             new.sendsNothing || new.roundInterval != nil || traits.sending.decidesWhenToSend
         if ignoresBatching { batching = .eager }

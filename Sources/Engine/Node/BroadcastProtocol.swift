@@ -1,5 +1,5 @@
-/// The protocol by which a node spreads values: three independent choices of dissemination,
-/// batching and anti-entropy.
+/// The protocol by which a node spreads values. It combines three choices: where a new value goes
+/// (`rule`), when it is sent (`batching`), and how lost values are repaired (`antiEntropy`).
 ///
 /// For example, the preset `blog-heap-batched` floods a topology in batches every 50 ms, and pushes
 /// all values to five random nodes every 5 s.
@@ -11,9 +11,11 @@ public struct BroadcastProtocol: Hashable, Sendable {
     /// The anti-entropy that repairs what dissemination loses; nil for none.
     public var antiEntropy: AntiEntropy?
     /// True if a node draws its random peers from its neighbours in the topology, and not from all
-    /// nodes (`--gossip-peers neighbors`). The hub and memberlist do not support this.
+    /// nodes (`--gossip-peers neighbors`). The rules `hub` and `memberlist` do not support this,
+    /// because their nodes know all others.
     public var gossipsWithNeighbors = false
-    /// The schedule of the batch timer (`--batch-clock`).
+    /// The schedule of the batch timer (`--batch-clock`). It has the same choices as the timer of
+    /// anti-entropy, and so shares its type.
     package var batchClock = AntiEntropy.Clock.periodic
 
     package init(
@@ -32,9 +34,9 @@ public enum Batching: Hashable, Sendable {
     /// Periodically: one message to each receiver, with the values that are new since the previous
     /// batch.
     ///
-    /// The interval is above zero, and the first batch is sent at a random time within one interval
-    /// of the start. If `sendsEmpty` is true, a batch is sent even without new values. On the
-    /// `heap`, that costs two messages per node and interval under any load.
+    /// The interval is above zero. With the default clock, the first batch is sent at a random time
+    /// within one interval of the start. If `sendsEmpty` is true, a batch is sent even without new
+    /// values, so a node sends one message per receiver and interval under any load.
     case every(TimeSpan, sendsEmpty: Bool)
 
     /// The time between batches; nil if there are none.
@@ -44,6 +46,6 @@ public enum Batching: Hashable, Sendable {
 
     /// True if batches are sent even without new values.
     public var sendsEmpty: Bool {
-        if case .every(_, true) = self { true } else { false }
+        if case .every(_, let sendsEmpty) = self { sendsEmpty } else { false }
     }
 }

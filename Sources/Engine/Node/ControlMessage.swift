@@ -1,8 +1,9 @@
 /// The protocol-specific part of a message, in addition to the values that the message carries.
 /// For example, a Plumtree node requests value 7 with the verb `graft` and `named` set to `[7]`.
 ///
-/// The wire format, traces, message sizes and digests treat all control messages alike. A protocol
-/// with its own messages therefore fits in one file.
+/// All protocols put their messages into these few fields. So the code that encodes, traces and
+/// measures messages needs no change for a new protocol. That includes protocol files, the
+/// protocols that users write in Python.
 package struct ControlMessage: Hashable, Sendable {
     /// The verb, such as `graft`.
     package let verb: String
@@ -10,7 +11,8 @@ package struct ControlMessage: Hashable, Sendable {
     package let named: [ValueID]
     /// Any other numbers, in an order that the protocol defines.
     package let numbers: [Int]
-    /// The other data of a protocol file, as the ASCII text of a Python literal; empty if none.
+    /// Any further data that a protocol file sends, as the ASCII text of a Python literal; empty if
+    /// there is none.
     package let data: [UInt8]
     /// True if a protocol file sent the message, whose verb then has no built-in meaning.
     var isFromFile = false
@@ -21,11 +23,12 @@ package struct ControlMessage: Hashable, Sendable {
         case float(bits: Int)
     }
 
-    /// The element of `numbers` with which a protocol file announces the bits of a float.
+    /// The marker by which a protocol file puts a float into the integer `numbers`. The element
+    /// after the marker holds the float's bits: `[3, floatMark, bits of 0.5]` means 3 and 0.5.
     package static let floatMark = Int.min
 
-    /// The `numbers` as a protocol file means them: a `floatMark` and the element after it are one
-    /// float, and any other element is an integer.
+    /// The `numbers` of a protocol file, with each `floatMark` and the element after it decoded as
+    /// one float.
     package var fileNumbers: [Number] {
         var decoded: [Number] = []
         var rest = numbers[...]
@@ -66,14 +69,17 @@ extension Message.Content {
     /// Creates the content of a message that carries `values` and a control message.
     package init(_ kind: Message.Kind, carrying values: [ValueID], _ controlMessage: ControlMessage)
     {
-        // Always a batch, because a single new value is queued without its control message.
+        // The payload is a batch even for one value. `MessageStore` keeps nothing but the value of
+        // a dissemination with the payload `.one`, so the control message would be lost.
         self.init(kind: kind, payload: .batch(values), controlMessages: [controlMessage])
     }
 
     /// The protocol-specific part; nil if the message has none.
     package var controlMessage: ControlMessage? { controlMessages.first }
 
-    /// The JSON members that follow the values in the message's line on the wire, in order.
+    /// The JSON members that follow the list of values when the message is sent as a line of JSON,
+    /// in order. A graft of value 7, for example, has `"says":"graft"` and `"about":[7]` among
+    /// them.
     package var members: [(key: String, member: MessageMember)] {
         var members: [(key: String, member: MessageMember)] = []
         forEachMember { members.append(($0, $1)) }
@@ -84,6 +90,7 @@ extension Message.Content {
     /// simulation can use it to compute the size of every message.
     @inline(__always)
     func forEachMember(_ body: (String, MessageMember) -> Void) {
+        // First the members that tell the receiver the kind of message and of payload.
         switch payload {
         case .digest(let held):
             body("repair", .flag)
@@ -96,6 +103,7 @@ extension Message.Content {
             if kind == .request { body("pull", .flag) }
         }
 
+        // Then the fields of the control message. Empty fields are left out.
         guard let controlMessage else { return }
         body("says", .text(controlMessage.verb))
         if !controlMessage.named.isEmpty { body("about", .list(controlMessage.named)) }
@@ -119,7 +127,9 @@ package enum MessageMember: Hashable, Sendable {
     /// The member is `true`.
     case flag
     case text(String)
+    /// A set of values, written as a list.
     case values(ValueSet)
+    /// A list of values, in the sender's order.
     case list([ValueID])
     case numbers([Int])
 }

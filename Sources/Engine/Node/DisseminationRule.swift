@@ -8,6 +8,7 @@
 package struct DisseminationRule: Hashable, Sendable {
     /// The nodes to which a node without a strategy sends a new value.
     enum Receivers: Hashable, Sendable {
+        /// No node. Either a strategy does the sending, or values spread by anti-entropy alone.
         case nobody
         /// Every neighbour except the one that sent the value.
         case neighbors
@@ -17,24 +18,29 @@ package struct DisseminationRule: Hashable, Sendable {
         case all
     }
 
-    /// The value of a `SettingKey`.
+    /// A setting that only one rule has. Its `SettingKey` converts `value` to the setting's type.
     struct OwnSetting: Hashable, Sendable {
         let name: String
         var value: Int
     }
 
-    /// A round that leaves time for a message and its reply at the default latency.
+    /// The default length of a round. It leaves time for a message and its reply at the default
+    /// latency of 100 ms.
     package static let standardRoundInterval = TimeSpan.milliseconds(250)
 
-    /// The number of random nodes that get a value or batch at a time.
+    /// The number of random nodes that get a value or batch at a time; nil if the rule has no such
+    /// setting.
     @RuleSetting package var fanout: Int?
-    /// The length of a round, in which a node contacts one random peer.
+    /// The length of a round, in which a node contacts one random peer; nil if the rule has no
+    /// rounds.
     @RuleSetting package var roundInterval: TimeSpan?
-    /// The settings that only this rule has. Its file declares a `SettingKey` for each.
+    /// The settings that only this rule has. The rule's source file declares a `SettingKey` for
+    /// each.
     var settings: [OwnSetting] = []
     /// The nodes that get a new value, unless a strategy sends it.
     var receivers = Receivers.nobody
-    /// The traits. They are indirect, so that the rule's copies in a million nodes share them.
+    /// The rule's name, strategy and other fixed properties. Every node has a copy of the rule, so
+    /// the traits are stored on the heap, where all copies share them.
     @Indirect package var traits: ProtocolTraits
 
     /// The name, without the settings.
@@ -49,14 +55,16 @@ package struct DisseminationRule: Hashable, Sendable {
     /// True if the origin sends a value to all nodes, so that none forwards it.
     package var sendsToAll: Bool { receivers == .all }
 
-    /// True if nodes forward new values, and send no other messages except for anti-entropy.
+    /// True if nodes simply forward new values to the `receivers`, without acknowledgements or
+    /// retries. A lost value can then be repaired only by anti-entropy ("gossip").
     package var repairsOnlyByGossip: Bool { receivers != .nobody }
 
     /// True if values spread by anti-entropy alone.
     package var sendsNothing: Bool { receivers == .nobody && traits.strategyType == nil }
 }
 
-/// A setting that several rules have. In all other rules it is nil, and assignments are ignored.
+/// A setting that some rules have and others lack, such as the fan-out. The initial value decides:
+/// a setting that starts as nil ignores all assignments, and any other setting ignores nil.
 @propertyWrapper
 package struct RuleSetting<Value: Hashable & Sendable>: Hashable, Sendable {
     package var wrappedValue: Value? {

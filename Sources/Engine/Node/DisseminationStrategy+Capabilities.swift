@@ -1,7 +1,10 @@
-// The optional parts of a strategy. Every strategy inherits them with their defaults, because a
-// cast at run time would cost more than most of the calls.
+// The optional parts of a `DisseminationStrategy`, the state machine of one node. Every strategy
+// conforms to all four protocols, and gets defaults for the members that it does not implement. If
+// only some strategies conformed, each call would need a cast at run time, which costs more than
+// most of the calls.
 
-/// A strategy's influence on anti-entropy. By default, `RandomGossip` runs beside the strategy.
+/// A strategy's influence on anti-entropy, the periodic exchanges with random peers. By default, it
+/// has none, and `RandomGossip` performs the standard exchange.
 protocol AntiEntropyCapability {
     /// Starts an exchange with `peers`. Returns false to use the standard exchange instead.
     mutating func exchange(with peers: [NodeID], on host: inout some NodeHost) -> Bool
@@ -19,19 +22,23 @@ extension AntiEntropyCapability {
 
 /// A strategy's reaction to the crashes and pauses of its own node. By default, it has none.
 protocol FaultCapability {
-    /// Called a moment after a restart, when all other nodes are sure to be listening. This needs
-    /// the trait `announcesRestarts`.
+    /// Tells other nodes that this node has restarted. Called a moment after the restart, if the
+    /// rule has the trait `announcesRestarts`.
     mutating func announceRestart(on host: inout some NodeHost)
 
-    /// Stops sending and receiving, while `unpausedTimer` keeps running.
+    /// Begins a stall: a pause in which the node neither sends nor receives, but `unpausedTimer`
+    /// still fires.
     mutating func stall()
 
     /// Resumes after a pause.
     mutating func resume(on host: inout some NodeHost)
 }
 
-/// The timer that also fires at a paused node, if the scenario lets timers run during pauses.
-/// The failure detector of memberlist uses it.
+/// The timer that also fires at a paused node, if the scenario lets timers run during pauses. The
+/// failure detector of memberlist uses it.
+///
+/// The simulation recognizes this timer by its number alone, so the number lies above those of the
+/// other strategies' timers.
 let unpausedTimer = firstStrategyTimer + 4
 
 extension FaultCapability {
@@ -42,23 +49,25 @@ extension FaultCapability {
     mutating func resume(on host: inout some NodeHost) {}
 }
 
-/// A strategy's description of itself, for reports and the dashboard. The defaults follow from
-/// `unsent`.
+/// A strategy's description of itself, for reports and the dashboard. Some defaults follow from
+/// `unsent`, the strategy's list of the values that it has yet to send.
 protocol InspectionCapability {
-    /// Returns the node's fields and chosen links. Called only for the node that the user has
-    /// selected.
+    /// Returns the node's state as named fields, and the peers that it has chosen, for display.
     func report(neighbors: ArraySlice<NodeID>) -> NodeReport
 
-    /// Returns everything that the node's timers will do for single values. `event` is the
-    /// protocol's batch or round. A value that is in no plan and in no message is reported as
-    /// stopped.
+    /// Returns the values that the node will send, offer or request when one of its timers fires.
+    /// `event` is what values normally wait for in this protocol: a batch or a round.
+    ///
+    /// `ValueSurvey` reads the result. A value that is missing from it may be reported as stopped,
+    /// although the node will still send it.
     func plannedSends(awaiting event: AwaitedEvent) -> [PlannedSend]
 
-    /// True if a timer may yet send any value, although `unsent` does not list it.
+    /// True if a pending timer may still send values that `unsent` does not list.
     var maySendLater: Bool { get }
 
-    /// The length of the lists that the node searches for each message. It decides how much work a
-    /// run counts as.
+    /// The total length of the lists that the node searches when it handles a message: `unsent`,
+    /// and any lists such as cached values or peers. `MeteredRun` estimates the work of a run from
+    /// it.
     var backlog: Int { get }
 
     /// The approximate size of the node's state, if that grows with the cluster or the run. It
@@ -80,15 +89,16 @@ extension DisseminationStrategy {
     var estimatedBytes: Int { 0 }
 }
 
-/// Events of the run rather than of the cluster, which push-sum and protocol files need.
+/// A strategy's reaction to events that concern the run itself, and not the simulated cluster.
+/// Push-sum and protocol files (protocols written in Python) need them.
 protocol SimulationCapability {
     /// Called after `take` if the user has broadcast the value by hand.
     mutating func handleManualBroadcast()
 
-    /// Tells the node of its next event, for which it may prepare.
+    /// Tells the node of its next event, so that it can have the result computed in advance.
     func expect(_ forecast: NodeForecast)
 
-    /// Tells the node that the run is over. It sends nothing.
+    /// Tells the node that the run is over. The node must not send anything in response.
     mutating func stop(on host: inout some NodeHost)
 }
 

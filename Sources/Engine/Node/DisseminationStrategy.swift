@@ -1,5 +1,9 @@
 /// The state machine of one node, in a protocol that has its own messages and state.
 ///
+/// `HostedNode` passes its inputs to the strategy, and the strategy acts through the `host`, which
+/// stores the node's values, sends its messages and runs its timers. The protocol's own messages
+/// have a `ControlMessage`. The user may switch to another protocol in the middle of a run.
+///
 /// A strategy must implement `init`, `take` and `receive`. Everything else has a default, including
 /// the inherited capabilities. Facts that hold for all nodes belong in the `ProtocolTraits`.
 protocol DisseminationStrategy: Sendable, AntiEntropyCapability, FaultCapability,
@@ -10,31 +14,35 @@ protocol DisseminationStrategy: Sendable, AntiEntropyCapability, FaultCapability
         id: NodeID, nodeCount: Int, in broadcastProtocol: BroadcastProtocol,
         random: inout RandomStream)
 
-    /// Sends or queues a value that the node has just learned without the strategy: from a message
-    /// of `source` that has no verb or, if `source` is nil, from a client.
+    /// Takes over a new value, which the host already holds, in order to send or queue it.
+    /// `HostedNode` calls this for the values that it learns without the strategy's `receive`.
+    ///
+    /// `source` is the node that sent the value. It is nil if the value is from a client, or is
+    /// left over from before a restart or a switch of protocols.
     mutating func take(_ value: ValueID, from source: NodeID?, on host: inout some NodeHost)
 
-    /// Handles a message with a verb, and calls `host.learn` for each of its values. After a
-    /// switch, the message may belong to the previous protocol.
+    /// Handles a message that has a control message. The host does not hold its `values` yet, so
+    /// the strategy must call `host.learn` for each. After a switch of protocols, the message may
+    /// belong to the previous protocol.
     mutating func receive(
         _ values: [ValueID], _ controlMessage: ControlMessage, from source: NodeID,
         on host: inout some NodeHost)
 
     // MARK: Batches and timers
 
-    /// Starts the strategy. Called before any other method.
+    /// Starts the strategy, when its node starts or switches to this protocol.
     mutating func start(on host: inout some NodeHost)
 
     /// Sends the queued values. Called on the batch timer or, without batches, after each input.
     mutating func flush(on host: inout some NodeHost)
 
     /// Handles the expiry of a timer, whose number is `firstStrategyTimer` or above. After a
-    /// switch, the previous strategy may have set it.
+    /// switch of protocols, the timer may be one that the previous strategy has set.
     mutating func fire(_ timer: Int, on host: inout some NodeHost)
 
     // MARK: Switching protocols
 
-    /// Applies new settings. Returns false if they require a new strategy.
+    /// Applies new settings. Returns false if it cannot, and the node then replaces the strategy.
     mutating func change(
         to broadcastProtocol: BroadcastProtocol, on host: inout some NodeHost
     ) -> Bool
@@ -44,7 +52,7 @@ protocol DisseminationStrategy: Sendable, AntiEntropyCapability, FaultCapability
     var unsent: [ValueID] { get }
 }
 
-/// The first timer of a strategy, after those of `NodeTimer`.
+/// The lowest timer number that a strategy may use. The numbers below it belong to `NodeTimer`.
 let firstStrategyTimer = NodeTimer.allCases.count
 
 extension DisseminationStrategy {
@@ -60,7 +68,7 @@ extension DisseminationStrategy {
 
     var unsent: [ValueID] { [] }
 
-    /// Learns `values`, and takes those that are new.
+    /// Adds `values` to the host, and calls `take` for each value that the host did not hold.
     @inline(__always)
     mutating func learnAndTake(
         _ values: [ValueID], from source: NodeID, on host: inout some NodeHost

@@ -1,9 +1,15 @@
-/// The settings of the SWIM failure detector, with memberlist's defaults for a LAN.
+/// The settings of the SWIM failure detector. The defaults are those of HashiCorp's library
+/// memberlist for a LAN, and the names in brackets are that library's.
+///
+/// A node probes one peer at a time with a ping. Without an answer, it asks other nodes to ping the
+/// peer (indirect probes). If those fail too, the peer is suspect, and is declared dead unless it
+/// refutes the suspicion within the suspicion time-out. Lifeguard is a set of extensions to SWIM
+/// that reduce false alarms.
 ///
 /// The gossip settings (batch interval, fan-out, retransmit multiplier and push/pull) belong to
 /// `BroadcastProtocol`.
 package struct MembershipSettings: Hashable, Sendable {
-    /// The time between two probes of a node (`ProbeInterval`).
+    /// The time from one probe that a node starts to its next (`ProbeInterval`).
     package var probeInterval = TimeSpan.seconds(1)
     /// The time after which an unanswered ping leads to indirect probes (`ProbeTimeout`).
     package var probeTimeout = TimeSpan.milliseconds(500)
@@ -11,17 +17,18 @@ package struct MembershipSettings: Hashable, Sendable {
     package var indirectProbeCount = 3
     /// The multiplier of the minimum suspicion time-out (`SuspicionMult`).
     package var suspicionMultiplier = 4
-    /// The ratio of the maximum suspicion time-out to the minimum (`SuspicionMaxTimeoutMult`). With
+    /// The ratio of the maximum suspicion time-out to the minimum (`SuspicionMaxTimeoutMult`). The
+    /// time-out shrinks from the maximum to the minimum as other nodes confirm the suspicion. With
     /// 1, confirmations have no effect.
     package var suspicionMaxMultiplier = 6
-    /// The limit of Lifeguard's local health multiplier (`AwarenessMaxMultiplier`). With 1, local
-    /// health awareness is off.
+    /// The limit of Lifeguard's local health multiplier (`AwarenessMaxMultiplier`), by which a node
+    /// that seems to be slow itself stretches its probe interval. With 1, it never does so.
     package var maxHealthMultiplier = 8
     /// True if a probe informs the suspect of the suspicion, so that the suspect can refute it at
     /// once. This is Lifeguard's buddy system, which memberlist always uses.
     package var usesBuddySystem = true
-    /// True if the timers of paused nodes keep running, as on an overloaded machine. Such a node
-    /// neither sends nor receives, and suspects others when it resumes.
+    /// True if the detector's timer keeps running at a paused node, as on an overloaded machine.
+    /// The node neither sends nor receives meanwhile, so it suspects others when it resumes.
     package var timersRunWhilePaused = false
     /// The time for which a dead node still gets gossip, and after which it is forgotten
     /// (`GossipToTheDeadTime`).
@@ -35,11 +42,13 @@ package struct MembershipSettings: Hashable, Sendable {
     /// Returns the minimum suspicion time-out in a cluster of `count` nodes:
     /// `suspicionMultiplier * max(1, log10(count)) * probeInterval`.
     package func minSuspicionTimeout(count: Int) -> TimeSpan {
-        // memberlist rounds the logarithm down to thousandths. The small addend keeps a rounding
-        // error from lowering an exact result, such as the logarithm of 1,000.
-        let thousandths = Int64(1_000 * max(1, count).logarithm / 10.logarithm + 1e-6)
-        let scale = max(1_000, thousandths)
+        // memberlist rounds log10(count) down to thousandths. Without the tolerance, a rounding
+        // error could turn an exact result, such as 3.000 for 1,000 nodes, into 2.999.
+        let tolerance = 1e-6
+        let logInThousandths = Int64(1_000 * max(1, count).logarithm / 10.logarithm + tolerance)
+        let scaleInThousandths = max(1_000, logInThousandths)
         return TimeSpan(
-            microseconds: Int64(suspicionMultiplier) * scale * probeInterval.microseconds / 1_000)
+            microseconds: Int64(suspicionMultiplier) * scaleInThousandths
+                * probeInterval.microseconds / 1_000)
     }
 }

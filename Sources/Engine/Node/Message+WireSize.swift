@@ -1,4 +1,4 @@
-/// The size of a message on Maelstrom's wire, where it is one line of JSON:
+/// The size of a message in the test harness Maelstrom, where it travels as one line of JSON:
 ///
 ///     {"src":"n0","dest":"n12","body":{"type":"gossip","messages":[7,8],"repair":true}}
 ///
@@ -8,24 +8,25 @@ extension Message.Content {
     /// Returns the bytes of the line that `source` writes to send the message to `destination`,
     /// including the line end. Nodes are named n0, n1 …, and value i is the number i.
     ///
-    /// A message that would be too long for one line, and be sent as several, is counted as one.
+    /// A real node splits a very long message into several lines, but here it counts as one line.
     /// O(1) for a single value, O(values) for a batch, O(highest value / 64) for a set.
     @inline(__always)
     public func wireSize(from source: NodeID, to destination: NodeID) -> Int {
-        let frame =
+        let envelopeSize =
             WireText.gossip + source.rawValue.decimalDigitCount
             + destination.rawValue.decimalDigitCount
 
         // Nearly all messages are a single new value.
         if case .one(let value) = payload, case .dissemination = kind {
-            return frame + value.rawValue.decimalDigitCount
+            return envelopeSize + value.rawValue.decimalDigitCount
         }
-        return frame + payloadSize
+        return envelopeSize + payloadSize
     }
 
-    /// Returns the bytes of the line and of its values, each of which has `valueSize` bytes.
+    /// Returns the `wireSize`, plus `valueSize` bytes of simulated data for each value carried.
     @inline(__always)
     func byteCount(from source: NodeID, to destination: NodeID, valueSize: Int) -> Int {
+        // Counting the values of a set takes time, so that is skipped if they have no data.
         wireSize(from: source, to: destination) + (valueSize == 0 ? 0 : valueCount * valueSize)
     }
 
@@ -33,12 +34,14 @@ extension Message.Content {
     private var payloadSize: Int {
         var size =
             switch payload {
-            case .all(let values): values.listSize
-            case .one, .batch, .digest, .difference: values.listSize
+            // A set is measured directly, because `self.values` would copy it into an array.
+            case .all(let set): set.listSize
+            case .one, .batch, .digest, .difference: self.values.listSize
             }
         forEachMember { key, member in size += member.size(underKey: key) }
 
-        // JSON escapes each quote and backslash with one more byte. No verb contains any.
+        // JSON escapes each quote and backslash with one more byte. Only the `data` of a control
+        // message can contain such characters.
         for control in controlMessages where !control.data.isEmpty {
             size += control.data.count { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }
         }
@@ -58,22 +61,27 @@ extension MessageMember {
     /// The bytes of the member with its key and the comma before it.
     @inline(__always)
     fileprivate func size(underKey key: String) -> Int {
-        // Two quotes enclose a text, and two brackets a list.
-        let valueSize =
+        // A text has 2 bytes for its quotes, and a list has 2 for its brackets.
+        let sizeAfterColon =
             switch self {
             case .flag: "true".utf8.count
             case .text(let text): text.utf8.count + 2
             case .values(let values): values.listSize + 2
             case .list(let values): values.listSize + 2
             case .numbers(let numbers):
-                // The sum starts with the two brackets and the commas between the numbers.
+                // The sum starts with 2 brackets and `count - 1` commas. The list is never empty.
                 numbers.reduce(numbers.count + 1) { size, number in
-                    let isSmall = (0...Int(Int32.max)).contains(number)
-                    let length = isSmall ? Int32(number).decimalDigitCount : "\(number)".utf8.count
+                    // Where possible, the digits are counted without creating a string.
+                    let isCountable = (0...Int(Int32.max)).contains(number)
+                    let length =
+                        isCountable ? Int32(number).decimalDigitCount : "\(number)".utf8.count
                     return size + length
                 }
             }
-        return #","":"#.utf8.count + key.utf8.count + valueSize
+
+        // The comma before the member, the quotes around its key, and the colon.
+        let punctuationSize = #","":"#.utf8.count
+        return punctuationSize + key.utf8.count + sizeAfterColon
     }
 }
 
@@ -86,13 +94,14 @@ extension ValueID {
 
 /// The sizes of the fixed parts of a line, in bytes.
 private enum WireText {
+    /// The size of a line without values, and without the digits of its two nodes.
     static var gossip: Int {
         size(#"{"src":"n","dest":"n","body":{"type":"gossip","messages":[]}}"#) + lineEnd
     }
 
     private static let lineEnd = 1
 
-    /// Evaluated by the compiler.
+    /// Returns the length of a literal, which the compiler can reduce to a constant.
     private static func size(_ text: StaticString) -> Int { text.utf8CodeUnitCount }
 }
 
@@ -100,12 +109,13 @@ extension ValueSet {
     /// The bytes of the values as a list, without its brackets. O(highest value / 64).
     fileprivate var listSize: Int {
         // Start with one digit for each value, and the commas between the values.
-        let count = count
-        var size = count == 0 ? 0 : 2 * count - 1
+        let valueCount = count
+        var size = valueCount == 0 ? 0 : 2 * valueCount - 1
 
         // Each value from 10 on has a second digit, each value from 100 on a third, and so on.
+        // `longerCount` is the number of values from `power` on, and the loop ends when it is 0.
         var power = 10
-        while case let longerCount = count - self.count(below: power), longerCount > 0 {
+        while case let longerCount = valueCount - count(below: power), longerCount > 0 {
             size += longerCount
             power *= 10
         }

@@ -1,6 +1,7 @@
 /// A message on the network, from one node to another.
 public struct Message: Hashable, Sendable {
-    /// The number of messages sent before it in the run; a duplicate has the same number.
+    /// The number of messages that were sent before this message in the run. If the network
+    /// duplicates the message, both copies have the same number.
     public let number: Int
     /// The sender.
     public let source: NodeID
@@ -29,17 +30,19 @@ extension Message {
     public enum Kind: String, Hashable, Sendable {
         /// Carries new values.
         case dissemination
-        /// Carries values that repair a loss, as in anti-entropy, and needs no reply.
+        /// Carries values that repair a loss, as in anti-entropy, and needs no reply. A message
+        /// that only steers a protocol, such as an acknowledgement, can have this kind too.
         case repair
-        /// Asks a peer for a reply in an anti-entropy exchange.
+        /// Asks a peer for a reply in an anti-entropy exchange. The `Payload` decides the reply:
         ///
-        /// The reply to a digest is the difference, and the reply to a difference is the values
-        /// that it wants. Any other request gets all the peer's values.
+        /// - For a `digest`, the peer replies with the `difference` between the two nodes.
+        /// - For a `difference`, it replies with the `wanted` values.
+        /// - For any other payload, it replies with all its values.
         case request
     }
 
-    /// The values in a message. A single value needs no storage of its own, and a full set shares
-    /// its storage.
+    /// The values in a message. Two cases avoid a list: `one` stores a single value inline, and
+    /// `all` uses a set, whose storage the messages to several peers can share.
     public enum Payload: Hashable, Sendable {
         /// A single value.
         case one(ValueID)
@@ -47,20 +50,21 @@ extension Message {
         case batch([ValueID])
         /// All the values that the sender holds.
         case all(ValueSet)
-        /// The set of values that the sender holds, without the values themselves.
+        /// A summary that names the values that the sender holds, but does not deliver them.
         case digest(ValueSet)
         /// The reply to a digest: the values missing from the digest, and the `wanted` values,
         /// which the replying node lacks.
         indirect case difference([ValueID], wanted: ValueSet)
     }
 
-    /// The part of a message that its sender decides.
+    /// The part of a message that its sender decides, without the addresses and the time.
     public struct Content: Hashable, Sendable {
         /// The purpose.
         public let kind: Kind
         /// The values.
         public let payload: Payload
-        /// At most one control message. An array keeps the content small, and is usually empty.
+        /// The protocol-specific part, if any: an array of at most one element. An optional would
+        /// store the large `ControlMessage` inline, while an array takes one word.
         let controlMessages: [ControlMessage]
 
         /// Creates the content of a message.
@@ -85,7 +89,7 @@ extension Message {
 }
 
 extension Message.Content {
-    /// The number of values carried; 0 for a digest. O(1), except for a full set.
+    /// The number of values carried; 0 for a digest. O(1), except for the payload `all`.
     public var valueCount: Int {
         switch payload {
         case .one: 1

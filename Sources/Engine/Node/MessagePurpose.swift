@@ -1,9 +1,9 @@
 import Text
 
-/// The purpose of a message, as its protocol declares it.
+/// The purpose of a message, as its protocol declares it for each verb (name of a message).
 ///
-/// The wire, traces and traffic counts know only `Message.Kind`, which tells dissemination from
-/// everything else.
+/// It is finer than `Message.Kind`, which is all that the wire format, traces and traffic counts
+/// know. There, every purpose but `dissemination` counts as a repair.
 package enum MessagePurpose: Hashable, Sendable {
     /// The message spreads new values.
     case dissemination
@@ -11,7 +11,8 @@ package enum MessagePurpose: Hashable, Sendable {
     case repair
     /// The message steers the protocol, and carries no values.
     case control
-    /// The message carries the state of a computation. Its values only ride along.
+    /// The message carries the state of a computation, such as a share of push-sum's average. Any
+    /// values that it also carries are not the reason for sending it.
     case computation
 
     /// The kind that stands for the purpose on the wire.
@@ -29,11 +30,11 @@ package struct MessageVerb: Hashable, Sendable {
     }
 }
 
-/// A control message in its protocol's words.
+/// The description of a control message for people, in the terms of its protocol.
 package struct MessageWords: Hashable, Sendable {
     /// The words that replace the verb, such as `ping, n7 suspect`; nil to show the verb.
     package var label: String?
-    /// The meaning of the message's numbers; nil if the label says all.
+    /// An explanation of the message's numbers; nil if the label needs none.
     package var details: String?
 }
 
@@ -51,13 +52,16 @@ extension Message.Content {
     /// Returns the purpose that `rule` declares for the message's verb, or else the purpose that
     /// its kind implies.
     ///
-    /// A message may be older than a switch of protocols, so the built-in rules are asked too.
+    /// A message may have been sent before the cluster switched to `rule`. So a verb that `rule`
+    /// does not declare is looked up in all built-in rules.
     package func purpose(under rule: DisseminationRule? = nil) -> MessagePurpose {
         guard kind != .dissemination else { return .dissemination }
         guard let name = controlMessage?.verb else { return .repair }
 
-        // The verbs of a protocol file have no built-in meaning.
-        if controlMessage?.isFromFile == true { return valueCount == 0 ? .control : .repair }
+        // A protocol file (a user's Python code) may happen to use the name of a built-in verb, so
+        // its verbs are not looked up. Its message is a repair if it carries any values.
+        let isFromFile = controlMessage?.isFromFile ?? false
+        if isFromFile { return valueCount == 0 ? .control : .repair }
 
         let verb =
             rule?.traits.messages.verbs.first { $0.name == name }
@@ -72,8 +76,14 @@ extension ControlMessage {
     /// The message in the words of the protocol that recognizes it; nil if none has words for it.
     package var words: MessageWords? {
         if isFromFile {
-            var parts = numbers.isEmpty ? [] : ["numbers \(numberTexts.listed(atMost: 24))"]
-            if !data.isEmpty { parts.append(dataText.shortened(to: 400)) }
+            // The meaning of a protocol file's message is unknown, so show its raw content.
+            let maxShownNumbers = 24
+            let maxDataLength = 400
+            var parts: [String] = []
+            if !numbers.isEmpty {
+                parts.append("numbers \(numberTexts.listed(atMost: maxShownNumbers))")
+            }
+            if !data.isEmpty { parts.append(dataText.shortened(to: maxDataLength)) }
             return MessageWords(details: parts.isEmpty ? nil : parts.joined(separator: ", "))
         }
 

@@ -1,7 +1,10 @@
 /// The defaults for a simple host, in the groups of `NodeHost`. Such a host persists nothing,
 /// considers all nodes reachable, and runs no protocol file.
 ///
-/// The defaults are mutating like the requirements, or an immutable host would silently get them.
+/// The defaults change nothing, but must be `mutating` like the requirements. Code that holds a
+/// host as a constant cannot call a mutating requirement. If the default were not mutating, Swift
+/// would silently call the default there, and ignore the host's own answer. As it is, such a call
+/// does not compile.
 extension NodeHost {
     // MARK: Durable nodes
 

@@ -2,12 +2,14 @@
 /// effects immediately. Because the node calls its host directly, no event needs an array of
 /// outputs.
 ///
-/// `Simulation` is the host in the simulator, and `ServiceHost` in a process. The article's system
-/// needs only the first group of requirements. The later groups serve particular options and
-/// protocols, and `NodeHost+Defaults.swift` has defaults for most of them.
+/// `Simulation` is the host in the simulator, and `ServiceHost` in a process. The basic system of
+/// flooding, batching and anti-entropy, from the article that this project implements, needs only
+/// the first group of requirements. The later groups serve particular options and protocols, and
+/// `NodeHost+Defaults.swift` has defaults for most of them.
 ///
-/// Even the queries are mutating. A strategy's code is not specialized for its host, and would
-/// otherwise copy the whole simulation for some of them.
+/// Even the queries are declared `mutating`. The compiler does not specialize a strategy's code for
+/// its host, and for some non-mutating queries it would copy the host, which is the whole
+/// simulation. A mutating query gets the host by reference.
 package protocol NodeHost {
     // MARK: The article's system
 
@@ -18,8 +20,8 @@ package protocol NodeHost {
     /// The nodes to which it disseminates values; may contain the node itself.
     var neighbors: ArraySlice<NodeID> { mutating get }
 
-    /// Stores a value from another node or, if `source` is nil, from a client. Returns false if the
-    /// node already held it.
+    /// Adds a value to `values`. It is from another node or, if `source` is nil, from a client.
+    /// Returns false if the node already held it.
     mutating func learn(_ value: ValueID, from source: NodeID?) -> Bool
     /// Sends a message to a node, which may be the sender itself.
     mutating func send(_ content: Message.Content, to destination: NodeID)
@@ -37,22 +39,23 @@ package protocol NodeHost {
 
     // MARK: Durable nodes, which keep their clients' values through a crash
 
-    /// The values of clients that the node has stored; none unless it is durable.
+    /// The clients' values that the node has persisted with `store`; none unless it is durable.
     var storedValues: [ValueID] { mutating get }
 
     /// Persists a client's value if the node is durable. On failure, it replies to the client with
     /// an error and returns false.
     mutating func store(_ value: ValueID, _ request: RequestID) -> Bool
-    /// Returns the sequence number of a value that the node stored before its latest restart; nil
-    /// for any other value. The number stays the same after later restarts.
+    /// Returns the sequence number (see `OriginLog`) of a value that the node persisted before its
+    /// latest restart; nil for any other value. The number stays the same after later restarts.
     mutating func sequenceNumber(ofStored value: ValueID) -> Int?
 
     // MARK: Protocols that announce values, limit their bytes or meet deadlines
 
-    /// The payload size of a value in bytes, in addition to its number.
+    /// The bytes of data that each value is taken to have, in addition to the number that
+    /// identifies it.
     var valueSize: Int { mutating get }
-    /// The margin by which a time-critical message is sent early, in case nodes run late. It is
-    /// zero in the simulation.
+    /// The margin by which a time-critical message is sent early, because the timers of real
+    /// processes fire late. It is zero in the simulation.
     var headStart: TimeSpan { mutating get }
 
     /// Returns true if the node holds `value`.
@@ -68,8 +71,8 @@ package protocol NodeHost {
     /// Returns false if the host knows that a connection to `node` has closed or cannot be opened.
     /// A paused node stays connected.
     mutating func isConnected(to node: NodeID) -> Bool
-    /// Returns true if the host knows that a connection to `node` has closed since that
-    /// `connectionVersion`, even if it is open again.
+    /// Returns true if the host knows that a connection to `node` has closed since
+    /// `connectionVersion` had the value `version`, even if the connection is open again.
     mutating func hasLostConnection(to node: NodeID, since version: Int) -> Bool
     /// Sends a message over an open stream, where it is neither lost nor duplicated.
     mutating func stream(_ content: Message.Content, to destination: NodeID)
@@ -85,19 +88,20 @@ package protocol NodeHost {
     mutating func canReach(_ node: NodeID) -> Bool
     /// Draws whether an attempt to open a stream to another node is lost, in either direction.
     mutating func losesHandshake(with node: NodeID) -> Bool
-    /// Records that this node changed its view of the status of `node`.
+    /// Records that this node now believes `node` to have `status`.
     mutating func note(_ status: MemberStatus, of node: NodeID)
 
     // MARK: Protocol files, whose handlers run in Python
 
     /// A seed that all nodes of the cluster share.
     var runSeed: UInt64 { mutating get }
-    /// True if the dashboard shows the run.
+    /// True if the run keeps detailed logs, as it does for the dashboard.
     var isObserved: Bool { mutating get }
-    /// True if the host only wants to know which events will come. The node then passes each event
-    /// to `expect`, and runs no handler.
+    /// True if the host is a copy of the run that only collects the coming events, so that Python
+    /// can compute many of them at once (see `Lookahead`). The node then passes each event to
+    /// `expect`, and runs no handler.
     var isLookingAhead: Bool { mutating get }
-    /// True once `stop` has been called.
+    /// True once `stop(after:)` has been called.
     var hasFailed: Bool { mutating get }
 
     /// Collects an event while the host is looking ahead.

@@ -14,12 +14,15 @@ struct SequencedValue: Hashable, Sendable {
 struct OriginLog: Sendable {
     /// All broadcasts known.
     private(set) var vector = VersionVector()
-    /// `segments[i]` has the values of node i, in the order of their numbers.
+    /// `segments[i]` holds the values whose origin is node i, in the order of their sequence
+    /// numbers. For example, the broadcasts 5, 6, 7 and 9 can be two segments, which start at 5 and
+    /// 9.
     private var segments: [[Segment]] = []
     /// The number of this node's next broadcast; nil before the first.
     private var nextNumber: Int?
 
-    /// The values of consecutive broadcasts. A dictionary would take ten times the memory.
+    /// The values of broadcasts with consecutive sequence numbers. They take far less memory this
+    /// way than in a dictionary from numbers to values.
     private struct Segment: Sendable {
         /// The sequence number of `values[0]`.
         let start: Int
@@ -31,8 +34,8 @@ struct OriginLog: Sendable {
 
     /// The approximate size in memory. O(segments).
     var estimatedBytes: Int {
-        segments.reduce(vector.estimatedBytes + segments.bufferBytes) { bytes, own in
-            own.reduce(bytes + own.bufferBytes) { $0 + $1.values.bufferBytes }
+        segments.reduce(vector.estimatedBytes + segments.bufferBytes) { bytes, ofOrigin in
+            ofOrigin.reduce(bytes + ofOrigin.bufferBytes) { $0 + $1.values.bufferBytes }
         }
     }
 
@@ -41,8 +44,9 @@ struct OriginLog: Sendable {
     /// The first sequence number is the host's clock in microseconds. A restarted node therefore
     /// never reuses a number, unless it accepted over a million values per second.
     ///
-    /// A value from before a restart has a `storedNumber` instead. With a new number after each
-    /// restart, all nodes would keep one more entry for it each time.
+    /// A durable node writes its persisted values again after each restart, and passes the
+    /// `storedNumber` of each, which is used in place of a new number. Otherwise the logs of all
+    /// nodes would gain another entry for the same value with every restart.
     mutating func write(
         _ value: ValueID, at id: NodeID, now: Instant, storedNumber: Int? = nil
     ) -> SequencedValue {
@@ -60,7 +64,8 @@ struct OriginLog: Sendable {
         let origin = entry.origin.index
         while segments.count <= origin { segments.append([]) }
 
-        let preceding = index(of: entry.number, of: entry.origin)
+        // Extend the preceding segment if the number continues it, or else start a new segment.
+        let preceding = segmentIndex(for: entry.number, of: entry.origin)
         if let preceding, segments[origin][preceding].end == entry.number {
             segments[origin][preceding].values.append(entry.value)
         } else {
@@ -71,16 +76,16 @@ struct OriginLog: Sendable {
     }
 
     /// Returns the index of the last segment of `origin` that starts at or before `number`.
-    private func index(of number: Int, of origin: NodeID) -> Int? {
+    private func segmentIndex(for number: Int, of origin: NodeID) -> Int? {
         segments[origin.index].lastIndex { $0.start <= number }
     }
 
-    /// Returns the entries that are missing from `other`, by origin and in ascending order. If an
-    /// earlier `vector` is given, only its entries are considered.
+    /// Returns the entries that are missing from `other`, by origin and in ascending order. To
+    /// leave out recent entries, pass an `earlierVector` of this log.
     func entries(
-        of vector: VersionVector? = nil, missingFrom other: VersionVector
+        of earlierVector: VersionVector? = nil, missingFrom other: VersionVector
     ) -> [SequencedValue] {
-        let missing = (vector ?? self.vector).subtracting(other)
+        let missing = (earlierVector ?? vector).subtracting(other)
         return missing.flatMap { origin, numbers in
             numbers.compactMap { entry(numbered: $0, of: origin) }
         }
@@ -88,28 +93,32 @@ struct OriginLog: Sendable {
 
     /// Returns the entry of a broadcast that the log knows.
     private func entry(numbered number: Int, of origin: NodeID) -> SequencedValue? {
-        guard let index = index(of: number, of: origin) else { return nil }
+        guard let index = segmentIndex(for: number, of: origin) else { return nil }
         let segment = segments[origin.index][index]
         return SequencedValue(
             origin: origin, number: number, value: segment.values[number - segment.start])
     }
 
-    /// Returns the vector with which to request values; nil unless `other` has some that this log
-    /// lacks.
+    /// Returns the log's own vector if a peer with the vector `other` has values that this log
+    /// lacks, and nil otherwise. Sent to that peer, the vector is a request for those values.
     func request(for other: VersionVector) -> VersionVector? {
         other.subtracting(vector).isEmpty ? nil : vector
     }
 }
 
-/// The run-length encoding of entries in a message, which carries their values in order. The
-/// numbers are the count of runs, and then the origin, start and length of each run.
+/// The encoding of entries in a message. The message carries the values as an ordinary list, and
+/// their origins and sequence numbers as `numbers`, in the same order.
+///
+/// A run is a series of entries with one origin and consecutive sequence numbers. The `numbers` are
+/// the count of runs, and then three for each run: its origin, start and length.
 ///
 /// For example, the broadcasts 5, 6 and 7 of n0 and 9 of n2 become `[2, 0, 5, 3, 2, 9, 1]`.
 extension [SequencedValue] {
     var numbers: [Int] {
         var runs: [Int] = []
         for entry in self {
-            // The last three numbers are the origin, start and length of the latest run.
+            // The latest run has its origin at `count - 3`, its start at `count - 2` and its length
+            // at `count - 1`. The entry continues it if start + length is the entry's number.
             let continuesRun =
                 !runs.isEmpty && runs[runs.count - 3] == entry.origin.index
                 && runs[runs.count - 2] + runs[runs.count - 1] == entry.number
@@ -122,7 +131,8 @@ extension [SequencedValue] {
         return [runs.count / 3] + runs
     }
 
-    /// Decodes the entries of `values` from the front of `numbers`; nil if the two do not match.
+    /// Decodes the entries of `values`, and removes their encoding from the front of `numbers`.
+    /// Returns nil if the numbers are malformed, or do not describe exactly that many values.
     init?(_ values: [ValueID], _ numbers: inout ArraySlice<Int>, nodeCount: Int) {
         self.init()
         guard let runCount = numbers.popFirst(), runCount >= 0, runCount <= values.count else {
@@ -141,6 +151,7 @@ extension [SequencedValue] {
                 length <= .max - start
             else { return nil }
 
+            // `count` entries have been decoded so far, so `values[count]` is the next value.
             for number in start..<(start + length) {
                 append(SequencedValue(origin: NodeID(origin), number: number, value: values[count]))
             }

@@ -6,24 +6,29 @@ struct PeerSampler: Sendable {
     /// The node's random stream. Its timers and its strategy draw from it too.
     var random: RandomStream
 
-    /// Returns the nodes that get the next value or batch, unless a strategy sends it.
+    /// A count that is larger than any cluster, and so selects all peers.
+    private static var allPeers: Int { .max }
+
+    /// Returns the nodes that get the next value or batch. A rule with a `DisseminationStrategy`
+    /// does not use this, but chooses its receivers itself.
     mutating func receivers(
         under settings: BroadcastProtocol, among neighbors: ArraySlice<NodeID>
     ) -> ArraySlice<NodeID> {
         switch settings.rule.receivers {
         case .neighbors:
-            neighbors
+            return neighbors
         case .random:
-            randomPeers(count: settings.rule.fanout ?? .max, under: settings, among: neighbors)[...]
+            let fanout = settings.rule.fanout ?? Self.allPeers
+            return randomPeers(count: fanout, under: settings, among: neighbors)[...]
         case .all:
-            random.peers(count: .max, of: id, nodeCount: nodeCount)[...]
+            return random.peers(count: Self.allPeers, of: id, nodeCount: nodeCount)[...]
         case .nobody:
-            []
+            return []
         }
     }
 
     /// Returns `count` different peers, drawn uniformly, or all of them if there are fewer. They
-    /// are among the `neighbors` only if the protocol gossips with neighbours.
+    /// are drawn from `neighbors` if the protocol gossips with neighbours, and else from all nodes.
     mutating func randomPeers(
         count: Int, under settings: BroadcastProtocol, among neighbors: ArraySlice<NodeID>
     ) -> [NodeID] {

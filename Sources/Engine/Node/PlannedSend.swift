@@ -1,8 +1,10 @@
-/// An event for which a node keeps a value before it sends it.
+/// The event that a node waits for before it sends a value, such as its next batch. Reports name it
+/// to explain why a value is not moving.
 package struct AwaitedEvent: Hashable, Sendable {
-    /// The event after "waits for": `a batch`.
+    /// The words that complete "waits for", such as `a batch`.
     package let noun: String
-    /// True if only a value that dissemination has failed to deliver waits for it.
+    /// True if the event is part of a repair: a value waits for it only after ordinary forwarding
+    /// has failed to deliver the value.
     package var isRepair = false
 
     package static let batch = AwaitedEvent(noun: "a batch")
@@ -17,10 +19,12 @@ package struct AwaitedEvent: Hashable, Sendable {
 /// `ValueSurvey` reads these plans to tell a value that is waiting from a value that has stopped.
 struct PlannedSend: Sendable {
     let values: [ValueID]
-    /// The only node that can learn them this way; nil if there are several.
+    /// The only node that will get the values; nil if there may be several.
     let receiver: NodeID?
     let event: AwaitedEvent
-    /// The peers that are left out as things stand, although that may change before the event.
+    /// The peers that would not get the values if the event happened now, but may get them if the
+    /// node's state changes first. GossipSub, for example, offers values only to peers outside its
+    /// mesh, and the mesh changes.
     var skippedPeers: [NodeID] = []
 
     init(_ values: [ValueID], to receiver: NodeID? = nil, awaiting event: AwaitedEvent) {

@@ -1,4 +1,5 @@
-/// A switch between two protocols, and the parts of a node that it affects.
+/// A switch of a running node from one protocol to another. `HostedNode.change` asks it which parts
+/// of the node must be updated: the waiting batch, the `DisseminationStrategy` and the two timers.
 struct ProtocolChange {
     let old: BroadcastProtocol
     let new: BroadcastProtocol
@@ -8,13 +9,16 @@ struct ProtocolChange {
 
     /// True if the strategy must adopt the new settings, or be created, replaced or removed.
     var affectsStrategy: Bool {
+        // If only one protocol has a strategy, it is created or removed.
         let hadStrategy = old.strategyType != nil
         let needsStrategy = new.strategyType != nil
         guard hadStrategy && needsStrategy else { return hadStrategy || needsStrategy }
 
+        // Both have a strategy. New batching or anti-entropy concerns it only if it times its
+        // batches itself, or sends its retries in batches.
         let isNewTiming = old.batching != new.batching || old.antiEntropy != new.antiEntropy
-        let followsTiming = new.schedulesBatches || new.traits.sending.retriesInBatches
-        return isNewRule || (followsTiming && isNewTiming)
+        let dependsOnTiming = new.schedulesBatches || new.traits.sending.retriesInBatches
+        return isNewRule || (dependsOnTiming && isNewTiming)
     }
 
     var affectsBatchTimer: Bool {
@@ -26,8 +30,10 @@ struct ProtocolChange {
             || old.antiEntropy?.clock != new.antiEntropy?.clock
     }
 
+    /// True if the dissemination rule or one of its settings has changed.
     private var isNewRule: Bool {
-        // A rule with rounds draws its own peers, so their range is one of its settings.
+        // The strategy of a rule with rounds draws its peers itself, either from the neighbours or
+        // from all nodes. So for such a rule, that choice counts as one of its settings.
         let hasRounds = new.rule.roundInterval != nil
         let hasNewPeers = old.gossipsWithNeighbors != new.gossipsWithNeighbors
         return old.rule != new.rule || (hasRounds && hasNewPeers)

@@ -1,14 +1,16 @@
 /// The properties that a dissemination rule declares, so that other code never has to test for a
 /// particular rule.
 ///
-/// For example, the hub's rule declares `recovery.isBuiltIn`, and other code asks for that trait
-/// instead of the rule's name. A trait that depends on settings is a closure.
+/// For example, the rule `hub` repairs losses itself. It declares `recovery.isBuiltIn`, and other
+/// code asks for that trait instead of the rule's name. A trait that depends on settings is a
+/// closure, which is nil for the rules that lack the trait.
 package struct ProtocolTraits: Hashable, Sendable {
     /// The links that values take.
     package enum Routing: Hashable, Sendable {
         /// The links of the scenario's topology.
         case given
-        /// The links of this topology, whatever the scenario says.
+        /// The links of a topology that belongs to the rule, such as the hub's star, whatever the
+        /// scenario says.
         case own(Overlay)
         /// Any links that the nodes choose. No links are drawn on screen.
         case random
@@ -17,13 +19,15 @@ package struct ProtocolTraits: Hashable, Sendable {
     /// The name on a command line.
     package let name: String
     package let routing: Routing
-    /// Returns the strategy of the nodes; nil if they need no messages or state of their own.
+    /// Returns the type of the nodes' state machine under a protocol's settings. The closure is nil
+    /// if the rule never needs messages or state of its own, and returns nil if it needs none under
+    /// these settings.
     var strategyType: (@Sendable (BroadcastProtocol) -> (any DisseminationStrategy.Type)?)?
-    /// The result that the nodes work towards; nil if they spread values. A rule with a goal needs
-    /// a `monitor` that tests for it.
+    /// The result that the nodes work towards, such as push-sum's average; nil if they only spread
+    /// values. A rule with a goal needs a `reporting.monitor` that tests for it.
     package var goal: ProtocolGoal?
-    /// The file that defines the rule; nil for a built-in rule. It is indirect, because nodes copy
-    /// their traits.
+    /// The Python file that defines the rule; nil for a built-in rule. It is stored on the heap,
+    /// which keeps copies of the traits small.
     @Indirect package var file: ProtocolFile? = nil
 
     package var sending = Sending()
@@ -46,19 +50,20 @@ package struct ProtocolTraits: Hashable, Sendable {
 extension ProtocolTraits {
     /// The receivers of new values, and the time at which they are sent.
     package struct Sending: Sendable {
-        /// True if each node pushes values to a mesh: some of its neighbours, its
-        /// `NodeReport.links`.
+        /// True if each node pushes new values to a mesh, a subset of its neighbours that it
+        /// chooses and reports as `NodeReport.links`.
         package var hasMesh = false
         /// True if every node knows all others, so that it never draws peers from a topology.
         package var knowsAllNodes = false
-        /// True if dissemination can miss nodes even without faults, so that only anti-entropy
-        /// completes it.
+        /// True if the rule counts on anti-entropy for the nodes that its dissemination misses even
+        /// without faults, as memberlist does.
         package var missesNodes = false
         /// True if the nodes decide when to send, so that batching has no effect.
         package var decidesWhenToSend = false
-        /// True if nodes cannot send a value at once.
+        /// True if nodes send values only on a timer, even if the batching is `eager`.
         package var alwaysBatches = false
-        /// True if the strategy's retries ride on batches, so that it must be told of new batching.
+        /// True if the strategy sends its retries as part of its batches, so that it must be told
+        /// when the batching changes.
         var retriesInBatches = false
         /// Returns true if the strategy times its batches itself, in place of the node's timer.
         var schedulesBatches: (@Sendable (DisseminationRule) -> Bool)?
@@ -73,14 +78,17 @@ extension ProtocolTraits {
     package struct Recovery: Sendable {
         /// True if the rule does not rely on anti-entropy.
         package var isBuiltIn = false
-        /// Returns the rule's repair of some values, to which anti-entropy can be added.
+        /// Returns the rule's own way of recovering some, but not all, missed values, such as
+        /// retries. Anti-entropy can be added to cover the rest.
         package var partialRepair: (@Sendable (DisseminationRule) -> Repair?)?
         /// True if messages carry the origin of each value, so that anti-entropy can compare
         /// version vectors.
         package var carriesOrigins = false
-        /// True if a comparison of version vectors falls back to a push, so that it needs no reply.
+        /// True if a node sends values unasked to a peer that does not answer a comparison of
+        /// version vectors. Values then also cross a link that works in only one direction.
         var pushesToSilentPeers = false
-        /// True if a restarted node must speak first, because other nodes may never write to it.
+        /// True if a restarted node must contact the others, because they may never send to it
+        /// otherwise.
         var announcesRestarts = false
         /// Returns the factor that stretches the anti-entropy interval in a cluster of this size.
         var exchangeScale: (@Sendable (_ nodeCount: Int) -> Int)?
@@ -88,13 +96,14 @@ extension ProtocolTraits {
 
     /// The rule's own messages.
     package struct Messages: Sendable {
-        /// The verbs with a declared purpose. Any other verb gets its purpose from the message's
-        /// kind.
+        /// The verbs (names of messages) for which the rule declares a purpose.
+        /// `Message.Content.purpose` looks them up.
         package var verbs: [MessageVerb] = []
-        /// The verb of messages that only offer the values that they name; nil if there is none.
-        /// The simulation does not visit a receiver that holds them all.
+        /// The verb of messages that only name values that their sender can supply, such as
+        /// GossipSub's IHAVE; nil if there is none. If the receiver already holds all those values,
+        /// the simulation saves time by not passing the message to the node.
         var announcement: MessageVerb?
-        /// Nil if values of any size can be sent.
+        /// The limit on the size of a value; nil if values of any size can be sent.
         package var valueLimit: ValueLimit?
     }
 
@@ -113,16 +122,17 @@ extension ProtocolTraits {
     /// The rule's defaults, and the settings that a search may vary.
     package struct Tuning: Sendable {
         package var settings: [TunableSetting] = []
-        /// Applies the rule's default settings, except where the user has chosen a value.
+        /// Adjusts the batching and anti-entropy of a protocol that has just switched to this rule.
         var adoptDefaults: (@Sendable (inout BroadcastProtocol) -> Void)?
 
         /// True if the rule has its own defaults for batching and anti-entropy.
         package var hasOwnDefaults: Bool { adoptDefaults != nil }
     }
 
-    /// A setting that the tuning search may vary.
+    /// A setting that the search for a protocol's best settings may vary.
     package struct TunableSetting: Sendable {
         package let name: String
+        /// The values to try.
         package let values: [Int]
         /// The values to try when messages can be lost; nil to use `values`.
         package var valuesUnderFaults: [Int]?
@@ -132,7 +142,8 @@ extension ProtocolTraits {
     package struct Reporting: Sendable {
         /// The metrics that only this rule has. Its `monitor` gives their values.
         package var metrics: [ProtocolMetric] = []
-        /// The monitor at the start of a run; nil if the rule shows nothing of its own.
+        /// The initial state of the observer that measures a run under this rule; nil if the rule
+        /// shows nothing of its own.
         var monitor: (any ProtocolMonitor)?
     }
 }

@@ -5,15 +5,18 @@ extension RandomStream {
     ///
     /// Floyd's sampling (Bentley and Floyd, "A sample of brilliance", 1987) over the n-1 others.
     mutating func peers(count: Int, of node: NodeID, nodeCount: Int) -> [NodeID] {
-        let others = nodeCount - 1
-        // For small counts, searching the array is faster than building a set.
-        let usesSet = count > 64
+        let otherCount = nodeCount - 1
+
+        // `taken` repeats the contents of `chosen` for fast look-ups. For small counts it stays
+        // empty, because searching the array is faster than building a set.
+        let maxCountWithoutSet = 64
+        let usesSet = count > maxCountWithoutSet
         var taken = NodeSet()
         var chosen: [NodeID] = []
 
         // Each turn draws a number up to `limit`. If that number is taken, it chooses `limit`
         // itself, which no earlier turn could draw.
-        for limit in max(0, others - count)..<others {
+        for limit in max(0, otherCount - count)..<otherCount {
             let draw = NodeID(integer(below: limit + 1))
             let isTaken = usesSet ? taken.contains(draw) : chosen.contains(draw)
             chosen.append(isTaken ? NodeID(limit) : draw)
@@ -30,6 +33,8 @@ extension RandomStream {
     /// Returns one of `neighbors` other than `node`, drawn uniformly; nil if there is none.
     mutating func peer(of node: NodeID, among neighbors: ArraySlice<NodeID>) -> NodeID? {
         guard neighbors.contains(where: { $0 != node }) else { return nil }
+
+        // Draw again whenever the node draws itself.
         while true {
             let peer = neighbors[neighbors.startIndex + integer(below: neighbors.count)]
             if peer != node { return peer }
@@ -41,6 +46,7 @@ extension RandomStream {
     mutating func peers(
         count: Int, of node: NodeID, among neighbors: ArraySlice<NodeID>
     ) -> [NodeID] {
+        // A single peer can be drawn without copying the neighbours.
         if count == 1 { return peer(of: node, among: neighbors).map { [$0] } ?? [] }
 
         var others = Array(neighbors)

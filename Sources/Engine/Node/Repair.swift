@@ -1,16 +1,19 @@
-/// The way in which nodes make up for missed values.
+/// The way in which nodes recover values that they have missed: its name for reports, and the kinds
+/// of loss that it covers.
 package struct Repair: Hashable, Sendable {
-    /// The values that it recovers.
+    /// The missed values that a repair recovers.
     package enum Scope: Hashable, Sendable {
-        /// The values of the last few seconds. Such a repair is part of every run, and gives up on
-        /// older values, so long faults still need anti-entropy.
+        /// The values of the last few seconds. Such a repair runs all the time, even without
+        /// faults, but gives up on older values. After a long fault, only anti-entropy can recover
+        /// those.
         case recentValues
         /// The values of lost messages, but not the values that a node forgets in a crash.
         case lostMessages
+        /// Any value that another node still holds, however it was missed.
         case allValues
     }
 
-    /// The name of the exchange: `IHAVE and IWANT`.
+    /// The name for reports, such as `retries` or `IHAVE and IWANT`.
     package let name: String
     package let scope: Scope
 
@@ -19,24 +22,29 @@ package struct Repair: Hashable, Sendable {
 }
 
 extension BroadcastProtocol {
-    /// The rule's own repair of some values; nil if it has none with these settings.
+    /// The repair that is part of the dissemination rule and covers only some losses, such as
+    /// retries; nil if the rule has none with these settings.
     package var partialRepair: Repair? { traits.recovery.partialRepair?(rule) }
 
-    /// The repair with the widest scope; nil if there is none. If the protocol has a partial repair
-    /// beside a full one, the name is just `repair`.
+    /// The protocol's repair as a whole; nil if there is none.
     package var repair: Repair? {
         guard repairsLosses else { return partialRepair }
-        return partialRepair == nil ? .antiEntropy : Repair(name: "repair", scope: .allValues)
+
+        // If two repairs work together, neither name would be right, so the name is a general one.
+        let hasTwoRepairs = partialRepair != nil
+        return hasTwoRepairs ? Repair(name: "repair", scope: .allValues) : .antiEntropy
     }
 
-    /// True if nodes detect and recover all missing values.
+    /// True if the protocol has a full repair, not just a partial one: it has anti-entropy, or its
+    /// rule declares that it needs none.
     package var repairsLosses: Bool { antiEntropy != nil || traits.recovery.isBuiltIn }
 
     /// True if values cross a partition of any length once it has healed; nil if that is not known.
     package var survivesPartitions: Bool? {
         if let scope = repair?.scope, scope != .recentValues { return true }
 
-        // A protocol file may repair losses in its own code.
-        return traits.file == nil ? false : nil
+        // A user's protocol file may repair losses in its own code, without declaring it.
+        let isProtocolFile = traits.file != nil
+        return isProtocolFile ? nil : false
     }
 }

@@ -1,11 +1,14 @@
-/// The rounds of a node that contacts one random peer in each.
+/// The timer and the choice of peer for a node that contacts one random peer in each round.
+/// `RumorNode` and `PushSumNode` each have one.
 ///
 /// Rounds begin at all multiples of the interval, so nodes with the same clock are synchronous.
 struct RoundSchedule: Sendable {
     private let id: NodeID
     private let nodeCount: Int
     private var interval = DisseminationRule.standardRoundInterval
+    /// True if peers are drawn from the node's neighbours, and not from all nodes.
     private var choosesNeighbors = false
+    /// The schedule's own stream, seeded with one draw from the node's stream.
     private var random: RandomStream
 
     init(
@@ -18,12 +21,13 @@ struct RoundSchedule: Sendable {
         change(to: broadcastProtocol)
     }
 
+    /// Adopts the settings of `broadcastProtocol`. The interval stays if its rule has no rounds.
     mutating func change(to broadcastProtocol: BroadcastProtocol) {
         interval = broadcastProtocol.rule.roundInterval ?? interval
         choosesNeighbors = broadcastProtocol.gossipsWithNeighbors
     }
 
-    /// Sets the strategy's first timer to the start of the next round.
+    /// Sets the timer with the number `firstStrategyTimer` to the start of the next round.
     func setTimer(on host: inout some NodeHost) {
         let nextRound = host.now.round(of: interval) + 1
         host.set(firstStrategyTimer, at: .zero + interval * nextRound)

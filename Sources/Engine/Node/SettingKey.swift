@@ -12,14 +12,16 @@ package struct SettingKey<Value: RuleValue>: Sendable {
         self.standard = standard
     }
 
-    /// Returns the entry of a rule, with the default if `value` is nil.
+    /// Returns the stored form of the setting, for a rule's `settings`. It holds `value` or, if
+    /// that is nil, the default.
     func setting(_ value: Value? = nil) -> DisseminationRule.OwnSetting {
         DisseminationRule.OwnSetting(name: name, value: (value ?? standard).storedValue)
     }
 }
 
 extension DisseminationRule {
-    /// The value of a setting; nil if the rule lacks it, and assignments are then ignored.
+    /// The value of a setting; nil if the rule lacks the setting. An assignment is ignored if the
+    /// rule lacks the setting, or if the new value is nil.
     package subscript<Value>(key: SettingKey<Value>) -> Value? {
         get { settings.first { $0.name == key.name }.map { Value.restored(from: $0.value) } }
         set {
@@ -49,7 +51,7 @@ extension Bool: RuleValue {
     package var storedValue: Int { self ? 1 : 0 }
 }
 
-/// A fraction, in millionths.
+/// A fraction is stored as a whole number of millionths.
 extension Double: RuleValue {
     package static func restored(from storedValue: Int) -> Self { Double(storedValue) / 1e6 }
     package var storedValue: Int { Int((self * 1e6).rounded()) }

@@ -1,5 +1,6 @@
 /// A slab of elements in numbered slots. Freed slots are reused.
 struct Slots<Element: Sendable>: Sendable {
+    /// Entry i is the element in slot i; nil if that slot is free.
     private var elements: [Element?] = []
     private var freeSlots: [Int] = []
 
@@ -21,9 +22,12 @@ struct Slots<Element: Sendable>: Sendable {
         return element
     }
 
-    /// Returns the size of the slots in bytes, plus the `extraBytes` of each element.
-    func bytes(beside extraBytes: (Element) -> Int) -> Int {
-        elements.reduce(elements.bufferBytes) { $0 + ($1.map(extraBytes) ?? 0) }
+    /// Returns the size in memory: the array of slots, plus the `heapBytes` that each stored
+    /// element has outside that array.
+    func bytes(addingForEach heapBytes: (Element) -> Int) -> Int {
+        elements.reduce(elements.bufferBytes) { total, element in
+            total + (element.map(heapBytes) ?? 0)
+        }
     }
 
     /// Removes and returns the element in `slot`.

@@ -1,12 +1,12 @@
-/// A node's strategy, stored on the heap and copied on write.
+/// A node's `DisseminationStrategy`, stored on the heap and copied on write.
 ///
-/// A cluster may have a million nodes, and most rules need no strategy. An optional box takes one
-/// word in each node, where the strategy itself would take five.
+/// A cluster may have a million nodes, and simple rules, such as the flood, need no strategy. An
+/// optional box takes one word in each node, where an `any DisseminationStrategy` would take five.
 ///
-/// The box repeats the mutating methods of `DisseminationStrategy`. A property wrapper would be
-/// shorter, but its accessors allocate on each call, which slows a run by 6 to 19 %.
+/// The box forwards each mutating method to the strategy. A property wrapper would need less code,
+/// but its accessors allocate on each call, which slows a run by 6 to 19 %.
 struct StrategyBox: Sendable {
-    /// Exactly one element.
+    /// Exactly one element. The array provides the heap storage and the copying on write.
     private var storage: [any DisseminationStrategy]
 
     init(_ strategy: any DisseminationStrategy) { storage = [strategy] }

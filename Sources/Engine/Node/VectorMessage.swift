@@ -5,20 +5,23 @@
 enum VectorMessage: Hashable, Sendable {
     /// Starts an exchange with the sender's vector.
     case compare(VersionVector)
-    /// Carries values. With a `request`, the sender asks for the values missing from that vector.
+    /// Carries values that the receiver lacks. `request` is the sender's own vector if the sender
+    /// also wants the values that are missing from it, and otherwise nil.
     case tell([SequencedValue], request: VersionVector? = nil)
 
     enum Verb: String {
         case compare, tell
     }
 
-    /// Decodes a message; nil if its numbers do not fit. An unknown verb is read as `tell`.
+    /// Decodes a message; nil if its numbers are malformed. Any verb but `compare` is read as
+    /// `tell`.
     init?(_ controlMessage: ControlMessage, carrying values: [ValueID], nodeCount: Int) {
         var numbers = controlMessage.numbers[...]
         if controlMessage.verb == Verb.compare.rawValue {
             guard let vector = VersionVector(numbers, nodeCount: nodeCount) else { return nil }
             self = .compare(vector)
         } else if let entries = [SequencedValue](values, &numbers, nodeCount: nodeCount) {
+            // Decoding the entries has removed their numbers, and the rest is the request.
             self = .tell(entries, request: VersionVector(request: numbers, nodeCount: nodeCount))
         } else {
             return nil

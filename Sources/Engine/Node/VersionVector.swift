@@ -1,7 +1,8 @@
 /// A version vector: the sequence numbers that a node has seen from each origin, stored as ranges.
+/// The origin of a broadcast is the node that got the value from a client, and numbered it.
 ///
-/// It stays small, because a node has usually seen every number up to the latest. Parker et al.,
-/// "Detection of mutual inconsistency in distributed systems", 1983, use a single counter per
+/// The vector stays small, because a node has usually seen every number up to the latest. Parker et
+/// al., "Detection of mutual inconsistency in distributed systems", 1983, use a single counter per
 /// origin. Ranges also allow for losses, and for a node that restarts at a higher number.
 struct VersionVector: Hashable, Sendable {
     /// Consecutive sequence numbers of one origin.
@@ -15,8 +16,10 @@ struct VersionVector: Hashable, Sendable {
         }
     }
 
-    /// The runs, sorted by origin and number, with gaps between them. Every exchange copies a
-    /// vector, so an array for each origin would cost an allocation per node and message.
+    /// The runs, sorted by origin and number. Two runs of one origin never touch or overlap.
+    ///
+    /// All origins share this array. Every exchange copies a vector, and with an array for each
+    /// origin, each copy would cost an allocation per node.
     private var runs: [Run] = []
 
     /// Creates the vector of `entries`.
@@ -33,15 +36,18 @@ struct VersionVector: Hashable, Sendable {
     mutating func insert(_ number: Int, of origin: NodeID) -> Bool {
         let index = index(of: number, of: origin)
         let following = numbers(at: index, of: origin)
-        if following?.contains(number) == true { return false }
+        let isKnown = following?.contains(number) ?? false
+        if isKnown { return false }
 
-        // The number may close a gap, so it joins the run after it and the run before it.
+        // The number forms the run `number..<end`, which merges with the runs that it touches: 8
+        // joins 5..<8 and 9..<12 into 5..<12. First absorb the run after it.
         var end = number + 1
         if let following, following.lowerBound == end {
             end = following.upperBound
             runs.remove(at: index)
         }
 
+        // Then extend the run before it, or else add a new run.
         if let preceding = numbers(at: index - 1, of: origin), preceding.upperBound == number {
             runs[index - 1].numbers = preceding.lowerBound..<end
         } else {
@@ -67,20 +73,27 @@ struct VersionVector: Hashable, Sendable {
     }
 
     /// Returns the broadcasts that are in this vector but not in `other`, by node and in ascending
-    /// order. O(runs of both).
+    /// order. O(runs of both). For one origin, for example:
+    ///
+    ///     self         1 2 3 4 5 6 7 8
+    ///     other            3 4     7 8 9
+    ///     difference   1 2     5 6
     func subtracting(_ other: VersionVector) -> [(origin: NodeID, numbers: Range<Int>)] {
         var difference: [(origin: NodeID, numbers: Range<Int>)] = []
 
         // Both vectors are sorted, so `index` passes through the runs of `other` only once.
         var index = 0
         for run in runs {
+            // `start` is the first number of the run that has not been looked at.
             var start = run.numbers.lowerBound
             while start < run.numbers.upperBound {
+                // Skip the runs of `other` that end before `start`.
                 while index < other.runs.count, other.runs[index].precedes(start, of: run.origin) {
                     index += 1
                 }
 
-                // The numbers are missing up to the next run of `other`.
+                // `known` is the next run of `other` for this origin, if it has one. The numbers
+                // from `start` up to that run are missing, and the search continues after it.
                 let known = other.numbers(at: index, of: run.origin)
                 let end = min(known?.lowerBound ?? .max, run.numbers.upperBound)
                 if start < end { difference.append((run.origin, start..<end)) }
@@ -92,10 +105,15 @@ struct VersionVector: Hashable, Sendable {
 
     /// A hash that is equal for equal vectors, and almost certainly differs otherwise.
     var fingerprint: Int {
-        let mixed = numbers.reduce(0x6A09_E667_F3BC_C908 as UInt64) { word, number in
-            let product = (word ^ UInt64(truncatingIfNeeded: number)) &* 0x9E37_79B9_7F4A_7C15
-            return product ^ product >> 29
+        // A multiply-and-shift hash of the encoded vector. Its constants are the first 64 bits of
+        // the fractions of √2 and of the golden ratio.
+        let seed: UInt64 = 0x6A09_E667_F3BC_C908
+        let multiplier: UInt64 = 0x9E37_79B9_7F4A_7C15
+        let mixed = numbers.reduce(seed) { hash, number in
+            let product = (hash ^ UInt64(truncatingIfNeeded: number)) &* multiplier
+            return product ^ (product >> 29)
         }
+
         // Keep the highest 31 bits.
         return Int(mixed >> 33)
     }
@@ -108,10 +126,11 @@ struct VersionVector: Hashable, Sendable {
 extension VersionVector {
     var numbers: [Int] {
         var numbers: [Int] = []
+        // A run takes two numbers, and two more if it is the first of its origin.
         numbers.reserveCapacity(4 * runs.count)
 
         var origin: NodeID?
-        // The place of the present origin's number of runs, which grows with each run.
+        // The index in `numbers` at which the runs of `origin` are being counted.
         var indexOfCount = 0
         for run in runs {
             if run.origin != origin {
@@ -129,23 +148,26 @@ extension VersionVector {
 
     /// Decodes a vector; nil if the numbers are malformed.
     init?(_ numbers: some Collection<Int>, nodeCount: Int) {
+        // Usually each origin has a single run, which makes four numbers.
         runs.reserveCapacity(numbers.count / 4)
         var rest = numbers.makeIterator()
-        while let index = rest.next() {
-            // The origins must ascend, and each must have a run.
-            let previous = runs.last?.origin.index ?? -1
-            guard index > previous, index < nodeCount, let count = rest.next(), count > 0 else {
+        while let origin = rest.next() {
+            // The origins must ascend from 0, and each must have a run.
+            let previousOrigin = runs.last?.origin.index ?? -1
+            guard origin > previousOrigin, origin < nodeCount, let runCount = rest.next(),
+                runCount > 0
+            else {
                 return nil
             }
 
             // Its runs must ascend too, with gaps between them, and their ends must not overflow.
             var end = -1
-            for _ in 0..<count {
+            for _ in 0..<runCount {
                 guard let start = rest.next(), let length = rest.next(), start > end,
                     length > 0, length <= Int.max - start
                 else { return nil }
                 end = start + length
-                runs.append(Run(origin: NodeID(index), numbers: start..<end))
+                runs.append(Run(origin: NodeID(origin), numbers: start..<end))
             }
         }
     }
@@ -158,7 +180,8 @@ extension VersionVector {
         vector.map { [1] + $0.numbers } ?? [0]
     }
 
-    /// Decodes the vector of a request; nil if the sender requests nothing.
+    /// Decodes the vector of a request; nil if the sender requests nothing, or if the vector is
+    /// malformed.
     init?(request numbers: ArraySlice<Int>, nodeCount: Int) {
         guard numbers.first == 1 else { return nil }
         self.init(numbers.dropFirst(), nodeCount: nodeCount)

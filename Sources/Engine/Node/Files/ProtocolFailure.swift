@@ -1,6 +1,7 @@
 import Text
 
-/// A mistake in a protocol file, such as an exception. It ends the run.
+/// A mistake in a protocol file (a user's protocol in Python), such as an exception. It ends the
+/// run.
 package struct ProtocolFailure: Error, Hashable, Sendable {
     /// The event during which the mistake showed.
     package struct Occasion: Hashable, Sendable {
@@ -16,14 +17,15 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
     package var line = 0
     /// The code in that line.
     package var code = ""
-    /// The node's fields at the time of the mistake.
+    /// The node's fields (its Python attributes) at the time of the mistake.
     package var fields: [ProtocolField] = []
     /// The lines that the handler printed before the mistake.
     package var printed: [String] = []
-    /// Nil if the file could not be loaded.
+    /// The node, the time and the event of the mistake; nil if the file could not even be loaded.
     package internal(set) var occasion: Occasion?
 
-    /// Adds to the problem that the topology has changed, which a file may not expect.
+    /// Appends a hint to `problem` that the topology has changed during the run. The file may have
+    /// assumed that a node's neighbours stay the same.
     mutating func noteNewNeighbors() {
         problem += "; self.neighbors has changed since the node started"
     }
@@ -33,7 +35,7 @@ package struct ProtocolFailure: Error, Hashable, Sendable {
         self.path = path
     }
 
-    /// The place as editors read it: `fanout.py:7`.
+    /// The path and, if it is known, the line, in the form that editors understand: `fanout.py:7`.
     package var place: String { line > 0 ? "\(path):\(line)" : path }
 }
 
@@ -56,6 +58,10 @@ extension ProtocolFailure: CustomStringConvertible {
 extension NodeEvent {
     /// Returns the event as a noun phrase, with nodes called by `name`: `value 4 from n2`.
     package func phrase(naming name: (NodeID) -> String) -> String {
+        // Longer lists and data are shortened.
+        let maxListedCount = 8
+        let maxDataLength = 200
+
         switch self {
         case .start: return "the start"
         case .stop: return "the end of the run"
@@ -63,10 +69,10 @@ extension NodeEvent {
 
         case .values(let new, let source):
             let noun = new.count == 1 ? "value" : "values"
-            let list = new.map(\.description).listed(atMost: 8)
+            let list = new.map(\.description).listed(atMost: maxListedCount)
             return "\(noun) \(list) from \(source.map(name) ?? "a client")"
 
-        case .message(let control, let values, _, let source):
+        case .message(let control, let values, new: _, let source):
             var phrase = "the message '\(control.verb)' from \(name(source))"
             let lists = [
                 ("values", values.map(\.description)),
@@ -74,9 +80,11 @@ extension NodeEvent {
                 ("numbers", control.numberTexts),
             ]
             for (label, items) in lists where !items.isEmpty {
-                phrase += ", \(label) \(items.listed(atMost: 8))"
+                phrase += ", \(label) \(items.listed(atMost: maxListedCount))"
             }
-            if !control.data.isEmpty { phrase += ", data \(control.dataText.shortened(to: 200))" }
+            if !control.data.isEmpty {
+                phrase += ", data \(control.dataText.shortened(to: maxDataLength))"
+            }
             return phrase
         }
     }

@@ -3,7 +3,8 @@ import Text
 /// A protocol that a user has written in a Python file, with its settings.
 ///
 /// The engine keeps the state of each node as a `StoredNode`, and a `ProtocolRunner` computes the
-/// next state. So checkpoints, rewinding and branches need nothing of their own.
+/// next state. A copy of a run therefore includes the Python nodes, and the run can be rewound or
+/// branched like that of a built-in protocol.
 package struct ProtocolFile: Hashable, Sendable {
     /// A setting of the protocol, with its value as the user would write it.
     package struct Setting: Hashable, Sendable {
@@ -24,7 +25,8 @@ package struct ProtocolFile: Hashable, Sendable {
         }
     }
 
-    /// The parts of the file's code that can be known without running a node.
+    /// The facts about the file's code that can be known without running a node. A verb is the name
+    /// of a message, and a handler is the method that a message or a timer calls.
     package struct Declarations: Sendable {
         /// The first line of the class's documentation; may be empty.
         package var summary = ""
@@ -47,7 +49,8 @@ package struct ProtocolFile: Hashable, Sendable {
         /// False if the code never sets a timer, so that a node sends only in response to a
         /// message.
         package var setsTimers = true
-        /// The names of the numbers that the code records, except for names that it computes.
+        /// The names under which the code records measurements with `self.record`. A name that the
+        /// code only computes while it runs is missing.
         package var records: [String] = []
         /// The name of the protocol's class if the file has several; otherwise empty.
         package var className = ""
@@ -55,8 +58,8 @@ package struct ProtocolFile: Hashable, Sendable {
         package var pythonVersion = ""
         /// The paths of the file and of the files beside it that it imports.
         package var paths: [String] = []
-        /// The hash of the code as version 0.8.0 computed it, without files on Python's search
-        /// path.
+        /// The hash of the code as version 0.8.0 of this program computed it, which left out the
+        /// files that are imported through Python's search path.
         package var legacyHash = ""
         /// True if handlers may change something outside their node, such as a log file, so that
         /// the events of different nodes must keep their order.
@@ -67,21 +70,27 @@ package struct ProtocolFile: Hashable, Sendable {
 
     /// The path as the user gave it.
     package var path: String
-    /// A hash of all the code.
+    /// A hash of all the code. Stored runs identify the code by `hash`, which is usually the same.
     package let codeHash: String
-    /// Nil if the code was not loaded, because a stored run only names the file.
+    /// The facts about the code; nil if the code was not loaded, because a stored run only names
+    /// the file.
     package let declarations: Declarations?
+    /// The interpreter that runs the file's handlers.
     package var runner: any ProtocolRunner
     /// The settings that the user has given, in the order of the file.
     package var settings: [Setting] = []
-    /// True if fields and the arguments of timers are copied after each event, as in version 0.8.0.
+    /// True if the file runs as in version 0.8.0 (`--legacy-copying`): a node's fields and the
+    /// arguments of its timers are copied after each event.
     ///
-    /// That takes time in proportion to the size of the fields, and selects these rules, too:
-    /// - With `--rate 0`, a `--do` line begins with a value, even if the file has no `on_value`.
-    /// - A dict in `numbers=` arrives as the list of its keys.
-    /// - A field or a timer that refers to the node holds a copy of it, which gets a warning.
+    /// Copying takes time in proportion to the size of the fields. The option also restores these
+    /// other behaviours of that version:
+    ///
+    /// - A session without clients (`--do` with `--rate 0`) begins by broadcasting one value, even
+    ///   if the file has no handler for values.
+    /// - If a node sends a Python dict as `numbers=`, the receiver gets the list of its keys.
+    /// - A field or a timer that refers to its own node holds a copy of the node, with a warning.
     /// - The file's hash leaves out files that it imports through `sys.path`.
-    /// - A handler that is not repeatable gets only a warning.
+    /// - A handler that gives another result when it is run again gets a warning, not an error.
     package var hasLegacyCopying = false
 
     package init(
@@ -93,7 +102,8 @@ package struct ProtocolFile: Hashable, Sendable {
         self.runner = runner
     }
 
-    /// The hash by which a stored run knows the code.
+    /// The hash by which a stored run identifies the code: `codeHash` or, with legacy copying, the
+    /// `legacyHash` of the loaded code.
     package var hash: String {
         guard hasLegacyCopying, let declarations else { return codeHash }
         return declarations.legacyHash
@@ -114,6 +124,7 @@ package struct ProtocolFile: Hashable, Sendable {
         return Double(setting.value)
     }
 
+    /// Returns true if both have the same code, path and settings, whatever their runners.
     package static func == (left: Self, right: Self) -> Bool {
         left.hash == right.hash && left.path == right.path && left.assignments == right.assignments
             && left.hasLegacyCopying == right.hasLegacyCopying
